@@ -127,13 +127,13 @@ test('keys and clicks that come before their code are not lost @slow', async ({ 
 });
 
 test('a request whose code cannot be loaded is refused, and the run goes on @slow', async ({ page }) => {
-  const lookingBack = /\/looking-back-[\w-]+\.js$/;
-  await page.route(lookingBack, abort);
+  const traceQueries = /\/trace-queries-[\w-]+\.js$/;
+  await page.route(traceQueries, abort);
   await openAt(page, 'load-balancing', 2);
   await command(page, 'Trace as a ShiViz log');
   const sentence = 'A part of the simulator could not be loaded. Try again, or reload the page.';
   await expect(page.getByRole('alert').filter({ hasText: sentence })).toBeVisible();
-  await page.unroute(lookingBack);
+  await page.unroute(traceQueries);
   await Promise.all([
     page.waitForEvent('load'),
     page.getByRole('button', { name: 'Reload the page' }).click(),

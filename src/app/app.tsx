@@ -2,22 +2,25 @@ import { Route, Router, Switch } from 'wouter';
 import { useHashLocation } from 'wouter/use-hash-location';
 import { labEntries } from '../labs/index';
 import { Gallery } from './pages/gallery/gallery';
-import { part } from './state/loading/part';
+import { lazyComponent } from './state/loading/lazy-component';
 import { pathOf } from './state/address';
 
-const LabPage = part('The lab', async () => (await import('./pages/running')).LabPage);
-const OwnPage = part('Your system', async () => (await import('./pages/own-system/page')).OwnPage);
-const ChallengesPage = part(
+const LabPage = lazyComponent('The lab', async () => (await import('./pages/running')).LabPage);
+const OwnPage = lazyComponent('Your system', async () => (await import('./pages/own-system/page')).OwnPage);
+const ChallengesPage = lazyComponent(
   'The challenges',
   async () => (await import('./pages/challenges/page')).ChallengesPage,
 );
-const CodePage = part('The exercises', async () => (await import('./pages/exercise/page')).CodePage);
-const OutagePage = part('The outage', async () => (await import('./pages/outage/page')).OutagePage);
-const InterviewPage = part(
+const CodePage = lazyComponent('The exercises', async () => (await import('./pages/exercise/page')).CodePage);
+const OutagePage = lazyComponent('The outage', async () => (await import('./pages/outage/page')).OutagePage);
+const InterviewPage = lazyComponent(
   'The interview',
   async () => (await import('./pages/interview/page')).InterviewPage,
 );
-const ClassPage = part('The page of a class', async () => (await import('./pages/class/page')).ClassPage);
+const ClassPage = lazyComponent(
+  'The page of a class',
+  async () => (await import('./pages/class/page')).ClassPage,
+);
 
 /** The path in the fragment of the address. It is correct even if another program has escaped the link. */
 function useAddress(): ReturnType<typeof useHashLocation> {

@@ -5,20 +5,20 @@ import '../ui/theme/tokens.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { App } from './app';
-import { Guard } from './state/loading/guard';
-import { workOffline } from './state/offline';
-import { followTheme } from './state/storage/prefs';
+import { ErrorGuard } from './state/loading/guard';
+import { registerServiceWorker } from './state/offline';
+import { syncTheme } from './state/storage/prefs';
 
-followTheme();
+syncTheme();
 window.faultline = { run: async () => (await import('./pages/running')).reportRun() };
-workOffline();
+registerServiceWorker();
 const root = document.getElementById('root');
 if (root) {
   createRoot(root).render(
     <StrictMode>
-      <Guard what="The page" whole>
+      <ErrorGuard what="The page" whole>
         <App />
-      </Guard>
+      </ErrorGuard>
     </StrictMode>,
   );
 }

@@ -3,7 +3,7 @@ import { nodeOf } from '../kernel/world';
 import type { ResultsState } from '../nodes/partitioned-log/results/state';
 import type { TopicPartitions } from '../nodes/partitioned-log/view';
 import { arrivedCount } from '../patterns/partitioned-log/index';
-import { glanceAt } from '../run/cards/summaries';
+import { snapshotNode } from '../run/cards/summaries';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
 import { builtIn } from '../scenario/parts';
@@ -96,7 +96,7 @@ export function partitionedLog(): number {
   for (let us = FROM_US; us < UNTIL_US; us += LOOK_US) {
     session.advance(us + LOOK_US);
     for (const node of session.sim.world.nodes) {
-      glanceAt<TopicPartitions>(session.sim, node, { name: 'topic-partitions', ask: null });
+      snapshotNode<TopicPartitions>(session.sim, node, { name: 'topic-partitions', ask: null });
     }
   }
   const tookMs = performance.now() - started;

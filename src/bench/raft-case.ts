@@ -67,7 +67,7 @@ function runClusters(options: SimulationOptions, first: number): void {
     };
     sim.setInputs([crash]);
     untilLeader(sim, before.term);
-    if (sim.happenings.invariantsBroken > 0) throw new Error('A promise was broken.');
+    if (sim.activity.invariantsBroken > 0) throw new Error('A promise was broken.');
   }
 }
 

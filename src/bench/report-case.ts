@@ -1,7 +1,7 @@
 /** *Break it for me* and *Fix it for me* on a shop of ten parts. */
-import { sharedAmong } from '../run/resilience/jobs';
+import { dispatchTo } from '../run/resilience/jobs';
 import { makeReport } from '../run/resilience/report';
-import { runnerOf } from '../run/resilience/runner';
+import { createJobRunner } from '../run/resilience/runner';
 import { BUDGET_EVENTS } from '../run/resilience/sizing';
 import { FIX_KINDS } from '../run/fixes/kinds';
 import { findFixes, FIX_EVENTS } from '../run/fixes/find-fixes';
@@ -42,8 +42,8 @@ async function reported() {
   await Promise.all([loadParts(scenario, []), loadParts(FIX_KINDS, [])]);
   const plan = { scenario, knobs: {}, seed: 1, invariants: [], inputs: [] };
   const startMs = processorMs();
-  const run = runnerOf(builtIn, plan);
-  const ask = sharedAmong([(job) => Promise.resolve(run(job))]);
+  const run = createJobRunner(builtIn, plan);
+  const ask = dispatchTo([(job) => Promise.resolve(run(job))]);
   const report = await makeReport(plan, ask, budget(BUDGET_EVENTS));
   if (typeof report === 'string') throw new Error(report);
   return { report, ask, sec: (processorMs() - startMs) / 1000 };

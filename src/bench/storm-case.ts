@@ -1,7 +1,7 @@
 /** A retry storm: a server gets 100,000 requests per second, because each of 50,000 requests is sent twice. */
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
-import { viewOf } from '../run/metrics/view';
+import { runViewOf } from '../run/metrics/view';
 import { builtIn } from '../scenario/parts';
 import type { Scenario } from '../scenario/types';
 import { check, sized } from './measure';
@@ -61,7 +61,7 @@ export function retryStorm(): number {
   const forUs = sized(UNTIL_US - FROM_US);
   session.advance(FROM_US + forUs);
   const tookMs = performance.now() - started;
-  const answered = viewOf(session).count('requests.completed', FROM_US / 1e6);
+  const answered = runViewOf(session).count('requests.completed', FROM_US / 1e6);
   check(answered < 0.01 * ASKED_PER_SEC * (forUs / 1e6), 'The server has recovered: there is no storm.');
   return forUs / 1000 / tookMs;
 }

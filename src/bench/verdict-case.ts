@@ -5,7 +5,7 @@ import { CHALLENGES } from '../challenges/list/index';
 import { trierOf } from '../challenges/seed';
 import { SEEDS } from '../challenges/types';
 import { Jury } from '../challenges/verdict';
-import { finish } from '../run/grading/walk';
+import { runToCompletion } from '../run/grading/run-guide';
 import { builtIn } from '../scenario/parts';
 import { check, sized } from './measure';
 import { processorMs } from './processor';
@@ -25,7 +25,7 @@ export async function slowestVerdict(isGood: boolean): Promise<number> {
       new Jury(challenge, admitted, sized(SEEDS)),
       trierOf(builtIn, { challenge, ...admitted }),
     ];
-    await jury.work((seed) => Promise.resolve(finish(trier(seed))));
+    await jury.work((seed) => Promise.resolve(runToCompletion(trier(seed))));
     const { held, passes } = jury.verdict();
     check(!isGood || held > 0, `The reference of ${challenge.id} has failed.`);
     if (isGood || !passes) slowest = Math.max(slowest, processorMs() - began);

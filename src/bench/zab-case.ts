@@ -25,7 +25,7 @@ export function zabElections(): number {
       const atUs = sim.world.nowUs + 1;
       sim.setInputs([{ id: 'crash', atUs, untilUs: null, action: 'crash', target, args: [], muted: false }]);
       untilLeader(sim, target);
-      if (sim.happenings.invariantsBroken > 0) throw new Error('A promise was broken.');
+      if (sim.activity.invariantsBroken > 0) throw new Error('A promise was broken.');
     }
     return 2 * sized(RUNS);
   });

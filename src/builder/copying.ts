@@ -1,5 +1,5 @@
 /** Copy and paste. What is copied is a scenario of some cards, so it can be pasted into another system. */
-import { heldValue, paramProblem } from '../kernel/params';
+import { coerceValue, paramProblem } from '../kernel/params';
 import type { Scenario, ScenarioNode } from '../scenario/types';
 import { cardOf, cardsOf, namesOf } from './cards';
 import { namesAfter } from './edits';
@@ -23,7 +23,7 @@ function problemsOf(kinds: Kinds, { id, kind, params = {} }: ScenarioNode): stri
   if (!specs) return [`${id} is of the kind ${kind}, which does not exist.`];
   return Object.entries(params).flatMap(([name, value]) =>
     name in specs
-      ? (paramProblem(`${id}.${name}`, specs[name], heldValue(specs[name], value)) ?? [])
+      ? (paramProblem(`${id}.${name}`, specs[name], coerceValue(specs[name], value)) ?? [])
       : `${id} has no setting called ${name}.`,
   );
 }

@@ -1,5 +1,5 @@
 /** The end of each edit: the network follows the references, and the limits of a scenario are kept. */
-import { talksOf } from '../kernel/talks';
+import { communicatingPairs } from '../kernel/talks';
 import { LIMITS } from '../scenario/schema';
 import { calleesOf } from '../nodes/serving/operations';
 import type { Scenario, ScenarioLink } from '../scenario/types';
@@ -29,7 +29,12 @@ export const neededLinks = remembered((kinds, scenario: Scenario): Map<string, S
   const idsOf = (name: string): string[] => nodesCalled(scenario, name).map(({ id }) => id);
   const needed = new Map<string, ScenarioLink>();
   for (const node of scenario.nodes) {
-    const named = talksOf(node.id, Object.fromEntries(refsOf(kinds, node)), valuesOf(kinds, node), idsOf);
+    const named = communicatingPairs(
+      node.id,
+      Object.fromEntries(refsOf(kinds, node)),
+      valuesOf(kinds, node),
+      idsOf,
+    );
     const called = calleesOf(node).flatMap((to) => idsOf(to).map((id) => [node.id, id] as const));
     const latencyMs = specOf(kinds, node).isSource ? LATENCY_MS.fromClients : LATENCY_MS.inside;
     for (const between of [...named, ...called]) {

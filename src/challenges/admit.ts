@@ -4,7 +4,7 @@ import { defined, specOf } from '../builder/kinds';
 import { isHelper, isListed } from '../builder/palette';
 import { pairOf } from '../builder/settle';
 import type { Model } from '../kernel/model';
-import { DERIVED } from '../run/metrics/metrics-of';
+import { DERIVED_METRICS } from '../run/metrics/metrics-of';
 import { buildModel, ScenarioProblem } from '../scenario/build';
 import type { Catalogue } from '../scenario/catalogue';
 import type { Scenario, ScenarioNode } from '../scenario/types';
@@ -64,7 +64,7 @@ function counterProblems({ targets }: Challenge, model: Model): string[] {
   return targets.flatMap(({ says, metric, over }) =>
     [metric ?? [], over ?? []]
       .flat()
-      .filter((name) => catalog.places.get(name)?.type !== 'counter' && !Object.hasOwn(DERIVED, name))
+      .filter((name) => catalog.places.get(name)?.type !== 'counter' && !Object.hasOwn(DERIVED_METRICS, name))
       .map((name) => `The target “${says}” needs the counter ${name}, and no part of this design has it.`),
   );
 }

@@ -1,6 +1,6 @@
 /** The results of challenges in the table of a class. It makes no runs: the host brings the judge. */
 import { cardsOf } from '../builder/cards';
-import type { Gathered } from '../run/grading/class-results';
+import type { CollectedResults } from '../run/grading/class-results';
 import { tableBy, type ClassTable, type Sender } from '../scenario/class-table';
 import { oneLine } from '../scenario/guide-result';
 import type { Scenario } from '../scenario/types';
@@ -16,7 +16,7 @@ interface Pile {
   copies: string[];
 }
 
-async function pilesOf({ challenges: { links, files }, unread }: Gathered): Promise<Pile[]> {
+async function pilesOf({ challenges: { links, files }, unread }: CollectedResults): Promise<Pile[]> {
   const known = [...CHALLENGES];
   for (const { name, bytes } of files) {
     const read = readChallenge(name, bytes);
@@ -74,7 +74,7 @@ function cellOf(challenge: Challenge, verdict: ChallengeVerdict) {
  * @param onWay called with the share that is done
  */
 export async function challengeTables(
-  gathered: Gathered,
+  gathered: CollectedResults,
   judge: (challenge: Challenge, design: Scenario) => Promise<ChallengeVerdict>,
   onWay?: (share: number) => void,
 ): Promise<ClassTable[]> {

@@ -1,7 +1,7 @@
 /** A challenge is won by a sound design, and by any. */
 import { describe, expect, it } from 'vitest';
 import { draw } from '../builder/testing/draw';
-import { finish } from '../run/grading/walk';
+import { runToCompletion } from '../run/grading/run-guide';
 import { builtIn } from '../scenario/parts';
 import { parseInput } from '../scenario/read-input';
 import { CHALLENGES } from './list/index';
@@ -72,7 +72,7 @@ it('separate databases are no store', async () => {
 it('a fault comes at another moment in each seed', () => {
   const challenge = byId('cold-cache');
   const trier = trierOf(builtIn, { challenge, scenario: drawn(challenge) });
-  const moments = [1, 2, 3, 4, 5].map((seed) => parseInput(finish(trier(seed))[0].inputs[0], 'i'));
+  const moments = [1, 2, 3, 4, 5].map((seed) => parseInput(runToCompletion(trier(seed))[0].inputs[0], 'i'));
   const quarters = moments.map((read) => (read.ok ? Math.floor(read.value.atUs / 250_000) / 4 : NaN));
   expect(new Set(quarters)).toEqual(new Set([8, 8.25, 8.5, 8.75]));
 }, 60_000);

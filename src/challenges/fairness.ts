@@ -2,7 +2,7 @@
 import { groupOf } from '../builder/cards';
 import { specOf, valuesOf, type Kinds } from '../builder/kinds';
 import { isListed, NEWER, PALETTE, partById, type Part } from '../builder/palette';
-import { heldValue } from '../kernel/params';
+import { coerceValue } from '../kernel/params';
 import type { ScenarioNode } from '../scenario/types';
 import { counted } from '../scenario/wording';
 import { allNodes, nodesOf } from './design';
@@ -45,7 +45,7 @@ function differences(
       isLink ||
       name in NEWER ||
       isListed(free, name) ||
-      heldValue(spec, own[name]) === heldValue(spec, wanted[name])
+      coerceValue(spec, own[name]) === coerceValue(spec, wanted[name])
     )
       return [];
     return `${name} must be ${JSON.stringify(wanted[name])}, not ${JSON.stringify(own[name])}`;

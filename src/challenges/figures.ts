@@ -1,7 +1,7 @@
 /** Reads the figure of a target from a finished run. */
 import type { ModelNode } from '../kernel/model';
 import { US_PER_S } from '../kernel/time';
-import type { Traced } from '../run/history/past';
+import type { TraceSource } from '../run/history/past';
 import { measure } from '../run/metrics/measure';
 import { hasMetric } from '../run/metrics/metrics-of';
 import type { Session } from '../run/session';
@@ -13,7 +13,7 @@ import { WARM_UP_SEC, type Target } from './types';
 export interface Finished extends Pick<Session, 'model' | 'sim' | 'playheadUs'> {
   view: RunView;
   /** To play the run again. */
-  traced: () => Traced;
+  traced: () => TraceSource;
   /** Null when no target follows single requests. */
   handled: Handled | null;
 }

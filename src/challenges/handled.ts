@@ -3,7 +3,7 @@ import { isGood, type Message } from '../kernel/message';
 import type { Model } from '../kernel/model';
 import { US_PER_S } from '../kernel/time';
 import { ENTRY } from '../kernel/trace';
-import type { Ledger, Request } from '../run/resilience/ledger';
+import type { RequestTracker, TrackedRequest } from '../run/resilience/request-tracker';
 import type { Target } from './types';
 
 const DONE = /^(.+)\.(requests\.completed|writes)$/;
@@ -13,7 +13,7 @@ const ANSWERED = /^(?:(.+)\.)?(requests\.completed|writesAcknowledged)$/;
 interface Subject {
   doers: readonly string[];
   onlyWrites: boolean;
-  isMeant: (request: Request) => boolean;
+  isMeant: (request: TrackedRequest) => boolean;
 }
 
 /** Null for a target that does not compare the work of a part with the answers of clients. */
@@ -45,14 +45,14 @@ export function subjectsOf(model: Model, targets: readonly Target[]): Map<Target
 
 /** The good answers that each request has got from the doers of the targets. */
 export class Handled {
-  private readonly ledger: Ledger;
-  private readonly timesUs = new Map<Subject, Map<Request, number[]>>();
+  private readonly ledger: RequestTracker;
+  private readonly timesUs = new Map<Subject, Map<TrackedRequest, number[]>>();
   /** When the answer to the client was sent. Work can end while that answer is on its way. */
-  private readonly answeredUs = new Map<Request, number>();
+  private readonly answeredUs = new Map<TrackedRequest, number>();
   private readonly model: Model;
   private readonly subjects: ReadonlyMap<Target, Subject>;
 
-  constructor(model: Model, ledger: Ledger, subjects: ReadonlyMap<Target, Subject>) {
+  constructor(model: Model, ledger: RequestTracker, subjects: ReadonlyMap<Target, Subject>) {
     this.model = model;
     this.ledger = ledger;
     this.subjects = subjects;
@@ -63,7 +63,7 @@ export class Handled {
   }
 
   private hear(message: Message): void {
-    const request = message.status && isGood(message.status) ? this.ledger.servedBy(message) : undefined;
+    const request = message.status && isGood(message.status) ? this.ledger.requestOf(message) : undefined;
     if (!request) return;
     if (message.to === this.model.nodes[request.source].id) this.answeredUs.set(request, message.sentAtUs);
     for (const [{ doers, onlyWrites }, times] of this.timesUs) {

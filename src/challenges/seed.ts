@@ -5,11 +5,11 @@ import type { Model } from '../kernel/model';
 import { Simulation } from '../kernel/simulation';
 import { RunStopped } from '../kernel/stopped';
 import { US_PER_S } from '../kernel/time';
-import { SLICE_EVENTS } from '../run/resilience/ground';
-import { Ledger } from '../run/resilience/ledger';
+import { SLICE_EVENTS } from '../run/resilience/simulation-factory';
+import { RequestTracker } from '../run/resilience/request-tracker';
 import { takeCheckpoint } from '../run/history/checkpoints';
-import type { Steps } from '../run/grading/walk';
-import { viewOf } from '../run/metrics/view';
+import type { Resumable } from '../run/grading/run-guide';
+import { runViewOf } from '../run/metrics/view';
 import { buildModel } from '../scenario/build';
 import type { Catalogue } from '../scenario/catalogue';
 import type { Scenario } from '../scenario/types';
@@ -38,7 +38,7 @@ function* tryRun(
   { challenge, scenario }: TrialPlan,
   plain: Model,
   run: TrialRun,
-): Steps<Tried> {
+): Resumable<Tried> {
   const { untilSec, targets, rules } = challenge;
   const inputs = inputsOf(plain, run.inputs, delayUsOf(challenge, run));
   const model = inputs.some(({ action }) => action === 'set')
@@ -58,7 +58,7 @@ function* tryRun(
     const sim = begin();
     sim.setInputs(inputs);
     const subjects = subjectsOf(model, targets);
-    const ledger = subjects.size > 0 ? new Ledger(sim, MOST_EVENTS) : null;
+    const ledger = subjects.size > 0 ? new RequestTracker(sim, MOST_EVENTS) : null;
     const handled = ledger && new Handled(model, ledger, subjects);
     let paid = 0;
     for (let bill = 1; bill <= untilSec * BILLS; bill++) {
@@ -77,7 +77,7 @@ function* tryRun(
       kept: [takeCheckpoint(begin().world)],
     });
     const ended = { model, sim, playheadUs: untilSec * US_PER_S };
-    const done = { ...ended, traced, handled, view: viewOf(ended) };
+    const done = { ...ended, traced, handled, view: runViewOf(ended) };
     const figures = targets.flatMap((one, target): Figure[] => {
       if ((one.trial ?? run.trial) !== run.trial) return [];
       const span = spanOf(done, one);
@@ -102,7 +102,7 @@ export function trierOf(
   catalogue: Catalogue,
   plan: TrialPlan,
   isEnough = ({ cost }: Tried): boolean => cost > 2 * plan.challenge.budget,
-): (seed: number) => Steps<Tried[]> {
+): (seed: number) => Resumable<Tried[]> {
   const model = buildModel(catalogue, plan.scenario);
   return function* (seed) {
     const all: Tried[] = [];

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { add } from '../builder/add';
 import { connect } from '../builder/connect';
 import { lab } from '../labs/load-balancing/lab';
-import { gather } from '../run/grading/class-results';
+import { collectResults } from '../run/grading/class-results';
 import { builtIn } from '../scenario/parts';
 import type { Scenario, ScenarioNode } from '../scenario/types';
 import { parseInput } from '../scenario/read-input';
@@ -191,7 +191,7 @@ it('the table of a class judges again, and keeps an altered challenge apart', as
   const [ada, bo] = [await link('Ada', drawn(storm)), await link('Bo', drawn(storm, {}))];
   const cy = await link('Cy', drawn(storm, {}), { ...storm, budget: 999 });
   const text = [ada.replace(/.{60}/g, '$&\n> '), bo, bo, cy, bo.slice(0, 90)].join('\n');
-  const gathered = await gather([{ name: 'Mail', text }]);
+  const gathered = await collectResults([{ name: 'Mail', text }]);
   const [ours, other] = await challengeTables(gathered, judged);
   expect(ours.rows.map(({ name, points }) => `${name} ${points}`)).toEqual(['Ada 1', 'Bo 0']);
   expect(other.remarks.join()).toContain('A different challenge has the same title');

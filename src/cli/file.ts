@@ -7,7 +7,7 @@ import { bytesOf } from '../library/bytes';
 import { ownSubject, scopeOfLab, type Subject } from '../library/subject';
 import { UsageError } from '../library/usage-error';
 import { createLog } from '../run/history/log';
-import { labAround, labNamedIn, labMadeWith } from '../run/history/made-with';
+import { labForOwnSystem, labNamedIn, labAtRevision } from '../run/history/saved-moment';
 import { buildModel, ScenarioProblem } from '../scenario/build';
 import { builtIn, loadAllParts, loadParts } from '../scenario/parts';
 import { isChallenge, jsonOf, placedInFile, sizeProblem, type FileContent } from '../scenario/file';
@@ -98,7 +98,7 @@ async function openFlowchart(path: string, text: string): Promise<Subject> {
 async function subjectOf(path: string, content: FileContent): Promise<Subject> {
   if ('guide' in content) return openGuide(path, content.guide);
   if (content.moment) return openRecording(path, content.moment);
-  return ownSubject(path, content.scenario, (await labAround(content.scenario)).invariants);
+  return ownSubject(path, content.scenario, (await labForOwnSystem(content.scenario)).invariants);
 }
 
 async function openExercise(path: string, moment: Moment, program: Program): Promise<Subject> {
@@ -114,7 +114,7 @@ async function openRecording(path: string, moment: Moment): Promise<Subject> {
   if (moment.program) return openExercise(path, moment, moment.program);
   const today = await labNamedIn(moment);
   if (!today) throw new UsageError(`${path} was not opened: there is no lab called ${moment.lab}.`);
-  const made = await labMadeWith(moment, today);
+  const made = await labAtRevision(moment, today);
   const { scenario, invariants, outcomes = [], charts } = made ?? today;
   const recorded = { moment, known: made !== null };
   return { name: path, scenario, invariants, outcomes, charts, scope: scopeOfLab(made ?? today), recorded };
@@ -124,7 +124,7 @@ async function openRecording(path: string, moment: Moment): Promise<Subject> {
 async function openGuide(path: string, own: OwnGuide): Promise<Subject> {
   const today = await labNamedIn(own);
   if (!today) throw new UsageError(`${path} was not opened: there is no lab called ${own.lab}.`);
-  const lab = (await labMadeWith(own, today)) ?? today;
+  const lab = (await labAtRevision(own, today)) ?? today;
   const guide = { id: 'own', title: own.title, stops: own.stops };
   const last = own.stops.length - 1;
   const { knobs, seed, inputs } = stopSetup(lab, guide, last);

@@ -1,7 +1,7 @@
 /** `merge`: joins the lines of the shards of a sweep into the output that one machine would have printed. */
 import { fstatSync, openSync, readSync } from 'node:fs';
 import { UsageError } from '../library/usage-error';
-import { Joining, parseShardLine, wholeLine } from '../run/sweep/joining';
+import { ShardMerger, parseShardLine, untaggedLine } from '../run/sweep/shards';
 import { readJson } from '../patterns/reading/json';
 import { readText } from '../patterns/reading/text';
 
@@ -32,7 +32,7 @@ const PLAIN: Omit<LineFile, 'file'> = { mark: Buffer.alloc(0), end: Buffer.from(
 
 /** Reads all files twice: once to check the lines and once to print them. So they need not fit into memory. */
 export function mergeFiles(paths: readonly string[]): void {
-  const joining = new Joining<Place>();
+  const joining = new ShardMerger<Place>();
   for (const path of paths) {
     for (const { text, place } of linesOf(path)) {
       const line = parseShardLine(text);
@@ -45,7 +45,7 @@ export function mergeFiles(paths: readonly string[]): void {
   for (const place of joining.places()) {
     const line = parseShardLine(read(place));
     if (!line) throw new UsageError(`A line was changed while it was read: ${place.name}.`);
-    process.stdout.write(`${wholeLine(line)}\n`);
+    process.stdout.write(`${untaggedLine(line)}\n`);
   }
 }
 

@@ -3,7 +3,7 @@ import { readInputs } from '../library/plan';
 import { ownSubject, type Subject } from '../library/subject';
 import type { Host } from '../library/host';
 import type { Way } from '../library/way-to';
-import { labAround } from '../run/history/made-with';
+import { labForOwnSystem } from '../run/history/saved-moment';
 import type { Fix } from '../run/fixes/types';
 import type { Report, Sample } from '../run/resilience/findings';
 import type { KnobValues } from '../scenario/build';
@@ -28,7 +28,7 @@ export function reportLinks(host: Host, links: Links, found: Subject, knobs: Kno
     );
   const toRow = ({ run }: { run: Sample }) => wayOf(found, knobs, run);
   const toFix = async ({ scenario, run }: Fix) =>
-    wayOf(ownSubject(found.name, scenario, (await labAround(scenario)).invariants), {}, run);
+    wayOf(ownSubject(found.name, scenario, (await labForOwnSystem(scenario)).invariants), {}, run);
   return {
     async beside({ failures, slowness, load, slowRise }, fixes) {
       return {

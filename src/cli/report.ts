@@ -8,10 +8,10 @@ import { knobsOf, nameOf } from '../library/plan';
 import { inThreads } from '../library/threads';
 import { UsageError } from '../library/usage-error';
 import type { Sample } from '../run/resilience/findings';
-import { sharedAmong, type BreakingPlan } from '../run/resilience/jobs';
+import { dispatchTo, type ResiliencePlan } from '../run/resilience/jobs';
 import { LIMIT_MS, makeReport } from '../run/resilience/report';
 import { reportText } from '../run/resilience/report-text';
-import { tryGuesses } from '../run/guessing/guesswork';
+import { analyzeSensitivity } from '../run/guessing/guesswork';
 import { guessesText } from '../run/guessing/words';
 import { currentBranch } from '../run/history/log';
 import { FIX_KINDS } from '../run/fixes/kinds';
@@ -40,7 +40,7 @@ export async function printReport(host: Host, subject: string, options: ReportWo
   const { scenario, invariants, recorded } = found;
   const knobs = { ...knobsOf(found), ...readKnobs(host, scenario, options.set ?? []) };
   const seed = readSeed(options.seed, recorded?.moment.seed ?? scenario.seed);
-  const plan: BreakingPlan = { scenario, knobs, seed, invariants, inputs: [] };
+  const plan: ResiliencePlan = { scenario, knobs, seed, invariants, inputs: [] };
   const limitMs = readLimit(options.limit);
   const hasInputs = recorded !== undefined && currentBranch(recorded.moment.log).inputs.length > 0;
   if (hasInputs) host.note('The inputs of the recording have no effect: a report begins with a calm system.');
@@ -49,7 +49,7 @@ export async function printReport(host: Host, subject: string, options: ReportWo
   const linking = links && reportLinks(host, links, found, knobs);
   const isJson = options.json === true;
   await inThreads(host, 'report', plan, readWorkers(options.workers), async (threads) => {
-    const ask = sharedAmong(threads);
+    const ask = dispatchTo(threads);
     const report = await makeReport(plan, ask, { limitMs });
     if (typeof report === 'string') {
       process.exitCode = 1;
@@ -60,7 +60,7 @@ export async function printReport(host: Host, subject: string, options: ReportWo
     const again =
       hasInputs && nameOf(found) === subject ? '' : commandOf(nameOf(found), plan, report.failures[0].run);
     if (!isJson) write(`${reportText(report)}\n${again}`);
-    const guesses = await tryGuesses(host.catalogue, plan, report, ask, { limitMs });
+    const guesses = await analyzeSensitivity(host.catalogue, plan, report, ask, { limitMs });
     if (guesses && !isJson) write(`\n${guessesText(guesses)}\n`);
     const fixSearch = await findFixes(host.catalogue, report, ask);
     if (isJson) {
@@ -80,7 +80,7 @@ function readLimit(text: string | undefined): number | undefined {
   throw new UsageError(`--limit must be a duration from 1ms to 60s, such as 500ms, not "${text}".`);
 }
 
-function commandOf(subject: string, { knobs }: BreakingPlan, { seed, toUs, inputs }: Sample): string {
+function commandOf(subject: string, { knobs }: ResiliencePlan, { seed, toUs, inputs }: Sample): string {
   const words = [
     `--seed ${seed} --until ${toUs / US_PER_S}s`,
     ...Object.entries(knobs).map(([knob, value]) => `--set ${quoted(`${knob}=${String(value)}`)}`),

@@ -6,13 +6,13 @@ import type { Host } from '../library/host';
 import { UsageError } from '../library/usage-error';
 import {
   CLASS_LIMITS,
-  gather,
-  judgePile,
+  collectResults,
+  gradeSubmissions,
   TOO_LARGE,
-  unjudged,
-  type Source,
+  describeUngraded,
+  type ResultSource,
 } from '../run/grading/class-results';
-import { judgeOf } from '../run/grading/at-once';
+import { createSyncJudge } from '../run/grading/sync-judge';
 import { A_BACKUP, isBackup } from '../scenario/backup-mark';
 import type { KnobValues } from '../scenario/build';
 import { csvOfTables, tableOf, type ClassTable } from '../scenario/class-table';
@@ -24,7 +24,7 @@ import { counted } from '../scenario/wording';
 import { verdictOn } from './judge';
 import { note } from './note';
 
-function sourceOf(path: string): Source {
+function sourceOf(path: string): ResultSource {
   const name = path === '-' ? 'Standard input' : path;
   try {
     if (path !== '-' && statSync(path).size > CLASS_LIMITS.bytes) return { name, problem: TOO_LARGE };
@@ -42,15 +42,15 @@ export async function printResults(
   { csv, json }: { csv?: boolean; json?: boolean },
 ): Promise<void> {
   if (csv === true && json === true) throw new UsageError('results takes --csv or --json, not both.');
-  const gathered = await gather(paths.map(sourceOf));
+  const gathered = await collectResults(paths.map(sourceOf));
   const { piles, unread, notes } = gathered;
   const tables: ClassTable[] = [];
   for (const pile of piles) {
     try {
       await loadParts(pile.lab.scenario, pile.lab.invariants);
-      tables.push(tableOf(await judgePile(pile, judgeOf(builtIn, pile.lab, pile.guide))));
+      tables.push(tableOf(await gradeSubmissions(pile, createSyncJudge(builtIn, pile.lab, pile.guide))));
     } catch (error) {
-      unread.push(unjudged(pile, error));
+      unread.push(describeUngraded(pile, error));
     }
   }
   tables.push(
@@ -107,7 +107,7 @@ function tableText({ title, columns, rows, students, findings, remarks }: ClassT
 
 /** For each stop of a guide its caption, the right answer, and the verdict on its goal with these knobs. */
 export async function guideKey(lab: GuideLab, guide: Guide, knobs: KnobValues): Promise<string[]> {
-  const judge = judgeOf(builtIn, lab, guide);
+  const judge = createSyncJudge(builtIn, lab, guide);
   const lines = [oneLine(guide.title)];
   try {
     const rights = await judge.rights();

@@ -3,7 +3,7 @@ import type { Host } from '../library/host';
 import { nameOf } from '../library/plan';
 import { searchSubject, type SearchWords } from '../library/search';
 import { NO_WAY } from '../library/way-to';
-import type { Hit, SearchPlan } from '../run/search/search';
+import type { SearchHit, SearchPlan } from '../run/search/search';
 import { foundSentence, notFoundSentence } from '../scenario/outcome';
 import { formatInput, quoted } from '../scenario/words';
 import { COMMAND } from './command';
@@ -35,10 +35,15 @@ export async function searchLab(
 }
 
 /** The run of a hit ends just after its outcome. */
-const endMs = ({ atUs }: Hit): number => Math.ceil(atUs / US_PER_MS) + 1;
+const endMs = ({ atUs }: SearchHit): number => Math.ceil(atUs / US_PER_MS) + 1;
 
 /** The result in words, with the command that repeats the run. */
-function asText(subject: string, { outcome, knobs }: SearchPlan, hit: Hit | null, tried: number): string {
+function asText(
+  subject: string,
+  { outcome, knobs }: SearchPlan,
+  hit: SearchHit | null,
+  tried: number,
+): string {
   if (!hit) return `${notFoundSentence(outcome, tried)}\n`;
   const words = [
     `--seed ${hit.seed}`,

@@ -2,8 +2,8 @@
  * The table of a sweep, with one row per point. The widths are known before the first row, so that each row can be
  * printed at once.
  */
-import type { Figure } from '../run/sweep/figures';
-import type { Spread } from '../run/sweep/statistics';
+import type { SweepFigure } from '../run/sweep/figures';
+import type { SampleStatistics } from '../run/sweep/statistics';
 import { seedCount, type SweepPlan } from '../run/sweep/sweep-plan';
 import type { KnobValues } from '../scenario/build';
 
@@ -16,7 +16,7 @@ export class SweepTable {
   /** One column per figure. The title of a chart stands above its first column. */
   private readonly columns: readonly { title: string; label: string; width: number }[];
 
-  constructor(plan: SweepPlan, figures: readonly Figure[]) {
+  constructor(plan: SweepPlan, figures: readonly SweepFigure[]) {
     this.plan = plan;
     this.columns = figures.map(({ chart, unit, label }, index) => {
       const isFirst = index === 0 || figures[index - 1].chart !== chart;
@@ -37,7 +37,7 @@ export class SweepTable {
   }
 
   /** A row for a point: its knobs, and the spread of each figure over the seeds. */
-  row(varied: KnobValues, spreads: readonly Spread[]): string {
+  row(varied: KnobValues, spreads: readonly SampleStatistics[]): string {
     const cells = spreads.map((spread, index) => this.cell(spread).padEnd(this.columns[index].width));
     return line([...this.knobs(({ target }) => String(varied[target])), ...cells]);
   }
@@ -49,7 +49,7 @@ export class SweepTable {
     });
   }
 
-  private cell({ count, mean, margin }: Spread): string {
+  private cell({ count, mean, margin }: SampleStatistics): string {
     if (count === 0) return 'unknown';
     const interval = Number.isNaN(margin) ? '' : ` ±${short(margin, 2)}`;
     // Some runs had nothing to measure.

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { lab } from '../labs/load-balancing/lab';
-import { spreadOf } from '../run/sweep/statistics';
+import { sampleStatistics } from '../run/sweep/statistics';
 import type { RunSummary } from '../run/metrics/view';
 import { fileOf, folder, sim } from './testing/sim';
 
@@ -161,7 +161,7 @@ describe('sweep in words', () => {
       const ok = metrics.throughputPerSec;
       return 'rate' in ok ? ok.rate : NaN;
     });
-    const { mean, margin } = spreadOf(rates);
+    const { mean, margin } = sampleStatistics(rates);
     expect(lines[7]).toContain(` ${Number(mean.toPrecision(4))} ±${Number(margin.toPrecision(2))} `);
   });
 

@@ -3,11 +3,11 @@ import type { Host } from '../library/host';
 import type { Subject } from '../library/subject';
 import { makeRuns, readSweep, type Sweep, type SweepWords } from '../library/sweep';
 import { UsageError } from '../library/usage-error';
-import { figureOf, figuresOf } from '../run/sweep/figures';
+import { figureValue, figuresOf } from '../run/sweep/figures';
 import { checkSweep, modelAt } from '../run/sweep/sweep';
-import { runAt, seedCount, variedAt } from '../run/sweep/sweep-plan';
-import { spreadOf } from '../run/sweep/statistics';
-import { sourcesOf } from '../run/metrics/scope';
+import { runAt, seedCount, variedKnobsAt } from '../run/sweep/sweep-plan';
+import { sampleStatistics } from '../run/sweep/statistics';
+import { signalSourcesOf } from '../run/metrics/scope';
 import { signalFiguresOf } from '../scenario/signal-figures';
 import { write } from './note';
 import { findScenario } from './subject';
@@ -38,17 +38,17 @@ async function printTable(host: Host, sweep: Sweep, { charts, scope = {} }: Subj
   const model = modelAt(host.catalogue, plan, 0);
   const has = {
     requests: model.nodes.some(({ kind }) => kind.isSource),
-    cache: sourcesOf(model, scope).lookups.length > 0,
+    cache: signalSourcesOf(model, scope).lookups.length > 0,
   };
   const figures = [...signalFiguresOf(has), ...figuresOf(charts ?? [])];
   const table = new SweepTable(plan, figures);
   write(table.header());
   let ofPoint: number[][] = [];
   await makeRuns(host, { ...sweep, plan }, ['hash', 'invariants'], (summary, run, signals) => {
-    ofPoint.push(figures.map((figure) => figureOf(figure, summary, signals)));
+    ofPoint.push(figures.map((figure) => figureValue(figure, summary, signals)));
     if (ofPoint.length < seedCount(plan)) return;
-    const spreads = figures.map((_, i) => spreadOf(ofPoint.map((values) => values[i])));
-    write(table.row(variedAt(plan, runAt(plan, run).point), spreads));
+    const spreads = figures.map((_, i) => sampleStatistics(ofPoint.map((values) => values[i])));
+    write(table.row(variedKnobsAt(plan, runAt(plan, run).point), spreads));
     ofPoint = [];
   });
 }

@@ -141,7 +141,7 @@ describe('a check', { timeout: 60_000 }, () => {
       healed: true,
     });
     const seeds = [1, 2, 3, 4, 5, 6];
-    const times = seeds.map((seed) => searcher.tryOut(seed)?.atUs);
+    const times = seeds.map((seed) => searcher.runSeed(seed)?.atUs);
     expect(times).toEqual(seeds.map((seed) => run({ seed }).failure?.atUs));
     expect(times.some(Boolean)).toBe(true);
   });

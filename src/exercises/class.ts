@@ -1,5 +1,5 @@
 /** The results of exercises in the table of a class. It makes no runs: the host brings the check. */
-import type { Gathered } from '../run/grading/class-results';
+import type { CollectedResults } from '../run/grading/class-results';
 import { tableBy, type Cell, type ClassTable, type Sender } from '../scenario/class-table';
 import { oneLine } from '../scenario/guide-result';
 import { isAlarm } from '../nodes/own-code/guest/watchdog';
@@ -12,7 +12,10 @@ type Handed = Sender & CodeResult;
 type Mark = Omit<Cell, 'knobs'>;
 type Check = (plan: CheckPlan, options: CheckOptions) => Promise<Checking>;
 
-async function handedIn({ exercises, unread }: Gathered): Promise<{ handed: Handed[]; copies: Handed[] }> {
+async function handedIn({
+  exercises,
+  unread,
+}: CollectedResults): Promise<{ handed: Handed[]; copies: Handed[] }> {
   const [handed, copies]: Handed[][] = [[], []];
   for (const { result, place, isQuoted } of exercises) {
     const read = result && (await readCodeResult(result));
@@ -61,7 +64,7 @@ async function markOf({ exercise, program }: CheckPlan, check: Check): Promise<M
  * @param onWay called with the share that is done
  */
 export async function exerciseTables(
-  gathered: Gathered,
+  gathered: CollectedResults,
   check: Check,
   onWay?: (share: number) => void,
 ): Promise<ClassTable[]> {

@@ -12,10 +12,10 @@ import { viewOfSummary } from '../run/cards/summaries';
 import { inspectNode } from '../run/cards/inspecting';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
-import { eventWords, triggerWords } from '../run/stepping/event-words';
+import { narrateEvent, describeTrigger } from '../run/stepping/narrate-event';
 import { stepBack, narrateStep } from '../run/stepping/index';
-import { letterOf } from '../run/stepping/letters';
-import { Scout } from '../run/stepping/scout';
+import { describeMessage } from '../run/stepping/describe-message';
+import { StepObserver } from '../run/stepping/step-observer';
 import type { NarratedStep } from '../run/stepping/narrated-step';
 import { narrate } from '../run/narration/index';
 import { textOf } from '../run/narration/parts';
@@ -64,16 +64,16 @@ async function flawsOf({ lab, session }: Run): Promise<string[]> {
 /** The sentences of the next events that break a law. A learner's own names stand in quotes or before `=`. */
 function badWords({ session }: Run, events: number): string[] {
   const { model } = session;
-  const scout = new Scout(session, session.sim.world.events);
+  const scout = new StepObserver(session, session.sim.world.events);
   const bad = new Set<string>();
   for (let i = 0, heard; i < events && (heard = scout.next()); i++) {
     const { trigger } = heard;
-    for (const words of [triggerWords(model, trigger), ...eventWords(model, heard)]) {
+    for (const words of [describeTrigger(model, trigger), ...narrateEvent(model, heard)]) {
       const ours = words.replace(/“[^”{}]*”|writes [^{}]*? to its disk/g, '');
       if (!isPlain(model, ours) || words.length > 220 || /\p{Cc}/u.test(words)) bad.add(words);
     }
     if (trigger.kind !== 'deliver') continue;
-    const { title, fields } = letterOf(model, trigger.subject as Message);
+    const { title, fields } = describeMessage(model, trigger.subject as Message);
     if (fields.length > 4 || title.length > 20) bad.add(title);
   }
   return [...bad].slice(0, 5);
@@ -107,7 +107,7 @@ describe.each(exercises)('a run of $id', ({ id }) => {
       if (letter)
         expect(findInFlight(sim, sim.world.links[letter.link], letter.number)?.arrivesAtUs).toBe(atUs);
       [step] = pressNext(session, 1, undefined, step);
-      expect(new Scout(session, step.event - 1).peek()?.atUs).toBe(atUs);
+      expect(new StepObserver(session, step.event - 1).peek()?.atUs).toBe(atUs);
     }
     expect(saysOf(narrateStep(session, 'protocol', null))).toBe(saysOf(step));
     expect(stepBack(session, null)?.event).toBeLessThan(step.event);

@@ -4,7 +4,7 @@
  */
 import { expect, it } from 'vitest';
 import { Simulation } from '../kernel/simulation';
-import { Lookout } from '../run/search/lookout';
+import { ClusterObserver } from '../run/search/cluster-observer';
 import { buildModel } from '../scenario/build';
 import { builtIn } from '../scenario/parts';
 import { aimOf } from './faults';
@@ -48,7 +48,7 @@ it.each(['election', 'raft'])(
     const model = buildModel(builtIn, scenarioOf(exercise, rightSolution(id)), {}, 1, INVARIANTS);
     for (const seed of [1, 2, 3]) {
       const sim = new Simulation(model, { seed });
-      const lookout = new Lookout(sim, aimOf(exercise));
+      const lookout = new ClusterObserver(sim, aimOf(exercise));
       for (const role of ['candidate', 'leader'] as const)
         expect(sim.node(lookout.waitFor(role)[0]).mode).toBe(role);
     }

@@ -8,7 +8,7 @@ import { itemsOf, OWN_CLIENTS } from '../nodes/own-code/own-clients/state';
 import { OWN_NODE } from '../nodes/own-code/own-node/state';
 import { fanOut } from '../nodes/own-code/invariants/support/fan-out';
 import type { FoundViolation, Memo } from '../nodes/own-code/invariants/support/memo';
-import { playMoves } from '../run/search/aimed';
+import { playMoves } from '../run/search/play-moves';
 import { drawMoves } from '../run/search/moves';
 import { buildModel, ScenarioProblem } from '../scenario/build';
 import type { Catalogue } from '../scenario/catalogue';

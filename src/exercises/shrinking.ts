@@ -1,7 +1,7 @@
 /** Shrinks a failure on the threads of a check. */
 import { isRunaway } from '../nodes/own-code/guest/limits';
-import type { Move } from '../run/search/dice';
-import { stretchesOf } from '../run/search/moves';
+import type { Move } from '../run/search/move-generator';
+import { shortSlicesOf } from '../run/search/moves';
 import { shrinkRounds } from '../run/search/shrink';
 import type { CheckAnswer, CheckJob, Failure } from './types';
 import { variantsOf } from './variants';
@@ -48,7 +48,7 @@ export async function shrinkFailure(
     return first;
   };
   const mostRuns = (): number => Math.min(MOST_RUNS, Math.ceil(MOST_EVENTS / best.events));
-  const stretches = [...stretchesOf(moves.slice(0, found.inputs.length))].slice(0, mostRuns());
+  const stretches = [...shortSlicesOf(moves.slice(0, found.inputs.length))].slice(0, mostRuns());
   await firstFailing(stretches.map((some) => ({ moves: some })));
   const simplify = async (): Promise<void> => {
     const rounds = shrinkRounds(best, GRID_US, mostRuns());

@@ -1,6 +1,6 @@
 /** Wrong answers do not get past the checkers, and right solutions are not blamed. */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../kernel/invariant';
+import { invariantStatuses } from '../kernel/invariant';
 import { US_PER_S } from '../kernel/time';
 import { inputsOf } from '../labs/testing/runs';
 import { createLog } from '../run/history/log';
@@ -119,7 +119,7 @@ describe('the run on screen', { timeout: 60_000 }, () => {
   });
 
   it('tells a loss that does not count', () => {
-    const [{ says, brokenAtUs }] = standings(
+    const [{ says, brokenAtUs }] = invariantStatuses(
       played('spread', rightSolution('spread'), ['3s crash n2', '4s restart n2'], 11).sim,
     );
     expect(says).toMatch(/^n\d lacks the value .* That does not count: this exercise has no faults\.$/);
@@ -146,7 +146,7 @@ describe('the run on screen', { timeout: 60_000 }, () => {
     ],
   ])('ends a flood: %s', (source, says) => {
     const { sim } = played('echo', js(on('echo', 'b') + source), [], 60);
-    expect(standings(sim)[0].says).toMatch(says);
+    expect(invariantStatuses(sim)[0].says).toMatch(says);
     expect(sim.world.events).toBeLessThan(52_000);
   });
 });

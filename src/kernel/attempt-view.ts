@@ -4,7 +4,7 @@ import { targetOf } from './targets';
 import type { Attempt, Call } from './call-record';
 
 /** One object is reused for all attempts, to avoid an allocation on every call. */
-const shown: { -readonly [K in keyof AttemptView]: AttemptView[K] } = {
+const reusedView: { -readonly [K in keyof AttemptView]: AttemptView[K] } = {
   call: 0,
   to: '',
   type: '',
@@ -18,16 +18,16 @@ const shown: { -readonly [K in keyof AttemptView]: AttemptView[K] } = {
 };
 
 export function attemptView(call: Call, attempt: Attempt, memo: number): AttemptView {
-  shown.call = call.id;
-  shown.to = targetOf(call, attempt.number);
-  shown.type = call.type;
-  shown.attempt = attempt.number;
-  shown.startedAtUs = call.startedAtUs;
-  shown.attemptAtUs = attempt.atUs;
-  shown.endsByUs = call.endsByUs;
-  shown.servedByUs = call.servedByUs;
-  shown.others = 0;
-  for (const open of call.open) if (open !== attempt) shown.others++;
-  shown.memo = memo;
-  return shown;
+  reusedView.call = call.id;
+  reusedView.to = targetOf(call, attempt.number);
+  reusedView.type = call.type;
+  reusedView.attempt = attempt.number;
+  reusedView.startedAtUs = call.startedAtUs;
+  reusedView.attemptAtUs = attempt.atUs;
+  reusedView.endsByUs = call.endsByUs;
+  reusedView.servedByUs = call.servedByUs;
+  reusedView.others = 0;
+  for (const open of call.open) if (open !== attempt) reusedView.others++;
+  reusedView.memo = memo;
+  return reusedView;
 }

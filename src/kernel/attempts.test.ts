@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest';
 import type { Context } from './contract';
 import { PASS, type AnyPolicyKind, type PolicyKind, type PolicyStage } from './policy';
 import { pendingCount } from './queue';
-import { call, runCalls, scripted } from './testing/calling';
+import { call, runCalls, scriptedPolicy } from './testing/calling';
 import { counted } from './testing/conservation';
-import { at, MS, plannedKind, tinyKind, tinyRun, type Moment } from './testing/tiny';
+import { at, MS, plannedKind, tinyKind, tinyRun, type PlannedAction } from './testing/tiny';
 
 describe('attempts', () => {
   const retry = (list: string[], delaysMs: number[], id: PolicyStage = 'retry') =>
-    scripted(id, list, {
+    scriptedPolicy(id, list, {
       after: (_ctx, _state, attempt) =>
         attempt.attempt <= delaysMs.length ? delaysMs[attempt.attempt - 1] * MS : null,
     });
@@ -35,7 +35,7 @@ describe('attempts', () => {
   });
 
   const hedged = (tasks: number[], list: string[]) =>
-    scripted('hedge', list, {
+    scriptedPolicy('hedge', list, {
       before: (_ctx, _state, attempt) =>
         attempt.attempt <= tasks.length
           ? { do: 'pass', hedgeAfterUs: tasks[attempt.attempt - 1] * MS }
@@ -78,7 +78,9 @@ describe('attempts', () => {
       (list) => [
         retry(list, [1]),
         hedged([5], list),
-        scripted('bulkhead', list, { before: () => (++asked === 2 ? { do: 'wait', forUs: 40 * MS } : PASS) }),
+        scriptedPolicy('bulkhead', list, {
+          before: () => (++asked === 2 ? { do: 'wait', forUs: 40 * MS } : PASS),
+        }),
       ],
     );
     expect(received).toEqual(['1 call 1 attempt 1', '46 call 1 attempt 2']);
@@ -92,7 +94,7 @@ describe('attempts', () => {
       onCancel: ({ id, nowUs }, _state, { attempt }) => got.push(`${nowUs / MS} ${id} given up ${attempt}`),
     });
     const list: string[] = [];
-    const hedge = scripted('hedge', list, {
+    const hedge = scriptedPolicy('hedge', list, {
       before: (_ctx, _state, { attempt }) =>
         attempt < 4
           ? { do: 'pass', hedgeAfterUs: 10 * MS, tellsCallee: true }
@@ -118,7 +120,7 @@ describe('attempts', () => {
 
   it('[K-C8] the earliest limit gives up, and is named; the callee goes on', () => {
     const limit = (id: PolicyStage, ms: number, list: string[]) =>
-      scripted(id, list, { before: () => ({ do: 'pass', giveUpAfterUs: ms * MS }) });
+      scriptedPolicy(id, list, { before: () => ({ do: 'pass', giveUpAfterUs: ms * MS }) });
     const { outcomes, sim } = runCalls(
       [[0, (ctx) => call(ctx, { ends: 'completed', tookMs: 50 })]],
       (list) => [limit('deadline', 20, list), limit('hedge', 10, list), limit('timeout', 10, list)],
@@ -129,14 +131,14 @@ describe('attempts', () => {
 
   it('[K-C8] a deadline is what is left of it for every attempt', () => {
     const deadline = (list: string[]) =>
-      scripted('deadline', list, {
+      scriptedPolicy('deadline', list, {
         before: (ctx, _state, attempt) => {
           const leftUs = attempt.startedAtUs + 50 * MS - ctx.nowUs;
           return leftUs > 0 ? { do: 'pass', giveUpAfterUs: leftUs } : { do: 'refuse', status: 'timedOut' };
         },
       });
     const timeout = (list: string[]) =>
-      scripted('timeout', list, { before: () => ({ do: 'pass', giveUpAfterUs: 20 * MS }) });
+      scriptedPolicy('timeout', list, { before: () => ({ do: 'pass', giveUpAfterUs: 20 * MS }) });
     const { outcomes, received } = runCalls([[0, (ctx) => call(ctx, { ends: 'never' })]], (list) => [
       timeout(list),
       retry(list, [2, 2]),
@@ -155,7 +157,7 @@ describe('attempts', () => {
   it('[K-L7] limits go by the clock of the caller', () => {
     const { outcomes } = runCalls(
       [[2, (ctx) => call(ctx, { ends: 'never' })]],
-      (list) => [scripted('timeout', list, { before: () => ({ do: 'pass', giveUpAfterUs: 20 * MS }) })],
+      (list) => [scriptedPolicy('timeout', list, { before: () => ({ do: 'pass', giveUpAfterUs: 20 * MS }) })],
       { inputs: [at(6, 'drift', 'a', 2)] },
     );
     expect(outcomes).toEqual(['14 timedOut by timeout after 1 in 12']);
@@ -165,15 +167,15 @@ describe('attempts', () => {
 describe('limits of the whole call', () => {
   const endsByUs = 20 * MS;
   const whole = (notes: string[], more: Partial<PolicyKind> = {}): AnyPolicyKind =>
-    scripted('deadline', notes, {
+    scriptedPolicy('deadline', notes, {
       before: ({ nowUs }) =>
         nowUs < endsByUs ? { do: 'pass', endsByUs } : { do: 'refuse', status: 'timedOut' },
       ...more,
     });
-  const never: Moment = [5, (ctx) => call(ctx, { ends: 'never' })];
+  const never: PlannedAction = [5, (ctx) => call(ctx, { ends: 'never' })];
 
   it('[K-C11] ends the attempt that is out, in the name of its policy', () => {
-    const { outcomes } = runCalls([never], (notes) => [whole(notes), scripted('timeout', notes)]);
+    const { outcomes } = runCalls([never], (notes) => [whole(notes), scriptedPolicy('timeout', notes)]);
     expect(outcomes).toEqual(['20 timedOut by deadline after 1 in 15']);
   });
 
@@ -183,14 +185,14 @@ describe('limits of the whole call', () => {
       [never],
       (notes) => [
         whole(notes),
-        scripted('retry', notes, {
+        scriptedPolicy('retry', notes, {
           before: (_ctx, _state, attempt) => {
             limits.push(attempt.endsByUs / MS);
             return PASS;
           },
           after: (ctx) => (ctx.nowUs < 15 * MS ? MS : null),
         }),
-        scripted('timeout', notes, { before: () => ({ do: 'pass', giveUpAfterUs: 8 * MS }) }),
+        scriptedPolicy('timeout', notes, { before: () => ({ do: 'pass', giveUpAfterUs: 8 * MS }) }),
       ],
       {
         onOutcome: (_ctx, { by }) => {
@@ -206,7 +208,7 @@ describe('limits of the whole call', () => {
   it('[K-C5] [K-C11] ends a wait for a turn', () => {
     const { outcomes } = runCalls([never], (notes) => [
       whole(notes),
-      scripted('rate-limit', notes, { before: () => ({ do: 'wait', forUs: 100 * MS }) }),
+      scriptedPolicy('rate-limit', notes, { before: () => ({ do: 'wait', forUs: 100 * MS }) }),
     ]);
     expect(outcomes).toEqual(['20 timedOut by deadline after 1 in 15']);
   });
@@ -214,14 +216,16 @@ describe('limits of the whole call', () => {
 
 describe('telling the callee', () => {
   const tells = (notes: string[]): AnyPolicyKind =>
-    scripted('timeout', notes, { before: () => ({ do: 'pass', giveUpAfterUs: 8 * MS, tellsCallee: true }) });
+    scriptedPolicy('timeout', notes, {
+      before: () => ({ do: 'pass', giveUpAfterUs: 8 * MS, tellsCallee: true }),
+    });
 
   it('[K-C8] only where a policy wants it, and it is no request', () => {
     const run = (told: boolean) =>
       runCalls([[0, (ctx) => call(ctx, { ends: 'never' })]], (notes) => [
         told
           ? tells(notes)
-          : scripted('timeout', notes, { before: () => ({ do: 'pass', giveUpAfterUs: 8 * MS }) }),
+          : scriptedPolicy('timeout', notes, { before: () => ({ do: 'pass', giveUpAfterUs: 8 * MS }) }),
       ]);
     expect(run(false).received).toEqual(['1 call 1 attempt 1']);
     const { received, sim } = run(true);
@@ -231,7 +235,7 @@ describe('telling the callee', () => {
 
   it('[K-C8] also of what is cancelled: the other copy of a hedge, or a call given up by its maker', () => {
     const hedged = runCalls([[0, (ctx) => call(ctx, { ends: 'completed', tookMs: 4 })]], (notes) => [
-      scripted('hedge', notes, {
+      scriptedPolicy('hedge', notes, {
         before: (_ctx, _state, { attempt }) =>
           attempt === 1 ? { do: 'pass', hedgeAfterUs: 3 * MS, tellsCallee: true } : PASS,
       }),

@@ -4,7 +4,7 @@ import { copyPlain, type Plain, type Shared } from './plain';
 import { NO_EVENT, type EventHandle } from './queue';
 
 /** The immutable part of a call: the request body, which all its messages share, and the caller's own `data`. */
-export interface Asked extends Shared {
+export interface CallPayload extends Shared {
   readonly body: Plain;
   readonly data: Plain;
   /** Alternative targets: later attempts go to them in turn. */
@@ -20,7 +20,7 @@ export interface Call {
   id: number;
   to: NodeId;
   type: string;
-  asked: Asked;
+  payload: CallPayload;
   data: Plain;
   startedAtUs: number;
   /** The deadline of the call, and that of the incoming request that it serves; Infinity for none. */
@@ -53,7 +53,7 @@ export interface Attempt {
   number: number;
   atUs: number;
   /** The innermost policy that let the attempt pass. */
-  passed: Passed | null;
+  passed: PassedPolicy | null;
   /** The pending event that ends the attempt (a timeout or a rejection), and the policy that set the timeout. */
   giveUp: EventHandle;
   givenUpBy: string;
@@ -67,10 +67,10 @@ export interface Attempt {
  * A policy that let an attempt pass, with the number (`memo`) that it wants back when the attempt ends. A linked list
  * from the innermost policy outwards, which attempts with equal memos share.
  */
-export interface Passed extends Shared {
+export interface PassedPolicy extends Shared {
   readonly id: string;
   readonly memo: number;
-  readonly outer: Passed | null;
+  readonly outer: PassedPolicy | null;
 }
 
 /** The memo that a policy attached to an attempt; null when the policy did not let it pass. */
@@ -81,7 +81,7 @@ export function memoOf(attempt: Readonly<Pick<Attempt, 'passed'>>, policy: strin
 }
 
 /** The payload of a call record that is not in use. */
-export const NOTHING_ASKED: Asked = {
+export const EMPTY_PAYLOAD: CallPayload = {
   $shared: true,
   body: null,
   data: null,
@@ -96,7 +96,7 @@ export function createCall(slot: number): Call {
     id: 0,
     to: '',
     type: '',
-    asked: NOTHING_ASKED,
+    payload: EMPTY_PAYLOAD,
     data: null,
     startedAtUs: 0,
     endsByUs: Infinity,
@@ -122,7 +122,7 @@ export function copyCall(call: Call): Call {
     id: call.id,
     to: call.to,
     type: call.type,
-    asked: call.asked,
+    payload: call.payload,
     data: copyPlain(call.data),
     startedAtUs: call.startedAtUs,
     endsByUs: call.endsByUs,

@@ -2,13 +2,13 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Context } from './contract';
 import type { CallEnd } from './message';
-import { PASS, POLICY_ORDER, REFUSE, type Before, type PolicyStage } from './policy';
+import { PASS, POLICY_ORDER, REJECT, type PolicyDecision, type PolicyStage } from './policy';
 import { pendingCount } from './queue';
-import { call, runCalls, scripted } from './testing/calling';
+import { call, runCalls, scriptedPolicy } from './testing/calling';
 import { conservationProblems, counted } from './testing/conservation';
-import { at, during, MS, nodeIn, type Moment } from './testing/tiny';
+import { at, during, MS, nodeIn, type PlannedAction } from './testing/tiny';
 
-const DAYS: Before = { do: 'pass', giveUpAfterUs: 9e9 };
+const DAYS: PolicyDecision = { do: 'pass', giveUpAfterUs: 9e9 };
 
 describe('outcomes', () => {
   it('[K-C1] [K-C2] one for each call, whatever becomes of it, and never within the call', () => {
@@ -28,7 +28,7 @@ describe('outcomes', () => {
         const made: number[] = [];
         const ended: CallEnd[] = [];
         let inside = false;
-        const plan = calls.map(([ms, asked]): Moment => [
+        const plan = calls.map(([ms, asked]): PlannedAction => [
           ms,
           (ctx) => {
             inside = true;
@@ -38,7 +38,9 @@ describe('outcomes', () => {
         ]);
         const { sim, outcomes } = runCalls(
           plan,
-          (notes) => [scripted('timeout', notes, { before: () => ({ do: 'pass', giveUpAfterUs: 20 * MS }) })],
+          (notes) => [
+            scriptedPolicy('timeout', notes, { before: () => ({ do: 'pass', giveUpAfterUs: 20 * MS }) }),
+          ],
           {
             inputs,
             onOutcome: (_ctx, end) => {
@@ -65,14 +67,16 @@ describe('outcomes', () => {
         [0, (ctx) => call(ctx, { ends: 'completed', tookMs: 40 })],
         [10, (ctx) => call(ctx, { ends: 'completed', times: 3 })],
       ],
-      (notes) => [scripted('timeout', notes, { before: () => ({ do: 'pass', giveUpAfterUs: 30 * MS }) })],
+      (notes) => [
+        scriptedPolicy('timeout', notes, { before: () => ({ do: 'pass', giveUpAfterUs: 30 * MS }) }),
+      ],
     );
     expect(received).toEqual(['1 call 1 attempt 1', '11 call 2 attempt 1']);
     expect(outcomes).toEqual(['13 completed after 1 in 3', '30 timedOut by timeout after 1 in 30']);
   });
 
   it('[K-C2] an answer to a message that was no call means nothing', () => {
-    const plan: Moment[] = [
+    const plan: PlannedAction[] = [
       [0, (ctx) => call(ctx, { ends: 'completed' })],
       [
         5,
@@ -106,7 +110,7 @@ describe('outcomes', () => {
 
   it('[K-C1] cancelling gives the outcome at once; the answer is let go', () => {
     const order: string[] = [];
-    const plan: Moment[] = [
+    const plan: PlannedAction[] = [
       [0, (ctx) => call(ctx, { ends: 'completed', tookMs: 20 })],
       [
         10,
@@ -121,7 +125,7 @@ describe('outcomes', () => {
     ];
     const { outcomes, notes } = runCalls(
       plan,
-      (list) => [scripted('timeout', list), scripted('bulkhead', list)],
+      (list) => [scriptedPolicy('timeout', list), scriptedPolicy('bulkhead', list)],
       {
         onOutcome: () => order.push('outcome'),
       },
@@ -134,7 +138,7 @@ describe('outcomes', () => {
 
 describe('the order of policies', () => {
   it('[K-C4] a call that is refused and cancelled at once ends once, and its refusal does not happen', () => {
-    const plan: Moment[] = [
+    const plan: PlannedAction[] = [
       [
         0,
         (ctx) => {
@@ -143,19 +147,19 @@ describe('the order of policies', () => {
       ],
     ];
     const { outcomes, sim } = runCalls(plan, (list) => [
-      scripted('rate-limit', list, { before: () => REFUSE }),
+      scriptedPolicy('rate-limit', list, { before: () => REJECT }),
     ]);
     expect([outcomes, sim.world.events]).toEqual([['0 cancelled after 1 in 0'], 1]);
   });
 
   it('[K-C13] a call to nobody fails a millisecond later, and no policy is asked', () => {
     const callees: string[] = [];
-    const plan: Moment[] = [
+    const plan: PlannedAction[] = [
       [0, (ctx) => call(ctx, { ends: 'completed' })],
       [10, (ctx) => ctx.call('', 'ask', null, { policies: 'p' })],
       [20, (ctx) => call(ctx, { ends: 'completed' })],
     ];
-    const { notes, outcomes, received } = runCalls(plan, (list) => [scripted('retry', list)], {
+    const { notes, outcomes, received } = runCalls(plan, (list) => [scriptedPolicy('retry', list)], {
       onOutcome: (_ctx, end) => callees.push(end.to),
     });
     expect(outcomes).toEqual([
@@ -172,7 +176,7 @@ describe('the order of policies', () => {
     fc.assert(
       fc.property(fc.shuffledSubarray([...POLICY_ORDER]), (ids) => {
         const { notes } = runCalls([[0, (ctx) => call(ctx, { ends: 'completed' })]], (list) =>
-          ids.map((id) => scripted(id, list)),
+          ids.map((id) => scriptedPolicy(id, list)),
         );
         const sorted = POLICY_ORDER.filter((id) => ids.includes(id));
         expect(notes).toEqual([
@@ -186,14 +190,14 @@ describe('the order of policies', () => {
   it('[K-C3] what a policy noted comes back to it', () => {
     const memos: number[] = [];
     const noting = (id: PolicyStage, memo: number, list: string[]) =>
-      scripted(id, list, {
+      scriptedPolicy(id, list, {
         before: () => ({ do: 'pass', memo }),
         after: (_ctx, _state, attempt) => (memos.push(attempt.memo), null),
       });
     runCalls([[0, (ctx) => call(ctx, { ends: 'failed' })]], (list) => [
       noting('retry', 7, list),
       noting('bulkhead', 9, list),
-      scripted('timeout', list),
+      scriptedPolicy('timeout', list),
     ]);
     expect(memos).toEqual([9, 7]);
   });
@@ -202,9 +206,9 @@ describe('the order of policies', () => {
     const { notes, outcomes, received, sim } = runCalls(
       [[0, (ctx) => call(ctx, { ends: 'completed' })]],
       (list) => [
-        scripted('hedge', list),
-        scripted('rate-limit', list, { before: () => REFUSE }),
-        scripted('timeout', list),
+        scriptedPolicy('hedge', list),
+        scriptedPolicy('rate-limit', list, { before: () => REJECT }),
+        scriptedPolicy('timeout', list),
       ],
     );
     expect(notes).toEqual(['0 hedge before 1', '0 rate-limit before 1', '0 hedge after 1 rejected']);
@@ -217,8 +221,10 @@ describe('the order of policies', () => {
     const { notes, outcomes, received } = runCalls(
       [[0, (ctx) => call(ctx, { ends: 'completed' })]],
       (list) => [
-        scripted('retry', list),
-        scripted('bulkhead', list, { before: () => (waits-- > 0 ? { do: 'wait', forUs: 10 * MS } : PASS) }),
+        scriptedPolicy('retry', list),
+        scriptedPolicy('bulkhead', list, {
+          before: () => (waits-- > 0 ? { do: 'wait', forUs: 10 * MS } : PASS),
+        }),
       ],
     );
     const asked = (ms: number): string[] => [`${ms} retry before 1`, `${ms} bulkhead before 1`];
@@ -235,7 +241,7 @@ describe('the order of policies', () => {
   });
 
   it('[K-C5] a call that waits can be cancelled, and is not made any more', () => {
-    const plan: Moment[] = [
+    const plan: PlannedAction[] = [
       [0, (ctx) => call(ctx, { ends: 'completed' })],
       [
         5,
@@ -245,7 +251,7 @@ describe('the order of policies', () => {
       ],
     ];
     const { outcomes, received, sim } = runCalls(plan, (list) => [
-      scripted('bulkhead', list, { before: () => ({ do: 'wait', forUs: 10 * MS }) }),
+      scriptedPolicy('bulkhead', list, { before: () => ({ do: 'wait', forUs: 10 * MS }) }),
     ]);
     expect([outcomes, received]).toEqual([['5 cancelled after 0 in 5'], []]);
     expect([pendingCount(sim.world.queue), sim.world.events]).toEqual([0, 2]);
@@ -263,11 +269,11 @@ describe('change and crash', () => {
   it('[K-C9] a policy that stays keeps its state; one that goes is told nothing more', () => {
     const states: unknown[] = [];
     const counting = (list: string[]) =>
-      scripted('bulkhead', list, {
+      scriptedPolicy('bulkhead', list, {
         init: () => ({ seen: 0 }),
         before: (_ctx, state) => (states.push(++(state as { seen: number }).seen), PASS),
       });
-    const plan: Moment[] = [
+    const plan: PlannedAction[] = [
       [0, (ctx) => call(ctx, { ends: 'completed', tookMs: 20 })],
       [
         10,
@@ -292,7 +298,7 @@ describe('change and crash', () => {
     ];
     const { notes, outcomes } = runCalls(
       plan,
-      (list) => [counting(list), scripted('retry', list), scripted('timeout', list)],
+      (list) => [counting(list), scriptedPolicy('retry', list), scriptedPolicy('timeout', list)],
       { uses: ['bulkhead', 'retry'] },
     );
     expect(states).toEqual([1, 2, 1]);
@@ -305,7 +311,7 @@ describe('change and crash', () => {
   });
 
   it('[K-C9] new policies judge the attempts still to come', () => {
-    const plan: Moment[] = [
+    const plan: PlannedAction[] = [
       [0, (ctx) => call(ctx, { ends: 'failed' })],
       [
         10,
@@ -317,8 +323,8 @@ describe('change and crash', () => {
     const { outcomes } = runCalls(
       plan,
       (list) => [
-        scripted('retry', list, { after: () => 20 * MS }),
-        scripted('bulkhead', list, { before: () => REFUSE }),
+        scriptedPolicy('retry', list, { after: () => 20 * MS }),
+        scriptedPolicy('bulkhead', list, { before: () => REJECT }),
       ],
       { uses: ['retry'] },
     );
@@ -328,11 +334,11 @@ describe('change and crash', () => {
   it('[K-C9] the timers of a policy that goes are cancelled, and no others', () => {
     const rings: string[] = [];
     const ringing = (id: PolicyStage, list: string[]) =>
-      scripted(id, list, {
+      scriptedPolicy(id, list, {
         init: (ctx) => ({ bell: ctx.setTimer('bell', 20 * MS) }),
         onTimer: (ctx, _state, name) => rings.push(`${ctx.nowUs / MS} ${id} ${name}`),
       });
-    const plan: Moment[] = [
+    const plan: PlannedAction[] = [
       [
         10,
         (ctx) => {
@@ -346,10 +352,10 @@ describe('change and crash', () => {
   });
 
   it('[K-C10] a crash forgets the calls: their answers and limits mean nothing to the node that comes back', () => {
-    const plan: Moment[] = [[0, (ctx) => call(ctx, { ends: 'completed', tookMs: 30 })]];
+    const plan: PlannedAction[] = [[0, (ctx) => call(ctx, { ends: 'completed', tookMs: 30 })]];
     const { outcomes, received, notes } = runCalls(
       plan,
-      (list) => [scripted('timeout', list, { before: () => DAYS })],
+      (list) => [scriptedPolicy('timeout', list, { before: () => DAYS })],
       { inputs: [during(5, 15, 'crash', 'a')] },
     );
     expect(received).toEqual(['1 call 1 attempt 1', '16 call 2 attempt 1']);

@@ -8,14 +8,14 @@ import { CANCEL, isGood, type Message, type NodeId, type Status } from './messag
 import { DEFAULT_BYTES, transmit } from './network';
 import type { Plain } from './plain';
 import { findPolicy, policyKind } from './policies';
-import type { Before } from './policy';
+import type { PolicyDecision } from './policy';
 import { cancelEvent, NO_EVENT } from './queue';
 import { EVENT, type CallTimer } from './events';
 import { isForeignReply } from './expects';
 import type { Simulation } from './simulation';
-import { hearFrom, markDead } from './skipping';
-import { aim, failOverUs, NOBODY_US, targetIndex, targetOf } from './targets';
-import { createCall, NOTHING_ASKED, type Attempt, type Call } from './call-record';
+import { updateLiveness, markDead } from './dead-peers';
+import { resolveTarget, failOverUs, UNREACHABLE_US, targetIndex, targetOf } from './targets';
+import { createCall, EMPTY_PAYLOAD, type Attempt, type Call } from './call-record';
 import { findCall, type PolicyState, type SimNode } from './world';
 
 /** Starts a call. @returns its id, never 0 */
@@ -27,8 +27,8 @@ export function startCall(
   body: Plain,
   options: CallOptions | undefined,
 ): number {
-  const call = takeCall(node);
-  const toSomebody = aim(sim, node, call, to, body, options);
+  const call = allocateCall(node);
+  const isReachable = resolveTarget(sim, node, call, to, body, options);
   call.id = ++node.callsMade;
   call.type = type;
   call.startedAtUs = sim.world.nowUs;
@@ -40,16 +40,16 @@ export function startCall(
     call.key = '';
     call.control = false;
   } else {
-    call.bytes = options.bytes ?? (type === 'write' ? call.asked.sizes?.write : undefined) ?? DEFAULT_BYTES;
+    call.bytes = options.bytes ?? (type === 'write' ? call.payload.sizes?.write : undefined) ?? DEFAULT_BYTES;
     call.request = options.serving?.request ?? options.request ?? 0;
-    call.servedByUs = limitOf(options.serving);
+    call.servedByUs = deadlineOf(options.serving);
     call.key = options.policies ?? '';
     call.control = options.control === true;
   }
   call.attempts = 0;
   const { id } = call;
   const policies = policiesOf(node, call);
-  if (!toSomebody) failForNobody(sim, node, call);
+  if (!isReachable) failUnreachable(sim, node, call);
   else if (policies.length === 0) {
     // A call that starts without policies keeps no records of attempts. Policies that the node declares later do not
     // apply to it.
@@ -57,7 +57,7 @@ export function startCall(
     call.attempts = 1;
     sendAttempt(sim, node, call, 1, 0);
   } else {
-    tryOnce(sim, node, call, policies);
+    startAttempt(sim, node, call, policies);
   }
   return id;
 }
@@ -66,19 +66,19 @@ export function startCall(
  * [K-C13] A call without a reachable target fails after a short delay. If it failed at once, a node that calls again
  * immediately would keep simulated time from advancing.
  */
-function failForNobody(sim: Simulation, node: SimNode, call: Call): void {
+function failUnreachable(sim: Simulation, node: SimNode, call: Call): void {
   const attempt = openAttempt(sim, call);
-  const atUs = sim.world.nowUs + NOBODY_US;
-  attempt.giveUp = later(sim, node, call, 'refused', atUs, attempt.number, '', 'failed');
+  const atUs = sim.world.nowUs + UNREACHABLE_US;
+  attempt.giveUp = setCallTimer(sim, node, call, 'refused', atUs, attempt.number, '', 'failed');
 }
 
 /** The deadline of the incoming request that a call serves; Infinity for none. */
-function limitOf(served: Message | undefined): number {
+function deadlineOf(served: Message | undefined): number {
   return served === undefined || served.deadlineUs === 0 ? Infinity : served.deadlineUs;
 }
 
 /** Returns a free call record. Records are reused to avoid allocations on the hottest path. */
-function takeCall(node: SimNode): Call {
+function allocateCall(node: SimNode): Call {
   const free = node.freeCalls.pop();
   if (free !== undefined) return node.calls[free];
   const call = createCall(node.calls.length);
@@ -93,14 +93,14 @@ function policiesOf(node: SimNode, { key }: Call): readonly PolicyState[] {
 }
 
 function sendAttempt(sim: Simulation, node: SimNode, call: Call, attempt: number, deadlineUs: number): void {
-  const { type, asked, id, slot, request, bytes } = call;
+  const { type, payload, id, slot, request, bytes } = call;
   const toIndex = targetIndex(sim, call, attempt);
   const role = call.control ? 'control' : 'request';
-  transmit(sim, node, toIndex, role, type, null, asked.body, id, slot, attempt, request, bytes, deadlineUs);
+  transmit(sim, node, toIndex, role, type, null, payload.body, id, slot, attempt, request, bytes, deadlineUs);
 }
 
 /** Records that a policy let an attempt pass. Most attempts pass as the previous one did, and share its list. */
-function notePassed(attempt: Attempt, policy: PolicyState, memo: number): void {
+function recordPassed(attempt: Attempt, policy: PolicyState, memo: number): void {
   const outer = attempt.passed;
   if (policy.passed?.memo !== memo || policy.passed.outer !== outer)
     policy.passed = { $shared: true, id: policy.id, memo, outer };
@@ -124,15 +124,15 @@ function openAttempt(sim: Simulation, call: Call): Attempt {
 }
 
 /** Consults every policy, outermost first, and sends the attempt if all let it pass. */
-function tryOnce(sim: Simulation, node: SimNode, call: Call, policies: readonly PolicyState[]): void {
+function startAttempt(sim: Simulation, node: SimNode, call: Call, policies: readonly PolicyState[]): void {
   const attempt = openAttempt(sim, call);
-  let giveUpAtUs = Infinity;
+  let timeoutAtUs = Infinity;
   let hedgeAfterUs = Infinity;
   for (const policy of policies) {
-    const verdict = before(sim, node, call, attempt, policy);
-    if (verdict.do === 'refuse') {
+    const decision = consultPolicy(sim, node, call, attempt, policy);
+    if (decision.do === 'refuse') {
       // The rejection is a separate event, so that `onOutcome` never runs inside the handler that made the call.
-      attempt.giveUp = later(
+      attempt.giveUp = setCallTimer(
         sim,
         node,
         call,
@@ -140,41 +140,52 @@ function tryOnce(sim: Simulation, node: SimNode, call: Call, policies: readonly 
         sim.world.nowUs,
         attempt.number,
         policy.id,
-        verdict.status,
+        decision.status,
       );
       return;
     }
-    if (verdict.do === 'wait') {
-      withdraw(sim, node, call, attempt);
-      const againUs = Math.min(ownTimeUs(sim, node, verdict.forUs), call.endsByUs);
-      call.next = later(sim, node, call, 'wait', Math.max(sim.world.nowUs, againUs), attempt.number);
+    if (decision.do === 'wait') {
+      withdrawAttempt(sim, node, call, attempt);
+      const waitEndUs = Math.min(dueTimeUs(sim, node, decision.forUs), call.endsByUs);
+      call.next = setCallTimer(sim, node, call, 'wait', Math.max(sim.world.nowUs, waitEndUs), attempt.number);
       return;
     }
-    notePassed(attempt, policy, verdict.memo ?? 0);
-    if (verdict.endsByUs !== undefined) call.endsByUs = verdict.endsByUs;
-    const atUs = limitUs(sim, node, verdict);
-    if (atUs < giveUpAtUs) {
-      giveUpAtUs = atUs;
+    recordPassed(attempt, policy, decision.memo ?? 0);
+    if (decision.endsByUs !== undefined) call.endsByUs = decision.endsByUs;
+    const atUs = attemptDeadlineUs(sim, node, decision);
+    if (atUs < timeoutAtUs) {
+      timeoutAtUs = atUs;
       attempt.givenUpBy = policy.id;
     }
-    if (verdict.tellsCallee === true) attempt.tellsCallee = true;
-    if (verdict.hedgeAfterUs !== undefined) hedgeAfterUs = verdict.hedgeAfterUs;
+    if (decision.tellsCallee === true) attempt.tellsCallee = true;
+    if (decision.hedgeAfterUs !== undefined) hedgeAfterUs = decision.hedgeAfterUs;
   }
-  const limited = giveUpAtUs < Infinity;
-  if (limited) attempt.giveUp = later(sim, node, call, 'giveUp', giveUpAtUs, attempt.number);
+  const limited = timeoutAtUs < Infinity;
+  if (limited) attempt.giveUp = setCallTimer(sim, node, call, 'giveUp', timeoutAtUs, attempt.number);
   if (hedgeAfterUs < Infinity)
-    attempt.hedge = later(sim, node, call, 'hedge', ownTimeUs(sim, node, hedgeAfterUs), attempt.number);
-  sendAttempt(sim, node, call, attempt.number, limited ? giveUpAtUs : 0);
+    attempt.hedge = setCallTimer(
+      sim,
+      node,
+      call,
+      'hedge',
+      dueTimeUs(sim, node, hedgeAfterUs),
+      attempt.number,
+    );
+  sendAttempt(sim, node, call, attempt.number, limited ? timeoutAtUs : 0);
 }
 
 /** The time at which an attempt times out, according to one policy's decision. */
-function limitUs(sim: Simulation, node: SimNode, verdict: Extract<Before, { do: 'pass' }>): number {
-  const { giveUpAfterUs, endsByUs = Infinity } = verdict;
-  return giveUpAfterUs === undefined ? endsByUs : Math.min(ownTimeUs(sim, node, giveUpAfterUs), endsByUs);
+function attemptDeadlineUs(
+  sim: Simulation,
+  node: SimNode,
+  decision: Extract<PolicyDecision, { do: 'pass' }>,
+): number {
+  const { giveUpAfterUs, endsByUs = Infinity } = decision;
+  return giveUpAfterUs === undefined ? endsByUs : Math.min(dueTimeUs(sim, node, giveUpAfterUs), endsByUs);
 }
 
 /** Removes an attempt from the open attempts of its call. */
-function close({ open }: Call, attempt: Attempt): void {
+function removeOpenAttempt({ open }: Call, attempt: Attempt): void {
   // `splice` makes a new list, and most calls have one open attempt.
   if (open.length === 1) open.pop();
   else open.splice(open.indexOf(attempt), 1);
@@ -187,9 +198,9 @@ function findAttempt({ open }: Call, number: number): Attempt | undefined {
 }
 
 /** Undoes an attempt that a policy delays. The policies that already let it pass see it as cancelled. */
-function withdraw(sim: Simulation, node: SimNode, call: Call, attempt: Attempt): void {
-  reportPassed(sim, node, call, attempt, 'cancelled');
-  close(call, attempt);
+function withdrawAttempt(sim: Simulation, node: SimNode, call: Call, attempt: Attempt): void {
+  notifyPolicies(sim, node, call, attempt, 'cancelled');
+  removeOpenAttempt(call, attempt);
   call.attempts--;
 }
 
@@ -197,7 +208,7 @@ function withdraw(sim: Simulation, node: SimNode, call: Call, attempt: Attempt):
  * Reports how an attempt ended to the policies that let it pass, innermost first, unless they have been removed.
  * @returns the retry delay in microseconds, from the outermost policy that wants a retry; null for none
  */
-function reportPassed(
+function notifyPolicies(
   sim: Simulation,
   node: SimNode,
   call: Call,
@@ -210,18 +221,18 @@ function reportPassed(
     const policy = after && findPolicy(node, call.key, passed.id);
     if (!policy) continue;
     const context = sim.policyContext.for(node, call.key, policy);
-    const again = after(context, policy.state, attemptView(call, attempt, passed.memo), status);
-    if (again !== null) retryAfterUs = again;
+    const delayUs = after(context, policy.state, attemptView(call, attempt, passed.memo), status);
+    if (delayUs !== null) retryAfterUs = delayUs;
   }
   return retryAfterUs;
 }
 
 /** The simulation time at which the node's own clock will have advanced by this delay. */
-function ownTimeUs(sim: Simulation, node: SimNode, delayUs: number): number {
+function dueTimeUs(sim: Simulation, node: SimNode, delayUs: number): number {
   return sim.world.nowUs + Math.max(0, Math.round(delayUs / node.clockRate));
 }
 
-function later(
+function setCallTimer(
   sim: Simulation,
   node: SimNode,
   call: Call,
@@ -236,20 +247,26 @@ function later(
   return sim.schedule(atUs, EVENT.call, node.index, call.id, payload);
 }
 
-function before(sim: Simulation, node: SimNode, call: Call, attempt: Attempt, policy: PolicyState): Before {
+function consultPolicy(
+  sim: Simulation,
+  node: SimNode,
+  call: Call,
+  attempt: Attempt,
+  policy: PolicyState,
+): PolicyDecision {
   const context = sim.policyContext.for(node, call.key, policy);
   return policyKind(sim, policy.id).before(context, policy.state, attemptView(call, attempt, 0));
 }
 
 /** Handles a response. It is ignored when its call or attempt has already ended. */
 export function onReply(sim: Simulation, node: SimNode, message: Message): void {
-  if (node.dead !== null) hearFrom(node, message);
+  if (node.dead !== null) updateLiveness(node, message);
   const call = findCall(node, message.callSlot, message.call);
   if (call === null) return;
   const isForeign = isForeignReply(sim.handlers[node.index].expects, message);
   const body = isForeign ? null : message.body;
-  const told = message.status ?? 'completed';
-  const status = isForeign && isGood(told) ? 'failed' : told;
+  const reportedStatus = message.status ?? 'completed';
+  const status = isForeign && isGood(reportedStatus) ? 'failed' : reportedStatus;
   const by = message.connection ?? '';
   if (call.key === '') {
     endCall(sim, node, call, status, body, by);
@@ -271,12 +288,12 @@ function endAttempt(
 ): void {
   cancelEvent(sim.world.queue, attempt.giveUp);
   cancelEvent(sim.world.queue, attempt.hedge);
-  close(call, attempt);
+  removeOpenAttempt(call, attempt);
   const retryAfterUs =
-    reportPassed(sim, node, call, attempt, status) ?? failOverUs(sim, call, attempt, status, by);
+    notifyPolicies(sim, node, call, attempt, status) ?? failOverUs(sim, call, attempt, status, by);
   if (!isGood(status) && (call.open.length > 0 || call.next !== NO_EVENT)) return;
   if (!isGood(status) && retryAfterUs !== null) {
-    call.next = later(sim, node, call, 'retry', ownTimeUs(sim, node, retryAfterUs), attempt.number);
+    call.next = setCallTimer(sim, node, call, 'retry', dueTimeUs(sim, node, retryAfterUs), attempt.number);
     return;
   }
   if (call.open.length > 0) for (const other of call.open.slice()) cancelAttempt(sim, node, call, other);
@@ -308,7 +325,7 @@ function cancelAttempt(sim: Simulation, node: SimNode, call: Call, attempt: Atte
   cancelEvent(sim.world.queue, attempt.giveUp);
   cancelEvent(sim.world.queue, attempt.hedge);
   notifyCallee(sim, node, call, attempt);
-  reportPassed(sim, node, call, attempt, 'cancelled');
+  notifyPolicies(sim, node, call, attempt, 'cancelled');
 }
 
 /** Cancels a call. With `isSilent`, the callee is also marked as dead, as after a timeout. */
@@ -326,11 +343,11 @@ function endCall(sim: Simulation, node: SimNode, call: Call, status: Status, bod
   cancelEvent(sim.world.queue, call.next);
   call.next = NO_EVENT;
   call.status = status;
-  call.data = call.asked.data;
+  call.data = call.payload.data;
   call.answer = body;
   call.by = by;
   sim.handlers[node.index].onOutcome(sim.enter(node), node.state, call);
-  call.asked = NOTHING_ASKED;
+  call.payload = EMPTY_PAYLOAD;
   call.data = call.answer = null;
   // The handler has read the record, so the record can be reused now.
   if (node.calls[call.slot] === call) node.freeCalls.push(call.slot);
@@ -357,6 +374,6 @@ export function onCallTimer(sim: Simulation, node: SimNode, id: number, timer: C
     if (attempt) endAttempt(sim, node, call, attempt, timer.name as Status, null, timer.policy);
   } else {
     if (timer.purpose !== 'hedge') call.next = NO_EVENT;
-    tryOnce(sim, node, call, policiesOf(node, call));
+    startAttempt(sim, node, call, policiesOf(node, call));
   }
 }

@@ -3,7 +3,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { lab } from '../labs/load-balancing/lab';
 import { buildModel } from '../scenario/build';
 import { builtIn } from '../scenario/parts';
-import { appendToLog, createLog, findImpurities, logItem, type AppendLog } from './plain';
+import { appendToLog, createLog, findNonPlainData, logItem, type AppendLog } from './plain';
 import type { ParamSpecs } from './params';
 import { Simulation } from './simulation';
 import { canonicalWorld } from './testing/canonical';
@@ -23,7 +23,7 @@ describe('copies of a world', () => {
         const sim = new Simulation(model);
         sim.setInputs(inputs);
         sim.advance(takenMs * MS);
-        expect(findImpurities(sim.world)).toEqual([]);
+        expect(findNonPlainData(sim.world)).toEqual([]);
         const copy = copyWorld(sim.world);
         const taken = canonicalWorld(copyWorld(copy));
         expect(canonicalWorld(sim.world)).toStrictEqual(taken);
@@ -94,7 +94,7 @@ describe('the load balancing scenario under faults', () => {
     sim.onRefusal = (_input, sentence) => refused.push(sentence);
     for (let ms = 0; ms <= 16_000; ms += 250) {
       sim.advance(ms * MS);
-      expect(findImpurities(sim.world)).toEqual([]);
+      expect(findNonPlainData(sim.world)).toEqual([]);
       expect(conservationProblems(sim)).toEqual([]);
     }
     expect(refused).toEqual([]);

@@ -5,11 +5,11 @@
 import { cancelCall, startCall } from './calls';
 import type { CallOptions, Context, StateChange, PolicyUse } from './contract';
 import { sample, sampleZipf, type Distribution, type ZipfTable } from './distributions';
-import { startAnew } from './faults';
+import { restartProcess } from './faults';
 import { localTimeUs } from './lifecycle';
 import type { Message, NodeId, Status, Timer } from './message';
 import { observeValue, setGauge } from './metrics';
-import { recordChange } from './modes';
+import { createStateChange } from './state-change';
 import { answerBytes, DEFAULT_BYTES, transmit } from './network';
 import { kindOf, Observer } from './observer';
 import type { NameList } from './model';
@@ -22,8 +22,8 @@ import { nextBelow, nextUniform } from './random';
 import { countEnd, countLogicalEnd, countLogicalStart } from './requests';
 import { EVENT, eventMeta } from './events';
 import type { Simulation } from './simulation';
-import { skips } from './skipping';
-import { tell, type Wording } from './steps';
+import { shouldSkip } from './dead-peers';
+import { emitStep, type StepFormatter } from './steps';
 import { receiverIndex } from './targets';
 import { ENTRY, type NoteFacts } from './trace';
 import type { SimNode } from './world';
@@ -45,7 +45,7 @@ export class NodeContext implements Context {
   }
 
   /** Called when another world is restored, whose streams may have other offsets. */
-  forgetStreams(): void {
+  clearStreamCache(): void {
     for (const streams of this.streams) {
       streams.names.length = 0;
       streams.numbers.length = 0;
@@ -70,8 +70,8 @@ export class NodeContext implements Context {
   get trafficFactor(): number {
     return this.node.trafficFactor;
   }
-  get isHeard(): boolean {
-    return this.sim.heard !== null;
+  get isStepping(): boolean {
+    return this.sim.stepLog !== null;
   }
   get isRecorded(): boolean {
     return this.sim.recorder !== null;
@@ -207,19 +207,19 @@ export class NodeContext implements Context {
   }
 
   shutDown(id: NodeId): number {
-    const { sim, node: own } = this;
+    const { sim, node: caller } = this;
     const node = sim.node(id);
     if (!this.isRunning(id)) return 0;
     sim.touched[node.index]++;
     const us = sim.kindOf(node).onShutDown?.(sim.enter(node), node.state) ?? 0;
-    sim.enter(own);
+    sim.enter(caller);
     return us;
   }
 
   restart(node: NodeId): void {
     const { sim, id } = this;
-    sim.afterwards(() => {
-      startAnew(sim, sim.node(node), id);
+    sim.defer(() => {
+      restartProcess(sim, sim.node(node), id);
     });
   }
 
@@ -251,7 +251,7 @@ export class NodeContext implements Context {
   }
 
   skips(node: NodeId): boolean {
-    return skips(this.sim, this.node, node);
+    return shouldSkip(this.sim, this.node, node);
   }
 
   policyState(key: string, id: string): unknown {
@@ -298,8 +298,8 @@ export class NodeContext implements Context {
     this.sim.log(this.node.index, text, facts);
   }
 
-  step<F>(say: Wording<F>, fact: F): void {
-    tell(this.sim, this.node.id, say, fact);
+  step<F>(format: StepFormatter<F>, fact: F): void {
+    emitStep(this.sim, this.node.id, format, fact);
   }
 
   stateChanged(): void {
@@ -308,14 +308,14 @@ export class NodeContext implements Context {
 
   changeState(change: Omit<StateChange, 'atUs' | 'epoch'>, machine = '', epoch?: number): StateChange {
     const { node, sim } = this;
-    const noted = sim.noteChange(node, machine, change, epoch);
-    if (machine !== '') return noted;
-    node.lastChange = noted;
+    const recorded = sim.traceChange(node, machine, change, epoch);
+    if (machine !== '') return recorded;
+    node.lastChange = recorded;
     if (change.from !== change.to) {
       node.mode = change.to;
       node.stateSinceUs = sim.world.nowUs;
     }
-    return recordChange(sim.world.nowUs, change, epoch);
+    return createStateChange(sim.world.nowUs, change, epoch);
   }
 
   private stream(purpose: string): number {

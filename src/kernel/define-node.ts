@@ -7,7 +7,7 @@ import type { Plain } from './plain';
 import type { Behaviour, Handler, Handlers, Trait } from './trait';
 
 type Disk<S> = 'durable' extends keyof S ? S['durable'] : undefined;
-type Joined = 'boot' | 'restart' | 'onTimer' | 'onWork' | 'detail' | keyof Behaviour<never, never>;
+type ComposedField = 'boot' | 'restart' | 'onTimer' | 'onWork' | 'detail' | keyof Behaviour<never, never>;
 type WithDefault = 'params' | 'onMessage' | 'summary' | 'inspect';
 
 /**
@@ -16,7 +16,7 @@ type WithDefault = 'params' | 'onMessage' | 'summary' | 'inspect';
  */
 export interface NodeSpec<P extends ParamSpecs, S, M extends Messages>
   extends
-    Omit<NodeKind<P, S, M>, Joined | WithDefault>,
+    Omit<NodeKind<P, S, M>, ComposedField | WithDefault>,
     Partial<Pick<NodeKind<P, S, M>, WithDefault>>,
     Behaviour<Context<P, M>, S> {
   /** Their `onStart` and `onParams` run in this order, before those of the kind itself. */
@@ -42,41 +42,46 @@ export function defineNode<const P extends ParamSpecs, S, M extends Messages = M
   const spec = typed as unknown as AnySpec;
   const { traits = [], steps } = spec;
   const all = [...traits, spec];
-  const isSource = lastOf(all, 'isSource');
+  const isSource = lastDefined(all, 'isSource');
   return {
     ...spec,
-    ...lifeOf(spec, all),
+    ...lifecycleHandlers(spec, all),
     isSource,
-    takes: lastOf(all, 'takes'),
-    params: under(spec.params, traits, ({ params }) => params),
-    groups: groupsOf(all),
-    metrics: under(spec.metrics, traits, ({ metrics }) => metrics),
+    takes: lastDefined(all, 'takes'),
+    params: mergeWithTraits(spec.params, traits, ({ params }) => params),
+    groups: mergeGroups(all),
+    metrics: mergeWithTraits(spec.metrics, traits, ({ metrics }) => metrics),
     policies: [...new Set(all.flatMap(({ policies = [] }) => policies))],
     roots: all.flatMap(({ roots = [] }) => roots),
-    steps: { ...steps, events: under(steps?.events, traits, ({ events }) => events) },
-    onMessage: claimed(spec, 'messages', 'type', spec.onMessage ?? (isSource ? ignore : failRequests)),
-    onOutcome: claimed(spec, 'outcomes', 'data', spec.onOutcome ?? ignore),
-    onTimer: byName(spec, all, 'timers'),
-    onWork: byName(spec, all, 'works'),
-    onProbe: lastOf(all, 'onProbe'),
-    summary: spec.summary ?? lastOf(traits, 'summary') ?? requestsSummary,
-    inspect: spec.inspect ?? ((state) => inspected(traits, state)),
-    detail: lastOf(traits, 'detail'),
+    steps: { ...steps, events: mergeWithTraits(steps?.events, traits, ({ events }) => events) },
+    onMessage: dispatchToTraits(
+      spec,
+      'messages',
+      'type',
+      spec.onMessage ?? (isSource ? ignore : failRequests),
+    ),
+    onOutcome: dispatchToTraits(spec, 'outcomes', 'data', spec.onOutcome ?? ignore),
+    onTimer: dispatchByName(spec, all, 'timers'),
+    onWork: dispatchByName(spec, all, 'works'),
+    onProbe: lastDefined(all, 'onProbe'),
+    summary: spec.summary ?? lastDefined(traits, 'summary') ?? requestsSummary,
+    inspect: spec.inspect ?? ((state) => inspectWithTraits(traits, state)),
+    detail: lastDefined(traits, 'detail'),
   };
 }
 
-function lifeOf(
+function lifecycleHandlers(
   spec: AnySpec,
   all: readonly AnyBehaviour[],
 ): Pick<NodeKind, 'boot' | 'restart' | 'onParams'> {
-  const calls = tableOf(spec, all, (one) => one.calls);
+  const calls = mergeUnique(spec, all, (one) => one.calls);
   const setPolicies = (ctx: Context): void => {
     for (const [key, usesOf] of calls) ctx.usePolicies(key, usesOf(ctx.params));
   };
-  const start = (ctx: Context, kept?: Plain): unknown => {
-    const isRestart = kept !== undefined;
+  const start = (ctx: Context, durable?: Plain): unknown => {
+    const isRestart = durable !== undefined;
     setPolicies(ctx);
-    const state = spec.state(ctx, (isRestart ? kept : spec.disk?.(ctx)) as undefined, isRestart);
+    const state = spec.state(ctx, (isRestart ? durable : spec.disk?.(ctx)) as undefined, isRestart);
     for (const { onStart } of all) onStart?.(ctx, state, isRestart);
     return state;
   };
@@ -90,19 +95,23 @@ function lifeOf(
   };
 }
 
-function lastOf<T, K extends keyof T>(all: readonly T[], field: K): T[K] | undefined {
+function lastDefined<T, K extends keyof T>(all: readonly T[], field: K): T[K] | undefined {
   return all.findLast((one) => one[field] !== undefined)?.[field];
 }
 
 type Table<T> = Readonly<Record<string, T>> | undefined;
 
 /** The traits' entries that the kind does not override, followed by the kind's own. */
-function under<T>(own: Table<T> = {}, traits: readonly AnyTrait[], of: (trait: AnyTrait) => Table<T>) {
-  const brought = traits.flatMap((trait) => Object.entries(of(trait) ?? {}));
-  return { ...Object.fromEntries(brought.filter(([name]) => !Object.hasOwn(own, name))), ...own };
+function mergeWithTraits<T>(
+  own: Table<T> = {},
+  traits: readonly AnyTrait[],
+  select: (trait: AnyTrait) => Table<T>,
+) {
+  const fromTraits = traits.flatMap((trait) => Object.entries(select(trait) ?? {}));
+  return { ...Object.fromEntries(fromTraits.filter(([name]) => !Object.hasOwn(own, name))), ...own };
 }
 
-function groupsOf(all: readonly AnyBehaviour[]): NodeKind['groups'] {
+function mergeGroups(all: readonly AnyBehaviour[]): NodeKind['groups'] {
   const joined = new Map<string, string[]>();
   for (const [title, names] of all.flatMap(({ groups = {} }) => Object.entries(groups)))
     joined.set(title, [...new Set([...(joined.get(title) ?? []), ...names])]);
@@ -110,9 +119,13 @@ function groupsOf(all: readonly AnyBehaviour[]): NodeKind['groups'] {
 }
 
 /** Merges tables by name. @throws Error when a name occurs twice */
-function tableOf<B, T>({ kind }: AnySpec, all: readonly B[], of: (one: B) => Table<T>): Map<string, T> {
+function mergeUnique<B, T>(
+  { kind }: AnySpec,
+  all: readonly B[],
+  select: (one: B) => Table<T>,
+): Map<string, T> {
   const table = new Map<string, T>();
-  for (const [name, entry] of all.flatMap((one) => Object.entries(of(one) ?? {}))) {
+  for (const [name, entry] of all.flatMap((one) => Object.entries(select(one) ?? {}))) {
     if (table.has(name)) throw new Error(`The kind ${kind} declares "${name}" twice: rename one of them.`);
     table.set(name, entry);
   }
@@ -120,13 +133,13 @@ function tableOf<B, T>({ kind }: AnySpec, all: readonly B[], of: (one: B) => Tab
 }
 
 /** A handler that passes an event to the trait that is registered for it, or else to the kind's own handler. */
-function claimed<E>(
+function dispatchToTraits<E>(
   spec: AnySpec,
   list: 'messages' | 'outcomes',
   field: keyof E,
   own: Handler<Context, unknown, E>,
 ): typeof own {
-  const table = tableOf(spec, spec.traits ?? [], (trait) => trait[list] as Handlers<Context, unknown, E>);
+  const table = mergeUnique(spec, spec.traits ?? [], (trait) => trait[list] as Handlers<Context, unknown, E>);
   if (table.size === 0) return own;
   return (ctx, state, event) => {
     const name = event[field];
@@ -134,12 +147,12 @@ function claimed<E>(
   };
 }
 
-function byName(
+function dispatchByName(
   spec: AnySpec,
   all: readonly AnyBehaviour[],
   list: 'timers' | 'works',
 ): Handler<Context, unknown, Named> {
-  const table = tableOf(spec, all, (one) => one[list]);
+  const table = mergeUnique(spec, all, (one) => one[list]);
   // A few names are found faster in a list than in a map.
   const [names, handlers] = [[...table.keys()], [...table.values()]];
   return (ctx, state, event) => {
@@ -157,8 +170,8 @@ export function requestsSummary(): NodeSummary {
   return { headline: { value, unit: '/s', help: 'requests answered per second' }, meters: [] };
 }
 
-function inspected(traits: readonly AnyTrait[], state: unknown): Plain {
-  return traits.reduce<Record<string, Plain>>((shown, { inspect }) => ({ ...shown, ...inspect?.(state) }), {
+function inspectWithTraits(traits: readonly AnyTrait[], state: unknown): Plain {
+  return traits.reduce<Record<string, Plain>>((fields, { inspect }) => ({ ...fields, ...inspect?.(state) }), {
     ...(state as object),
   });
 }

@@ -46,7 +46,7 @@ export type Question<M, T extends keyof M> = QuestionOf<M[T]>;
 type Body<B> = null extends B ? [body?: B, bytes?: number] : [body: B, bytes?: number];
 
 /** The response body for a message type and status. For an unknown message type it is any plain data. */
-type Back<M, T extends string, S extends Status> = string extends T
+type ResponseBody<M, T extends string, S extends Status> = string extends T
   ? Plain
   : T extends keyof M
     ? S extends Good
@@ -55,7 +55,7 @@ type Back<M, T extends string, S extends Status> = string extends T
     : null;
 
 /** The functions with which a node sends the messages of its protocol. */
-interface TypedTalk<M> {
+interface TypedMessaging<M> {
   /** Sends a one-way message. */
   send<T extends Notes<M>>(to: NodeId, type: T, ...note: Body<NoteOf<M[T]>>): void;
   /** Sends a request; `onOutcome` is called exactly once with its outcome. @returns the call's id, never 0. */
@@ -64,12 +64,12 @@ interface TypedTalk<M> {
   reply<T extends string, S extends Status>(
     message: Message<T>,
     status: S,
-    ...answer: Body<Back<M, T, S>>
+    ...answer: Body<ResponseBody<M, T, S>>
   ): void;
 }
 
 /** The same functions when the types of the messages are unknown. */
-interface PlainTalk {
+interface UntypedMessaging {
   send(to: NodeId, type: string, body?: Plain, bytes?: number): void;
   call(to: NodeId, type: string, body: Plain, options?: CallOptions): number;
   reply(message: Message, status: Status, body?: Plain, bytes?: number): void;
@@ -78,9 +78,9 @@ interface PlainTalk {
 declare const MESSAGES: unique symbol;
 
 /** The sending part of `Context`. The symbol exists only so that the compiler can infer `M` from a context. */
-export type Talk<M> = (string extends keyof M
-  ? PlainTalk
-  : Pick<TypedTalk<Outgoing<M>>, 'send' | 'call'> & Pick<TypedTalk<Incoming<M>>, 'reply'>) & {
+export type Messaging<M> = (string extends keyof M
+  ? UntypedMessaging
+  : Pick<TypedMessaging<Outgoing<M>>, 'send' | 'call'> & Pick<TypedMessaging<Incoming<M>>, 'reply'>) & {
   readonly [MESSAGES]?: M;
 };
 

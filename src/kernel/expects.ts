@@ -21,7 +21,7 @@ export interface Expects<M> {
 }
 
 /** Tells whether a body lacks the field that is expected of it. */
-export function lacks(body: Plain, field: string | undefined): boolean {
+export function lacksField(body: Plain, field: string | undefined): boolean {
   if (field === undefined) return false;
   return typeof body !== 'object' || body === null || Reflect.get(body, field) === undefined;
 }
@@ -32,5 +32,5 @@ export function isForeignReply(
   { type, status, body }: Message,
 ): boolean {
   if (expects === undefined || body === null) return false;
-  return lacks(body, (isGood(status ?? 'completed') ? expects.answers : expects.refusals)?.[type]);
+  return lacksField(body, (isGood(status ?? 'completed') ? expects.answers : expects.refusals)?.[type]);
 }

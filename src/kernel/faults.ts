@@ -16,14 +16,14 @@ import {
   setSlow,
   skewClock,
 } from './lifecycle';
-import { findInFlight, meddle } from './network';
-import { combinationProblem, heldValue, type ParamValue } from './params';
+import { findInFlight, applyMessageAction } from './network';
+import { combinationProblem, coerceValue, type ParamValue } from './params';
 import type { Simulation } from './simulation';
-import { firstApart } from './talks';
+import { findUnlinkedPair } from './talks';
 import type { LinkRule, OpenClip, SimLink, SimNode } from './world';
 
 /** The beginning or the end of an input. */
-export interface Edge {
+export interface InputEdge {
   readonly $shared: true;
   atUs: number;
   input: Input;
@@ -34,8 +34,8 @@ export interface Edge {
  * The edges of all inputs that are not muted, in the order in which they are applied. At equal times, ends come
  * before beginnings.
  */
-export function edgesOf(inputs: readonly Input[]): Edge[] {
-  const edges: (Edge & { order: number })[] = [];
+export function edgesOf(inputs: readonly Input[]): InputEdge[] {
+  const edges: (InputEdge & { order: number })[] = [];
   for (const [order, input] of inputs.entries()) {
     if (input.muted) continue;
     edges.push({ $shared: true, atUs: input.atUs, input, ends: false, order });
@@ -45,14 +45,14 @@ export function edgesOf(inputs: readonly Input[]): Edge[] {
 }
 
 /** Applies one edge. @returns a sentence that says why it had no effect, or null */
-export function applyEdge(sim: Simulation, edge: Edge): string | null {
-  if (!edge.ends) return begin(sim, edge.input);
+export function applyEdge(sim: Simulation, edge: InputEdge): string | null {
+  if (!edge.ends) return beginInput(sim, edge.input);
   const clip = sim.world.clips.find((open) => open.id === edge.input.id);
   if (clip) endClip(sim, clip);
   return null;
 }
 
-function begin(sim: Simulation, input: Input): string | null {
+function beginInput(sim: Simulation, input: Input): string | null {
   const problem = inputProblem(sim.model, input);
   if (problem !== null) return problem;
   switch (actionSpec(input.action)?.target) {
@@ -89,7 +89,7 @@ function beginOnNode(sim: Simulation, input: Input): string | null {
   const { index } = node;
   sim.touched[index]++;
   if (!node.present && input.action !== 'join') return `${node.id} is not present.`;
-  const instant = instantOnNode(sim, node, input);
+  const instant = applyInstantOnNode(sim, node, input);
   if (instant !== undefined) return instant;
   const value = Number(input.args[0] ?? 0);
   openClip(sim, input, index, value);
@@ -114,14 +114,14 @@ function beginOnNode(sim: Simulation, input: Input): string | null {
       skewClock(sim, node, value);
       break;
     default:
-      refreshNode(sim, node, input.action);
+      applyCombinedClips(sim, node, input.action);
   }
   const why = unaffectedBy(sim.kindOf(node), node.params)[input.action] as string | undefined;
   return why === undefined ? null : `${node.id} ${why}, so nothing changes.`;
 }
 
 /** Applies an action that does not last. @returns as `applyEdge` does, or undefined for an action that lasts */
-function instantOnNode(sim: Simulation, node: SimNode, input: Input): string | null | undefined {
+function applyInstantOnNode(sim: Simulation, node: SimNode, input: Input): string | null | undefined {
   switch (input.action) {
     case 'restart': {
       const wasUp = node.up;
@@ -135,7 +135,7 @@ function instantOnNode(sim: Simulation, node: SimNode, input: Input): string | n
       return wasPaused ? null : `${node.id} is not paused.`;
     }
     case 'do':
-      return act(sim, node, String(input.args[0] ?? ''), String(input.args[1] ?? ''));
+      return runNodeAction(sim, node, String(input.args[0] ?? ''), String(input.args[1] ?? ''));
     case 'join':
       if (node.present) return `${node.id} is present already.`;
       sim.join(node.id);
@@ -148,7 +148,7 @@ function instantOnNode(sim: Simulation, node: SimNode, input: Input): string | n
   }
 }
 
-function act(sim: Simulation, node: SimNode, name: string, arg: string): string | null {
+function runNodeAction(sim: Simulation, node: SimNode, name: string, arg: string): string | null {
   if (!node.up) return `${node.id} is down.`;
   if (node.pauses > 0) return `${node.id} is paused.`;
   const action = sim.kindOf(node).actions?.[name];
@@ -157,7 +157,7 @@ function act(sim: Simulation, node: SimNode, name: string, arg: string): string 
 }
 
 /** Computes the combined effect of the open clips of one action on a node. */
-function refreshNode(sim: Simulation, node: SimNode, action: string): void {
+function applyCombinedClips(sim: Simulation, node: SimNode, action: string): void {
   const open = sim.world.clips.filter((clip) => clip.action === action && clip.node === node.index);
   const product = open.reduce((factor, clip) => factor * Number(clip.value), 1);
   if (action === 'slow') setSlow(sim, node, product);
@@ -200,9 +200,9 @@ function beginOnLink(sim: Simulation, input: Input): string | null {
 function linksOf({ model, world }: Simulation, target: string): SimLink[] {
   const parts = parseLinkTarget(target);
   if (!parts) return [];
-  const ways = parts.both ? [parts, { from: parts.to, to: parts.from }] : [parts];
+  const directions = parts.both ? [parts, { from: parts.to, to: parts.from }] : [parts];
   const indexOf = (id: string): number => model.nodeIndex.get(id) ?? -1;
-  return ways.map(
+  return directions.map(
     ({ from, to }) => world.links[model.linkMatrix[indexOf(from) * model.nodes.length + indexOf(to)]],
   );
 }
@@ -223,7 +223,7 @@ function beginOnMessage(sim: Simulation, input: Input): string | null {
   const [link, number] = input.target.split('#');
   const found = findInFlight(sim, linksOf(sim, link)[0], Number(number));
   if (!found) return `${input.target} is not in flight.`;
-  meddle(sim, found, input.action, Number(input.args[0] ?? 0));
+  applyMessageAction(sim, found, input.action, Number(input.args[0] ?? 0));
   return null;
 }
 
@@ -233,13 +233,13 @@ function setParam(sim: Simulation, input: Input): string | null {
   let value = input.args[0];
   for (const index of members) {
     const specs = sim.model.nodes[index].kind.params;
-    value = heldValue(specs[param], value);
-    const together = { ...sim.world.nodes[index].params, [param]: value };
-    const clash = combinationProblem(specs, together);
-    if (clash !== null) return clash;
-    const apart = firstApart(sim.model, index, together);
-    if (apart !== null) {
-      const why = `${apart.join(' and ')} would have to exchange messages, but have no link`;
+    value = coerceValue(specs[param], value);
+    const newParams = { ...sim.world.nodes[index].params, [param]: value };
+    const conflict = combinationProblem(specs, newParams);
+    if (conflict !== null) return conflict;
+    const unlinkedPair = findUnlinkedPair(sim.model, index, newParams);
+    if (unlinkedPair !== null) {
+      const why = `${unlinkedPair.join(' and ')} would have to exchange messages, but have no link`;
       return `${input.target} can be ${String(value)} only from the start of a run: ${why}.`;
     }
   }
@@ -268,7 +268,7 @@ function refreshParam(sim: Simulation, node: SimNode, param: string): void {
  * Restarts a node's process on behalf of another node, such as a supervisor. The crashes and pauses of the old process
  * do not affect the new one.
  */
-export function startAnew(sim: Simulation, node: SimNode, by: string): void {
+export function restartProcess(sim: Simulation, node: SimNode, by: string): void {
   if (!node.present) return;
   if (node.up) crashNode(sim, node, `restarted by ${by}`);
   node.died = '';
@@ -296,8 +296,8 @@ function heal(sim: Simulation, target: string): string | null {
   return healed > 0 ? null : 'There is nothing to heal.';
 }
 
-function endClips(sim: Simulation, wanted: (clip: OpenClip) => boolean): number {
-  const ending = sim.world.clips.filter(wanted);
+function endClips(sim: Simulation, matches: (clip: OpenClip) => boolean): number {
+  const ending = sim.world.clips.filter(matches);
   for (const clip of ending) endClip(sim, clip);
   return ending.length;
 }
@@ -324,5 +324,5 @@ function endClip(sim: Simulation, clip: OpenClip): void {
     if (node.died === '') restartNode(sim, node);
   } else if (clip.action === 'pause') resumeNode(sim, node);
   else if (clip.action === 'skew') skewClock(sim, node, -Number(clip.value));
-  else refreshNode(sim, node, clip.action);
+  else applyCombinedClips(sim, node, clip.action);
 }

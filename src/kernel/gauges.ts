@@ -15,7 +15,7 @@ import type { SimNode } from './world';
  * - `measurement` (the default): what changes without the node, such as an age or a lag. The gauge is unknown until
  *   the node sets it, and again after each crash or pause.
  */
-export type GaugeOf = 'disk' | 'memory' | 'knowledge' | 'members' | 'measurement';
+export type GaugeSubject = 'disk' | 'memory' | 'knowledge' | 'members' | 'measurement';
 
 /** The argument of `NodeKind.sample`, which may set gauges and change nothing else. */
 export interface Sampling<P = ParamValues> {
@@ -30,7 +30,10 @@ export interface Sampling<P = ParamValues> {
  * The value of a gauge in each condition of its node; an omitted gauge keeps its value. `uninformed`: the membership
  * has changed while the node is down.
  */
-const WHILE: Record<'absent' | 'down' | 'paused' | 'uninformed', Partial<Record<GaugeOf, number>>> = {
+const VALUE_WHILE: Record<
+  'absent' | 'down' | 'paused' | 'uninformed',
+  Partial<Record<GaugeSubject, number>>
+> = {
   absent: { disk: 0, memory: 0, knowledge: 0, members: 0, measurement: NaN },
   down: { memory: 0, knowledge: NaN, measurement: NaN },
   paused: { measurement: NaN },
@@ -38,15 +41,15 @@ const WHILE: Record<'absent' | 'down' | 'paused' | 'uninformed', Partial<Record<
 };
 
 /** Sets a node's gauges to their values for a condition. */
-export function restGauges(
+export function resetGauges(
   model: Model,
   metrics: Metrics,
   node: Pick<SimNode, 'index' | 'params'>,
-  condition: keyof typeof WHILE,
+  condition: keyof typeof VALUE_WHILE,
   nowUs: number,
 ): void {
   for (const { index, of = 'measurement' } of model.nodeMetrics[node.index].gauges) {
-    const value = WHILE[condition][typeof of === 'function' ? of(node.params) : of];
+    const value = VALUE_WHILE[condition][typeof of === 'function' ? of(node.params) : of];
     if (value !== undefined) setGauge(metrics, index, value, nowUs);
   }
 }
@@ -65,10 +68,10 @@ export function sampleGauges({ model, world }: Simulation, node: SimNode, nowUs:
 }
 
 /** Closes the metrics windows that end by `untilUs`, and samples the gauges before closing each. */
-export function closeSampled(sim: Simulation, untilUs: number, kept: boolean): void {
+export function sampleAndClose(sim: Simulation, untilUs: number, keepHistory: boolean): void {
   const { metrics, nodes } = sim.world;
   while (metrics.closesAtUs <= untilUs) {
     for (const index of sim.model.samplers) sampleGauges(sim, nodes[index], metrics.closesAtUs);
-    closeWindows(metrics, metrics.closesAtUs, kept);
+    closeWindows(metrics, metrics.closesAtUs, keepHistory);
   }
 }

@@ -3,19 +3,19 @@ import { hashNumber, hashWord, murmur3, type TraceHash } from './hash';
 import type { Plain } from './plain';
 
 /** Seed for hashing strings, so that the hash of an empty string is not 0. */
-const TEXT = 0x5f3759df;
+const STRING_SEED = 0x5f3759df;
 /** The 32-bit words that stand for values other than numbers and strings. A list's length is added to its word. */
 const TRUE = 0x3c6ef372;
 const FALSE = 0x1b873593;
-const NOTHING = 0x27d4eb2f;
+const NULLISH = 0x27d4eb2f;
 const LIST = 0x4cf5ad43;
 
 /** Mixes plain data into a trace hash: every value, in the order of its fields. */
 export function hashPlain(hash: TraceHash, value: Plain): void {
   if (typeof value === 'number') hashNumber(hash, value);
-  else if (typeof value === 'string') hashWord(hash, wordOf(value));
+  else if (typeof value === 'string') hashWord(hash, hashString(value));
   else if (typeof value === 'boolean') hashWord(hash, value ? TRUE : FALSE);
-  else if (value === null || value === undefined) hashWord(hash, NOTHING);
+  else if (value === null || value === undefined) hashWord(hash, NULLISH);
   else if (Array.isArray(value)) {
     hashWord(hash, LIST + value.length);
     for (const item of value as readonly Plain[]) hashPlain(hash, item);
@@ -41,7 +41,7 @@ function hashFields(hash: TraceHash, record: Readonly<Record<string, Plain>>): v
     const item = record[field];
     let word: number;
     if (typeof item === 'number' && (item | 0) === item) word = item | 0;
-    else if (typeof item === 'string') word = wordOf(item);
+    else if (typeof item === 'string') word = hashString(item);
     else if (item === true) word = TRUE;
     else if (item === false) word = FALSE;
     else if (Array.isArray(item) && item.length === 0) word = LIST;
@@ -62,20 +62,20 @@ function hashFields(hash: TraceHash, record: Readonly<Record<string, Plain>>): v
   hash[1] = low;
 }
 
-const TEXTS_KEPT = 256;
+const CACHE_SIZE = 256;
 /**
  * A cache of recent strings and their hashes, because bodies repeat the same few node ids. It is not part of the world.
  */
-const texts = new Array<string>(TEXTS_KEPT).fill('');
-const words = new Int32Array(TEXTS_KEPT).fill(murmur3('', TEXT));
+const cachedStrings = new Array<string>(CACHE_SIZE).fill('');
+const cachedHashes = new Int32Array(CACHE_SIZE).fill(murmur3('', STRING_SEED));
 
 /** The 32-bit hash of a string. */
-function wordOf(text: string): number {
+function hashString(text: string): number {
   const { length } = text;
-  const place = length === 0 ? 0 : (text.charCodeAt(length - 1) + 31 * length) & (TEXTS_KEPT - 1);
-  if (texts[place] !== text) {
-    texts[place] = text;
-    words[place] = murmur3(text, TEXT);
+  const slot = length === 0 ? 0 : (text.charCodeAt(length - 1) + 31 * length) & (CACHE_SIZE - 1);
+  if (cachedStrings[slot] !== text) {
+    cachedStrings[slot] = text;
+    cachedHashes[slot] = murmur3(text, STRING_SEED);
   }
-  return words[place];
+  return cachedHashes[slot];
 }

@@ -1,6 +1,6 @@
 /** The kernel's entry point for node kinds, traits, policies and invariants. */
-export { askedBetween } from './asked';
-export type { ClusterWords } from './cluster-words';
+export { cohortsBetween } from './request-cohorts';
+export type { ClusterLabels } from './cluster-labels';
 export type {
   CallOptions,
   Context,
@@ -41,16 +41,16 @@ export { takesDown } from './input';
 export {
   defineRawInvariant,
   type AnyInvariant,
-  type Blamed,
+  type BlamedEvent,
   type Invariant,
-  type Occasion,
+  type CheckTrigger,
 } from './invariant';
 export { isKilled } from './kill';
 export { changedNodes, diskOf, kindName, policyName, policyStateOf, stateOf } from './kinds';
 export type { KindName, SeenNode, SeenWorld } from './kinds';
-export { localTimeUs, type LifeEntry } from './lifecycle';
+export { localTimeUs, type LifecycleEntry } from './lifecycle';
 export { pow } from './maths';
-export { CANCEL, isAnswered, isClosed, isGood, isUnanswered } from './message';
+export { CANCEL, isAnswered, isConnectionError, isGood, isUnanswered } from './message';
 export type {
   CallEnd,
   Good,
@@ -65,7 +65,7 @@ export type {
 } from './message';
 export { counter, gauge, histogram } from './metric-specs';
 export { DEFAULT_BYTES, forEachInFlight, isCut } from './network';
-export type { DataWay, Observer, Operation } from './observer';
+export type { DataFlow, Observer, Operation } from './observer';
 export { choice, conditionsOf, int, namesIn, onOff, real, ref } from './params';
 export type {
   Bound,
@@ -80,13 +80,33 @@ export type {
 } from './params';
 export { appendToLog, copyPlain, createLog, logItem } from './plain';
 export type { AppendLog, Paged, Plain, Shared } from './plain';
-export { definePolicy, PASS, REFUSE, type AnyPolicyKind, type Before, type PolicyContext } from './policy';
+export {
+  definePolicy,
+  PASS,
+  REJECT,
+  type AnyPolicyKind,
+  type PolicyDecision,
+  type PolicyContext,
+} from './policy';
 export type { Probe, ProbeAnswer, ProbeQuestion, SelfReport } from './probe';
 export { forEachPending, NO_EVENT, type EventHandle } from './queue';
 export { createStreams, nextUniform, streamOffset } from './random';
-export { unlinked, type Letter, type ProtocolStep, type StepWords, type Wording } from './steps';
+export {
+  escapeBraces,
+  type MessageDescription,
+  type ProtocolStep,
+  type StepDescriptions,
+  type StepFormatter,
+} from './steps';
 export type { Task } from './tasks';
-export type { Absence, Acted, Answers, Impact, KindNarration, Trouble } from './narration';
+export type {
+  DowntimeContext,
+  NodeActionContext,
+  FaultReactions,
+  Impact,
+  KindNarration,
+  FaultContext,
+} from './narration';
 export { formatDuration, US_PER_MS, US_PER_S } from './time';
 export type { EntryKind, NoteFacts, TraceEntry } from './trace';
 export type { Handler, Handlers, Trait, WithParams } from './trait';

@@ -12,7 +12,7 @@ import {
   type Input,
 } from './input';
 import type { Model } from './model';
-import { heldValue, namesIn, paramProblem } from './params';
+import { coerceValue, namesIn, paramProblem } from './params';
 
 /** The problem with an input, in a sentence, or null. */
 export function inputProblem(model: Model, input: Input): string | null {
@@ -43,9 +43,8 @@ export function inputProblem(model: Model, input: Input): string | null {
     case 'param':
       return knobProblem(model, input);
     case 'any': {
-      const isThere =
-        ['', '*'].includes(target) || model.nodeIndex.has(target) || parseSides(target) !== null;
-      return isThere || linkProblem(model, target) === null
+      const exists = ['', '*'].includes(target) || model.nodeIndex.has(target) || parseSides(target) !== null;
+      return exists || linkProblem(model, target) === null
         ? null
         : `There is no node or link called ${target}.`;
     }
@@ -76,25 +75,27 @@ function linkProblem({ nodeIndex, nodes, linkMatrix }: Model, target: string): s
 }
 
 /** The longest value that shared links and files can hold. */
-const LONGEST_TEXT = 200;
+const MAX_TEXT_LENGTH = 200;
 
 function actionProblem({ nodes, nodeIndex }: Model, { target, args }: Input): string | null {
   const actions = nodes[nodeIndex.get(target) ?? 0].kind.actions ?? {};
   const name = String(args.at(0) ?? '');
   if (!Object.hasOwn(actions, name)) return `${target} has no action called ${name}.`;
   const { length } = String(args.at(1) ?? '');
-  return length <= LONGEST_TEXT ? null : `A text has at most ${LONGEST_TEXT} characters, not ${length}.`;
+  return length <= MAX_TEXT_LENGTH
+    ? null
+    : `A text has at most ${MAX_TEXT_LENGTH} characters, not ${length}.`;
 }
 
 /** As `inputProblem`, for an input that a user types. An argument that the action would ignore is an error too. */
-export function typedProblem(model: Model, input: Input): string | null {
+export function typedInputProblem(model: Model, input: Input): string | null {
   const problem = inputProblem(model, input);
   if (problem !== null || input.action !== 'do') return problem;
-  const [name, word] = input.args.map(String) as [string, string?];
+  const [name, argument] = input.args.map(String) as [string, string?];
   const { actions } = model.nodes[model.nodeIndex.get(input.target) ?? 0].kind;
   const action = actions?.[name];
-  const isHeard = word === undefined || action?.namesOthers === true || action?.takesText === true;
-  return isHeard ? null : `${name} takes no argument such as ${word}.`;
+  const isArgumentUsed = argument === undefined || action?.namesOthers === true || action?.takesText === true;
+  return isArgumentUsed ? null : `${name} takes no argument such as ${argument}.`;
 }
 
 function knobProblem({ nodes, groups }: Model, { target, args }: Input): string | null {
@@ -105,7 +106,7 @@ function knobProblem({ nodes, groups }: Model, { target, args }: Input): string 
     const specs = nodes[index].kind.params;
     if (!Object.hasOwn(specs, knob.param)) return `${knob.node} has no knob called ${knob.param}.`;
     const spec = specs[knob.param];
-    const problem = paramProblem(target, spec, heldValue(spec, args[0]));
+    const problem = paramProblem(target, spec, coerceValue(spec, args[0]));
     if (problem !== null) return problem;
     if (spec.restarts) return `${target} can only change when the run restarts.`;
     const unknown = spec.type === 'ref' && namesIn(spec, args[0]).find((name) => !groups.has(name));

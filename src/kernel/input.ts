@@ -140,7 +140,7 @@ export function takesDown(action: string): boolean {
   return action === 'crash' || action === 'kill';
 }
 
-const UNIT_WORDS = { factor: 'a factor', duration: 'a duration', ratio: 'a share', bytes: 'bytes' } as const;
+const UNIT_LABELS = { factor: 'a factor', duration: 'a duration', ratio: 'a share', bytes: 'bytes' } as const;
 
 /** The problem with the argument of an action, in a sentence, or null. Values of knobs are checked by their specs. */
 export function argProblem(action: string, args: readonly ParamValue[]): string | null {
@@ -148,12 +148,12 @@ export function argProblem(action: string, args: readonly ParamValue[]): string 
   if (!arg || arg.unit === 'value' || arg.unit === 'word') return null;
   const { unit, min = 0, max = 1 } = arg;
   const [value] = args;
-  const fits = typeof value === 'number' && value >= min && value <= max;
-  if (fits && (unit !== 'duration' || Number.isInteger(value))) return null;
-  const show = (one: ParamValue): string =>
+  const isInRange = typeof value === 'number' && value >= min && value <= max;
+  if (isInRange && (unit !== 'duration' || Number.isInteger(value))) return null;
+  const format = (one: ParamValue): string =>
     unit === 'duration' && Number.isInteger(one) ? formatDuration(Number(one)) : String(one);
-  const came = args.length === 0 ? 'nothing' : show(value);
-  return `${action} takes ${UNIT_WORDS[unit]} from ${show(min)} to ${show(max)}, not ${came}.`;
+  const given = args.length === 0 ? 'nothing' : format(value);
+  return `${action} takes ${UNIT_LABELS[unit]} from ${format(min)} to ${format(max)}, not ${given}.`;
 }
 
 /** The parts of a link target: `lb->s1` one way, `lb<->s1` both. */

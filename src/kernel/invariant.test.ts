@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { defineRawInvariant, standings } from './invariant';
+import { defineRawInvariant, invariantStatuses } from './invariant';
 import { Simulation } from './simulation';
-import { entriesOf, MS, plannedKind, tinyKind, tinyModel, tinyRun, type Moment } from './testing/tiny';
+import { entriesOf, MS, plannedKind, tinyKind, tinyModel, tinyRun, type PlannedAction } from './testing/tiny';
 import type { Note } from './trace';
 import { copyWorld } from './world';
 
@@ -22,7 +22,7 @@ const nothingBad = (asked: string[] = []) =>
   });
 
 const speaker = plannedKind([
-  ...['fine', 'well', 'bad', 'good', 'bad again'].map((word, i): Moment => [
+  ...['fine', 'well', 'bad', 'good', 'bad again'].map((word, i): PlannedAction => [
     i * 2 + 2,
     (ctx) => {
       ctx.log(word);
@@ -53,7 +53,7 @@ describe('invariants', () => {
   it('[K-I2] the first break is kept, and said once', () => {
     const { sim } = tinyRun({ nodes: { a: speaker, b: tinyKind() }, invariants: [nothingBad()] }, [], 5);
     expect(sim.world.invariants[0]).toMatchObject({ brokenAtUs: -1, brokenAtEvent: -1 });
-    expect(standings(sim)).toEqual([
+    expect(invariantStatuses(sim)).toEqual([
       { id: 'nothing-bad', brokenAtUs: -1, brokenAtEvent: -1, says: '4 words' },
     ]);
     sim.advance(50 * MS);
@@ -65,8 +65,10 @@ describe('invariants', () => {
         { $shared: true, id: 'nothing-bad', title: 'Nothing bad', says: '5 words' },
       ],
     ]);
-    expect(standings(sim)).toMatchObject([{ id: 'nothing-bad', brokenAtUs: 6 * MS, says: '7 words' }]);
-    expect(sim.happenings.invariantsBroken).toBe(1);
+    expect(invariantStatuses(sim)).toMatchObject([
+      { id: 'nothing-bad', brokenAtUs: 6 * MS, says: '7 words' },
+    ]);
+    expect(sim.activity.invariantsBroken).toBe(1);
   });
 
   it('[K-I3] the memo goes back with the world', () => {
@@ -97,7 +99,7 @@ describe('invariants', () => {
     });
     const { sim } = tinyRun({ nodes: { a: tinyKind(), b: tinyKind() }, invariants: [alone] });
     expect(sim.world.invariants[0]).toMatchObject({ brokenAtUs: 0, brokenAtEvent: 0 });
-    expect(standings(sim)[0].says).toBe('2 up');
+    expect(invariantStatuses(sim)[0].says).toBe('2 up');
   });
 
   it('can be left out', () => {

@@ -11,16 +11,16 @@ import type { Plain } from './plain';
  * - `state`: a node has reported that state which invariants read has changed,
  * - `request`, `reply`: a request is sent, a response is delivered. Most messages of a protocol are neither.
  */
-export type Occasion = EntryKind | 'state' | 'request' | 'reply';
+export type CheckTrigger = EntryKind | 'state' | 'request' | 'reply';
 
 /** The triggers, indexed by their codes. The codes of trace entries come first. */
-const OCCASIONS: readonly Occasion[] = [...ENTRY_KINDS, 'state', 'request', 'reply'];
-export const STATE_CHANGED = OCCASIONS.indexOf('state');
-export const REQUEST_SENT = OCCASIONS.indexOf('request');
-export const REPLY_DELIVERED = OCCASIONS.indexOf('reply');
+const TRIGGERS: readonly CheckTrigger[] = [...ENTRY_KINDS, 'state', 'request', 'reply'];
+export const STATE_CHANGED = TRIGGERS.indexOf('state');
+export const REQUEST_SENT = TRIGGERS.indexOf('request');
+export const REPLY_DELIVERED = TRIGGERS.indexOf('reply');
 
 /** A reference to an event: its number, the first event at a time, or the arrival or loss of a message. */
-export type Blamed = number | { atUs: number } | { event: number; link: number; number: number };
+export type BlamedEvent = number | { atUs: number } | { event: number; link: number; number: number };
 
 /**
  * An invariant that is checked during the run. Its own state, the *memo*, is plain data and part of every checkpoint,
@@ -31,7 +31,7 @@ export interface Invariant<M = unknown> {
   title: string;
   explain: string;
   /** When it is checked. `observe` sees the trace entry first; the trigger `state` has no entry. */
-  on: readonly Occasion[];
+  on: readonly CheckTrigger[];
   init: () => M;
   /** Receives each such entry. The invariant must not keep the entry, because the record is reused. */
   observe?: (memo: M, entry: Readonly<TraceEntry>, world: SeenWorld) => void;
@@ -46,7 +46,7 @@ export interface Invariant<M = unknown> {
    * Earlier events that contributed to the violation, such as the first of two loads. The *Why?* panel shows their
    * causes too.
    */
-  blames?: (memo: M) => readonly Blamed[];
+  blames?: (memo: M) => readonly BlamedEvent[];
   /** For an invariant that reports one concrete violation: that violation, once it is found. */
   finding?: (memo: M) => Finding | null;
   /** Provides a view with data from the memo. */
@@ -62,26 +62,27 @@ export function defineRawInvariant<M extends Plain | object>(invariant: Invarian
 }
 
 /** The invariants that one trigger causes to be checked. */
-export interface Waiting {
+export interface Subscribers {
   /** One bit for each of these invariants; 1 for the first invariant of the model. */
   readonly bits: number;
   /** Indices of those invariants that observe the entry. */
   readonly watchers: readonly number[];
 }
 
-const MOST = 32;
+const MAX_INVARIANTS = 32;
 
 /**
  * The subscribers of each trigger, indexed by the trigger's code.
  * @throws Error when there are more than 32 invariants
  */
-export function waitingFor(invariants: readonly AnyInvariant[]): Waiting[] {
-  if (invariants.length > MOST) throw new Error(`A run keeps at most ${MOST} promises.`);
-  return OCCASIONS.map((occasion) => {
-    const waiting = invariants.flatMap(({ on }, index) => (on.includes(occasion) ? [index] : []));
+export function subscribersByTrigger(invariants: readonly AnyInvariant[]): Subscribers[] {
+  if (invariants.length > MAX_INVARIANTS)
+    throw new Error(`A run keeps at most ${MAX_INVARIANTS} invariants.`);
+  return TRIGGERS.map((trigger) => {
+    const subscribed = invariants.flatMap(({ on }, index) => (on.includes(trigger) ? [index] : []));
     return {
-      bits: waiting.reduce((bits, index) => bits | (1 << index), 0),
-      watchers: waiting.filter((index) => invariants[index].observe !== undefined),
+      bits: subscribed.reduce((bits, index) => bits | (1 << index), 0),
+      watchers: subscribed.filter((index) => invariants[index].observe !== undefined),
     };
   });
 }
@@ -95,7 +96,7 @@ export interface InvariantState {
 }
 
 /** The status of an invariant for display. `says` is the result of `Invariant.says`. */
-export interface InvariantStanding {
+export interface InvariantStatus {
   id: string;
   /** −1 while it holds. */
   brokenAtUs: number;
@@ -122,7 +123,7 @@ export function findingIn({ model, world }: Run): Finding | null {
 }
 
 /** The status of every invariant of a run. */
-export function standings({ model, world }: Run): InvariantStanding[] {
+export function invariantStatuses({ model, world }: Run): InvariantStatus[] {
   return model.invariants.map((invariant, index) => {
     const { memo, brokenAtUs, brokenAtEvent } = world.invariants[index];
     const says = invariant.says(memo);
@@ -131,6 +132,6 @@ export function standings({ model, world }: Run): InvariantStanding[] {
 }
 
 /** Tells whether a model has an invariant that reports a `Finding`. The run's faults may then come from a search. */
-export function seeksCase({ invariants }: Run['model']): boolean {
+export function reportsFindings({ invariants }: Run['model']): boolean {
   return invariants.some(({ finding }) => finding);
 }

@@ -1,19 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import type { Input } from './input';
 import { PROBE } from './probe';
-import { call, runCalls, scripted, type Task } from './testing/calling';
+import { call, runCalls, scriptedPolicy, type Task } from './testing/calling';
 import { conservationProblems } from './testing/conservation';
-import { at, during, mesh, MS, plannedKind, tinyKind, tinyRun, type Moment } from './testing/tiny';
+import { at, during, mesh, MS, plannedKind, tinyKind, tinyRun, type PlannedAction } from './testing/tiny';
 
-const callAt = (ms: number, task: Task = { ends: 'completed', tookMs: 50 }): Moment => [
+const callAt = (ms: number, task: Task = { ends: 'completed', tookMs: 50 }): PlannedAction => [
   ms,
   (ctx) => call(ctx, task),
 ];
 
 /** Each way takes 1 ms. A call without policies and one with them must end alike. */
-function outcomesOf(plan: readonly Moment[], ...inputs: Input[]): string[] {
+function outcomesOf(plan: readonly PlannedAction[], ...inputs: Input[]): string[] {
   const bare = runCalls(plan, () => [], { inputs });
-  expect(runCalls(plan, (notes) => [scripted('timeout', notes)], { inputs }).outcomes).toEqual(bare.outcomes);
+  expect(runCalls(plan, (notes) => [scriptedPolicy('timeout', notes)], { inputs }).outcomes).toEqual(
+    bare.outcomes,
+  );
   expect(conservationProblems(bare.sim)).toEqual([]);
   return bare.outcomes;
 }

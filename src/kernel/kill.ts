@@ -5,12 +5,12 @@
 import type { Call } from './call-record';
 import type { SeenNode } from './kinds';
 import type { Message } from './message';
-import { DEFAULT_BYTES, dispatch, forEachInFlight } from './network';
+import { DEFAULT_BYTES, putOnLink, forEachInFlight } from './network';
 import type { Simulation } from './simulation';
-import { NOBODY_US, targetIndex } from './targets';
+import { UNREACHABLE_US, targetIndex } from './targets';
 import type { SimNode } from './world';
 
-type Attempted = Pick<Message, 'type' | 'call' | 'callSlot' | 'attempt' | 'request'>;
+type AttemptRef = Pick<Message, 'type' | 'call' | 'callSlot' | 'attempt' | 'request'>;
 
 /** Tells whether the process is killed while its machine still responds. A crash silences the machine too. */
 export function isKilled({ present, kills, crashes }: SeenNode): boolean {
@@ -31,7 +31,14 @@ export function closeConnections(sim: Simulation, node: SimNode): void {
       for (const attempt of openAttempts(call)) {
         if (targetIndex(sim, call, attempt) !== node.index) continue;
         if (inFlight.has([caller.id, id, attempt].join())) continue;
-        close(sim, node, caller, { type, call: id, callSlot: slot, attempt, request }, 'reset', 0);
+        sendConnectionError(
+          sim,
+          node,
+          caller,
+          { type, call: id, callSlot: slot, attempt, request },
+          'reset',
+          0,
+        );
       }
     }
   }
@@ -43,20 +50,27 @@ function openAttempts({ id, key, open }: Call): number[] {
 }
 
 /** Drops a message that arrives at a node that is down. The caller of a killed process gets a connection error. */
-export function arriveAtDown(sim: Simulation, node: SimNode, message: Message): void {
+export function dropAtDownNode(sim: Simulation, node: SimNode, message: Message): void {
   sim.drop(message, 'down');
   if (!isKilled(node) || message.role === 'note' || message.role === 'reply') return;
   const { sentAtUs, from } = message;
   // Over a link without latency, a caller that retries at once would keep simulated time from advancing.
-  const extraUs = sentAtUs === sim.world.nowUs ? NOBODY_US : 0;
-  close(sim, node, sim.node(from), message, sentAtUs < node.sinceUs ? 'reset' : 'refused', extraUs);
+  const extraUs = sentAtUs === sim.world.nowUs ? UNREACHABLE_US : 0;
+  sendConnectionError(
+    sim,
+    node,
+    sim.node(from),
+    message,
+    sentAtUs < node.sinceUs ? 'reset' : 'refused',
+    extraUs,
+  );
 }
 
-function close(
+function sendConnectionError(
   sim: Simulation,
   node: SimNode,
   caller: SimNode,
-  { type, call, callSlot, attempt, request }: Attempted,
+  { type, call, callSlot, attempt, request }: AttemptRef,
   connection: Message['connection'],
   extraUs: number,
 ): void {
@@ -83,5 +97,5 @@ function close(
     bytes: DEFAULT_BYTES,
     connection,
   };
-  dispatch(sim, link, message, extraUs);
+  putOnLink(sim, link, message, extraUs);
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { addClosed, createHistogram, quantile } from './histogram';
-import { LATENCY_OF, latencyPlace, recordLatency } from './latencies';
+import { LATENCY_OF, latencyIndex, recordLatency } from './latencies';
 import { closeWindows, createCatalog, createMetrics } from './metrics';
 
 const S = 1_000_000;
@@ -10,11 +10,11 @@ function run(seconds: number, perWindow: number) {
   const metrics = createMetrics(createCatalog(), 0, 1);
   for (let us = 0; us < seconds * S; us += 100_000) {
     for (let i = 1; i <= perWindow; i++)
-      recordLatency(metrics.latencies, latencyPlace(0, LATENCY_OF.request), (1000 * i) / perWindow);
+      recordLatency(metrics.latencies, latencyIndex(0, LATENCY_OF.request), (1000 * i) / perWindow);
     closeWindows(metrics, us + 100_000);
   }
   const all = createHistogram();
-  for (const { latencies } of metrics.fast) addClosed(all, latencies, latencyPlace(0, LATENCY_OF.request));
+  for (const { latencies } of metrics.fast) addClosed(all, latencies, latencyIndex(0, LATENCY_OF.request));
   return { all, numbers: metrics.fast.reduce((sum, { latencies }) => sum + latencies.length, 0) };
 }
 

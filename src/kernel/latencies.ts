@@ -10,11 +10,11 @@ export type Latencies = (Histogram | null)[];
 /** A node has three histograms: its requests, requests that a lab may exclude (such as a thief's), and waits. */
 export const LATENCY_OF = { request: 0, aside: 1, wait: 2 } as const;
 
-export function latencyPlace(node: number, of: (typeof LATENCY_OF)[keyof typeof LATENCY_OF]): number {
+export function latencyIndex(node: number, of: (typeof LATENCY_OF)[keyof typeof LATENCY_OF]): number {
   return 3 * node + of;
 }
 
-export function recordLatency(latencies: Latencies, place: number, tookMs: number): void {
-  while (latencies.length <= place) latencies.push(null);
-  record((latencies[place] ??= createHistogram()), tookMs);
+export function recordLatency(latencies: Latencies, index: number, latencyMs: number): void {
+  while (latencies.length <= index) latencies.push(null);
+  record((latencies[index] ??= createHistogram()), latencyMs);
 }

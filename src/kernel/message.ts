@@ -105,13 +105,13 @@ export interface CallEnd {
 }
 
 /** Tells whether the call failed because the callee's process is killed. */
-export function isClosed({ by }: Pick<CallEnd, 'by'>): boolean {
+export function isConnectionError({ by }: Pick<CallEnd, 'by'>): boolean {
   return by === 'reset' || by === 'refused';
 }
 
 /** Tells whether the callee did not respond: the call timed out, or the callee's process is killed. */
 export function isUnanswered(end: Pick<CallEnd, 'status' | 'by'>): boolean {
-  return end.status === 'timedOut' || isClosed(end);
+  return end.status === 'timedOut' || isConnectionError(end);
 }
 
 /**

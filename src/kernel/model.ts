@@ -4,7 +4,7 @@
  */
 import type { AnyNodeKind, MetricSpec } from './contract';
 import type { Distribution } from './distributions';
-import { waitingFor, type AnyInvariant, type Waiting } from './invariant';
+import { subscribersByTrigger, type AnyInvariant, type Subscribers } from './invariant';
 import type { NodeId } from './message';
 import { createCatalog, registerMetric, registerRequests, type MetricCatalog } from './metrics';
 import { NameTable } from './names';
@@ -64,7 +64,7 @@ export interface Model extends ModelParts {
   /** Indices of the nodes whose kinds sample gauges. */
   samplers: readonly number[];
   /** For each trigger, by its code: the invariants that are checked after it. */
-  waiting: readonly Waiting[];
+  subscribers: readonly Subscribers[];
   /** Hashes of the names that runs use. All runs of the model share this cache, so a search computes them once. */
   names: NameTable;
   /** Metric indices: the first run-wide request counter, the latency of successes, and the latency of all requests. */
@@ -148,7 +148,7 @@ export function createModel(parts: ModelParts): Model {
     catalog,
     nodeMetrics: parts.nodes.map((node) => registerNode(catalog, node)),
     samplers: parts.nodes.flatMap(({ kind }, index) => (kind.sample ? [index] : [])),
-    waiting: waitingFor(invariants),
+    subscribers: subscribersByTrigger(invariants),
     names: new NameTable(),
     runRequests,
     responseTime,
@@ -162,12 +162,12 @@ function matrixOf(parts: ModelParts, nodeIndex: ReadonlyMap<NodeId, number>): In
   for (const [index, link] of parts.links.entries()) {
     const from = nodeIndex.get(link.from);
     const to = nodeIndex.get(link.to);
-    const refuse = (says: string): never => {
-      throw new ModelProblem(says, 'link', index);
+    const fail = (message: string): never => {
+      throw new ModelProblem(message, 'link', index);
     };
-    if (from === undefined) return refuse(`A link starts at ${link.from}, which is no node.`);
-    if (to === undefined) return refuse(`A link ends at ${link.to}, which is no node.`);
-    if (matrix[from * size + to] >= 0) refuse(`There are two links from ${link.from} to ${link.to}.`);
+    if (from === undefined) return fail(`A link starts at ${link.from}, which is no node.`);
+    if (to === undefined) return fail(`A link ends at ${link.to}, which is no node.`);
+    if (matrix[from * size + to] >= 0) fail(`There are two links from ${link.from} to ${link.to}.`);
     matrix[from * size + to] = index;
   }
   return matrix;
@@ -177,7 +177,7 @@ function registerNode(catalog: MetricCatalog, node: ModelNode): NodeMetrics {
   const requests = registerRequests(catalog, `${node.id}.`);
   const own: NameList = { names: [], numbers: [] };
   const gauges: NodeMetrics['gauges'][number][] = [];
-  const keep = (prefix: string, specs: Readonly<Record<string, MetricSpec>> = {}): void => {
+  const register = (prefix: string, specs: Readonly<Record<string, MetricSpec>> = {}): void => {
     for (const [name, spec] of Object.entries(specs)) {
       const index = registerMetric(catalog, prefix + name, spec);
       own.names.push(name);
@@ -185,7 +185,7 @@ function registerNode(catalog: MetricCatalog, node: ModelNode): NodeMetrics {
       if (spec.type === 'gauge') gauges.push({ index, of: spec.of });
     }
   };
-  keep(`${node.id}.`, node.kind.metrics);
-  keep('', node.kind.runMetrics);
+  register(`${node.id}.`, node.kind.metrics);
+  register('', node.kind.runMetrics);
   return { requests, gauges, own };
 }

@@ -4,9 +4,9 @@ import type { Named } from './message';
 import type { NameList } from './model';
 import type { Plain } from './plain';
 
-const SHARED_DATA = 256;
-const FIRST_NAMES = 8;
-const NAMES_KEPT = 10_000;
+const SHARED_DATA_LIMIT = 256;
+const SHORT_LIST_SIZE = 8;
+const MAX_CACHED_NAMES = 10_000;
 
 export class NameTable {
   private readonly first: NameList = { names: [], numbers: [] };
@@ -17,7 +17,7 @@ export class NameTable {
   hash(name: string): number {
     const { names, numbers } = this.first;
     for (let i = 0; i < names.length; i++) if (names[i] === name) return numbers[i];
-    if (names.length === FIRST_NAMES) return this.hashRare(name);
+    if (names.length === SHORT_LIST_SIZE) return this.hashRare(name);
     names.push(name);
     return (numbers[names.length - 1] = murmur3(name) | 0);
   }
@@ -27,7 +27,7 @@ export class NameTable {
     let hash = this.others.get(name);
     if (hash !== undefined) return hash;
     hash = murmur3(name) | 0;
-    if (this.others.size < NAMES_KEPT) this.others.set(name, hash);
+    if (this.others.size < MAX_CACHED_NAMES) this.others.set(name, hash);
     return hash;
   }
 
@@ -36,7 +36,10 @@ export class NameTable {
    * shared.
    */
   named(name: string, data: Plain): Named {
-    if (data !== null && !(typeof data === 'number' && data >= 0 && data < SHARED_DATA && data % 1 === 0)) {
+    if (
+      data !== null &&
+      !(typeof data === 'number' && data >= 0 && data < SHARED_DATA_LIMIT && data % 1 === 0)
+    ) {
       return { $shared: true, name, nameHash: this.hash(name), data };
     }
     const { names, lists } = this.shared;

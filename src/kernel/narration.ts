@@ -19,16 +19,16 @@ export interface Impact {
  * The states in which a state machine is reacting to a fault, each with a sentence without a full stop:
  * `{me} stopped asking {it}`.
  */
-export type Answers = Readonly<Record<string, string>>;
+export type FaultReactions = Readonly<Record<string, string>>;
 
 /** The healthy state of a state machine (`mode`), and the sentence template for all its other states. */
-export interface Until {
+export interface HealthyState {
   mode: string;
   says: string;
 }
 
 /** A node and the latest fault: what `KindNarration.explains` gets. */
-export interface Trouble<S, P> {
+export interface FaultContext<S, P> {
   me: string;
   /** Null while the node is down. */
   state: S | null;
@@ -46,7 +46,7 @@ export interface Trouble<S, P> {
 }
 
 /** A node that is or was unavailable (`gone`), and all the nodes of its system. */
-export interface Absence {
+export interface DowntimeContext {
   gone: SeenNode;
   nodes: readonly SeenNode[];
   /** The increase of a node's counter since the fault. */
@@ -54,7 +54,7 @@ export interface Absence {
 }
 
 /** A node action that the user has run: what `KindNarration.afterAction` gets. */
-export interface Acted {
+export interface NodeActionContext {
   action: string;
   /** The node that ran the action, and all present nodes. */
   actor: SeenNode;
@@ -76,11 +76,11 @@ export interface KindNarration<S = unknown, P = unknown> {
     /** Id of the invariant that a change of leader can violate. The narration also reports when it has held. */
     risks?: string;
   };
-  answers?: Answers;
+  answers?: FaultReactions;
   /** Recovery from a healed fault is not complete until the node's state machines are back in this state. */
-  until?: Until;
+  until?: HealthyState;
   /** A template for how the node contributes to the impact, or null. Called only when there is impact. */
-  explains?(trouble: Trouble<S, P>): string | null;
+  explains?(fault: FaultContext<S, P>): string | null;
   /**
    * While requests queue because no worker is free: the nodes and groups that each worker waits for. Otherwise empty.
    */
@@ -89,20 +89,22 @@ export interface KindNarration<S = unknown, P = unknown> {
    * Describes the system while the node is unavailable, if there is more to say than lost requests; otherwise null. Ids
    * in braces become links: `{c1}`.
    */
-  whileGone?: (absence: Absence) => string | null;
+  whileGone?: (downtime: DowntimeContext) => string | null;
   /**
    * Describes effects of one of the kind's actions that client requests do not reveal; otherwise null. Ids in braces
    * become links.
    */
-  afterAction?: (acted: Acted) => { says: string; tone: 'calm' | 'good' | 'warn' | 'bad' } | null;
+  afterAction?: (
+    action: NodeActionContext,
+  ) => { says: string; tone: 'calm' | 'good' | 'warn' | 'bad' } | null;
   /** Tells whether readers now get stale data. Their card counts such reads as successes, so it shows a warning. */
   servesOld?: (state: S) => boolean;
   /** How a slow node of this kind affects others, where no response reveals it. */
   whileSlow?: string;
   /** What another node, which has restarted, still waits for; null when it has fully recovered. */
-  untilBack?: (absence: Absence) => string | null;
+  untilBack?: (downtime: DowntimeContext) => string | null;
   /** How the node recovered, once the system is healthy again. */
-  whenBack?: (absence: Absence) => string | null;
+  whenBack?: (downtime: DowntimeContext) => string | null;
   /** Why clients may notice nothing when one of several nodes is down. The text follows a colon. */
   spare?: string;
   /** The kind retries failed calls by itself, without the knob `retry`. */

@@ -15,7 +15,7 @@ import {
   tinyLink,
   tinyModel,
   tinyRun,
-  type Moment,
+  type PlannedAction,
 } from './testing/tiny';
 import type { Input } from './input';
 
@@ -32,7 +32,7 @@ function sendAll(
 ) {
   const arrivals: Arrival[] = [];
   const sender = plannedKind(
-    sentAtMs.map((ms): Moment => [
+    sentAtMs.map((ms): PlannedAction => [
       ms,
       (ctx) => {
         ctx.send('b', 'note', null, bytes);
@@ -194,7 +194,7 @@ describe('cuts', () => {
   it('[K-N5] one way does not touch the other', () => {
     const heard: string[] = [];
     const talk = plannedKind(
-      ['a', 'b'].map((to): Moment => [
+      ['a', 'b'].map((to): PlannedAction => [
         2,
         (ctx) => {
           if (ctx.id !== to) ctx.send(to, 'note');

@@ -82,10 +82,10 @@ export function transmit(
     sentAtUs: world.nowUs,
     deadlineUs,
     bytes,
-    sizes: role === 'request' ? from.calls[callSlot].asked.sizes : undefined,
+    sizes: role === 'request' ? from.calls[callSlot].payload.sizes : undefined,
   };
   if (role === 'request' || (role === 'note' && isNews(sim, from, message))) link.carried++;
-  dispatch(sim, link, message, 0);
+  putOnLink(sim, link, message, 0);
 }
 
 /** Tells whether a one-way message carries new information, unlike a heartbeat or an acknowledgement. */
@@ -94,60 +94,66 @@ function isNews(sim: Simulation, from: SimNode, note: Message): boolean {
 }
 
 /** Traces a message and puts it on its link. `extraUs` is added to the link's own delay. */
-export function dispatch(sim: Simulation, link: SimLink, message: Message, extraUs: number): void {
+export function putOnLink(sim: Simulation, link: SimLink, message: Message, extraUs: number): void {
   const { type, role, body } = message;
   sim.emit(ENTRY.send, link.index, sim.model.names.hash(type) + message.number, message);
   sim.onSend?.(message);
-  if (role === 'request') sim.watch.show(ENTRY.send, link.index, message, REQUEST_SENT);
+  if (role === 'request') sim.watch.notify(ENTRY.send, link.index, message, REQUEST_SENT);
   if (body !== null && sim.hash !== null) hashPlain(sim.hash, body);
-  if (link.rules.length === 0) launch(sim, link, message, extraUs, false);
-  else judge(sim, link, message, extraUs);
+  if (link.rules.length === 0) scheduleDelivery(sim, link, message, extraUs, false);
+  else applyRules(sim, link, message, extraUs);
 }
 
-function judge(sim: Simulation, link: SimLink, message: Message, ownUs: number): void {
-  let extraUs = ownUs;
+function applyRules(sim: Simulation, link: SimLink, message: Message, baseExtraUs: number): void {
+  let extraUs = baseExtraUs;
   let overtaken = false;
   let copies = 1;
   for (const rule of link.rules) {
-    const verdict = verdictOf(sim, link, rule);
-    if (verdict === 'drop') {
+    const effect = ruleEffect(sim, link, rule);
+    if (effect === 'drop') {
       sim.drop(message, rule.kind === 'cut' ? 'cut' : 'loss');
       return;
     }
-    if (verdict === 'twice') copies++;
-    else if (verdict > 0) {
-      extraUs += verdict;
+    if (effect === 'twice') copies++;
+    else if (effect > 0) {
+      extraUs += effect;
       if (rule.kind === 'reorder') overtaken = true;
     }
   }
-  for (let i = 0; i < copies; i++) launch(sim, link, message, extraUs, overtaken);
+  for (let i = 0; i < copies; i++) scheduleDelivery(sim, link, message, extraUs, overtaken);
 }
 
 /** What a rule does to one message: drop it, deliver it twice, or delay it by this many microseconds. */
-function verdictOf(sim: Simulation, link: SimLink, rule: LinkRule): 'drop' | 'twice' | number {
+function ruleEffect(sim: Simulation, link: SimLink, rule: LinkRule): 'drop' | 'twice' | number {
   switch (rule.kind) {
     case 'cut':
       return 'drop';
     case 'latency':
       return rule.value;
     case 'loss':
-      return random(sim, link, 'loss') < rule.value ? 'drop' : 0;
+      return drawUniform(sim, link, 'loss') < rule.value ? 'drop' : 0;
     case 'duplicate':
-      return random(sim, link, 'duplicate') < rule.value ? 'twice' : 0;
+      return drawUniform(sim, link, 'duplicate') < rule.value ? 'twice' : 0;
     case 'reorder':
-      if (random(sim, link, 'reorder') >= rule.value) return 0;
-      return 1 + Math.floor(random(sim, link, 'reorder') * rule.windowUs);
+      if (drawUniform(sim, link, 'reorder') >= rule.value) return 0;
+      return 1 + Math.floor(drawUniform(sim, link, 'reorder') * rule.windowUs);
   }
 }
 
-function random(sim: Simulation, link: SimLink, purpose: string): number {
+function drawUniform(sim: Simulation, link: SimLink, purpose: string): number {
   const { nodes } = sim.model;
   const offset = sim.stream(`${nodes[link.from].id}->${nodes[link.to].id}/${purpose}`);
   return nextUniform(sim.world.random.words, offset);
 }
 
 /** Schedules the delivery of a message that nothing has dropped. */
-function launch(sim: Simulation, link: SimLink, message: Message, extraUs: number, overtaken: boolean): void {
+function scheduleDelivery(
+  sim: Simulation,
+  link: SimLink,
+  message: Message,
+  extraUs: number,
+  overtaken: boolean,
+): void {
   const spec = sim.model.links[link.index];
   const { nowUs } = sim.world;
   let departUs = nowUs;
@@ -210,7 +216,7 @@ export function findInFlight(sim: Simulation, link: SimLink, number: number): In
 }
 
 /** Carries out a user's action on a message in flight. */
-export function meddle(sim: Simulation, found: InFlight, action: string, byUs: number): void {
+export function applyMessageAction(sim: Simulation, found: InFlight, action: string, byUs: number): void {
   const { queue, nowUs } = sim.world;
   const { message, handle, arrivesAtUs } = found;
   if (action === 'drop') {

@@ -3,16 +3,16 @@
  * may base its behaviour on it.
  */
 import type { SeenNode } from './kinds';
-import { LATENCY_OF, latencyPlace, recordLatency } from './latencies';
+import { LATENCY_OF, latencyIndex, recordLatency } from './latencies';
 import type { Model } from './model';
 import type { ParamValues } from './params';
 import type { Plain } from './plain';
-import { talkedTo } from './talks';
+import { referencedPeers } from './talks';
 import { US_PER_MS } from './time';
 import type { World } from './world';
 
 /** A kind's role in the flow of reads and writes. By default a node forwards both to all that its parameters name. */
-export interface DataWay<P = ParamValues> {
+export interface DataFlow<P = ParamValues> {
   /** Reads and writes end here. With `together`, the members of a group are replicas or shards of one store. */
   store?: 'alone' | 'together';
   /** The size of a store's response to a read, if the store defines one. */
@@ -32,7 +32,7 @@ export interface DataWay<P = ParamValues> {
 
 export type Operation = 'read' | 'write';
 
-type End = { name: string; isStore: boolean };
+type Endpoint = { name: string; isStore: boolean };
 
 export class Observer {
   private readonly run: { readonly model: Model; readonly world: World; readonly cause: number };
@@ -64,15 +64,15 @@ export class Observer {
     const { notes } = this.run.world;
     const known = notes.get(name);
     if (known !== undefined) return known as T;
-    const made = init();
-    notes.set(name, made);
-    return made;
+    const created = init();
+    notes.set(name, created);
+    return created;
   }
 
   /** Records how long something other than a request, such as a job, waited for a node. Lost items are not recorded. */
   waited(id: string, tookUs: number): void {
     const { model, world } = this.run;
-    const place = latencyPlace(model.nodeIndex.get(id) ?? 0, LATENCY_OF.wait);
+    const place = latencyIndex(model.nodeIndex.get(id) ?? 0, LATENCY_OF.wait);
     recordLatency(world.metrics.latencies, place, Math.max(0, Math.round(tookUs)) / US_PER_MS);
   }
 
@@ -96,12 +96,12 @@ export class Observer {
   }
 
   /** @param known results so far, so that each name is followed once. A cycle contributes no endpoint */
-  private endsOf(name: string, op: Operation, known: Map<string, End[]>): End[] {
+  private endsOf(name: string, op: Operation, known: Map<string, Endpoint[]>): Endpoint[] {
     if (!known.has(name)) known.set(name, []).set(name, [...new Set(this.follow(name, op, known))]);
     return known.get(name) ?? [];
   }
 
-  private follow(name: string, op: Operation, known: Map<string, End[]>): End[] {
+  private follow(name: string, op: Operation, known: Map<string, Endpoint[]>): Endpoint[] {
     const { model, world } = this.run;
     const members = model.groups.get(name) ?? [];
     return members.flatMap((index) => {
@@ -113,7 +113,7 @@ export class Observer {
         ];
       const { params } = world.nodes[index];
       const next = answersFrom?.(params, op, (one) => kindOf(model, one), tables) ?? [
-        ...talkedTo(kind.params, params),
+        ...referencedPeers(kind.params, params),
         ...(kind.data?.alsoTo?.(tables) ?? []),
       ];
       if (next.length === 0) return [{ name, isStore: false }];
@@ -132,7 +132,7 @@ export class Observer {
       const { kind, tables } = model.nodes[index];
       if (kind.data?.store) continue;
       const next = kind.data?.answersFrom?.(params, 'read', (one) => kindOf(model, one), tables) ?? [
-        ...talkedTo(kind.params, params),
+        ...referencedPeers(kind.params, params),
         ...(kind.data?.alsoTo?.(tables) ?? []),
       ];
       for (const to of next.flatMap((name) => model.groups.get(name) ?? [])) {

@@ -99,13 +99,13 @@ export interface RefSpec extends CommonSpec {
   /** The value is a list of names, separated by spaces. */
   many?: true;
   /** The named nodes also talk to one another: all of them, or in subgroups under a condition. */
-  meet?: true | Meeting;
+  meet?: true | PeerSubgroups;
   /** Without it, the reference is a port of its own type. */
   port?: Port;
 }
 
 /** Subgroups whose members talk to one another, while other parameters of the referring node have certain values. */
-export interface Meeting {
+export interface PeerSubgroups {
   when: readonly Condition[];
   /** The parameter that holds the size of a subgroup. A subgroup consists of consecutive members. */
   together: string;
@@ -187,16 +187,16 @@ export function paramProblem(name: string, spec: ParamSpec, value: unknown): str
     case 'choice': {
       if (spec.options.some((option) => option.value === value)) return null;
       const wanted = spec.options.map((option) => option.value).join(', ');
-      return `${name} must be one of ${wanted}, not ${show(value)}.`;
+      return `${name} must be one of ${wanted}, not ${formatValue(value)}.`;
     }
     case 'switch':
-      return typeof value === 'boolean' ? null : `${name} must be true or false, not ${show(value)}.`;
+      return typeof value === 'boolean' ? null : `${name} must be true or false, not ${formatValue(value)}.`;
     case 'name':
-      return typeof value === 'string' ? null : `${name} must be a name, not ${show(value)}.`;
+      return typeof value === 'string' ? null : `${name} must be a name, not ${formatValue(value)}.`;
     case 'ref':
       return typeof value === 'string'
         ? null
-        : `${name} must be the id of a node or group, not ${show(value)}.`;
+        : `${name} must be the id of a node or group, not ${formatValue(value)}.`;
   }
 }
 
@@ -204,24 +204,25 @@ export function paramProblem(name: string, spec: ParamSpec, value: unknown): str
  * Converts a value to the type of its parameter. The options of a choice can look like numbers or booleans, and a
  * user's input is parsed as such. A value that does not fit is returned unchanged.
  */
-export function heldValue<T>(spec: ParamSpec, value: T): T | string {
+export function coerceValue<T>(spec: ParamSpec, value: T): T | string {
   if (spec.type !== 'choice' || typeof value === 'string') return value;
-  const isMeant = (word: string): boolean =>
+  const matches = (word: string): boolean =>
     typeof value === 'number' ? word !== '' && Number(word) === value : word === String(value);
-  return spec.options.find((option) => isMeant(option.value))?.value ?? value;
+  return spec.options.find((option) => matches(option.value))?.value ?? value;
 }
 
 function numberProblem(name: string, spec: NumberSpec, value: unknown): string | null {
   const unit = spec.unit === '' ? '' : ` ${spec.unit}`;
   const range = `from ${spec.min} to ${spec.max}${unit}`;
   if (typeof value !== 'number' || !Number.isFinite(value)) {
-    return `${name} must be a number ${range}, not ${show(value)}.`;
+    return `${name} must be a number ${range}, not ${formatValue(value)}.`;
   }
-  const beyond = (how: string, why?: string): string =>
-    `${name} must be ${range}; ${show(value)} is ${how}${why === undefined ? '.' : `: ${why}`}`;
-  if (value < spec.min) return beyond('too low', spec.low);
-  if (value > spec.max) return beyond('too high', spec.high);
-  if (spec.integer && !Number.isInteger(value)) return `${name} must be a whole number, not ${show(value)}.`;
+  const outOfRange = (how: string, why?: string): string =>
+    `${name} must be ${range}; ${formatValue(value)} is ${how}${why === undefined ? '.' : `: ${why}`}`;
+  if (value < spec.min) return outOfRange('too low', spec.low);
+  if (value > spec.max) return outOfRange('too high', spec.high);
+  if (spec.integer && !Number.isInteger(value))
+    return `${name} must be a whole number, not ${formatValue(value)}.`;
   return null;
 }
 
@@ -275,20 +276,20 @@ function withUnit(value: number, { unit }: NumberSpec): string {
 
 /** Advice on a value that is allowed, given the other values. */
 export function adviceOn(spec: ParamSpec, value: ParamValue, values: Readonly<ParamValues>): string[] {
-  const fits = ({ is, above = -Infinity, below = Infinity, sum, ...one }: Advice): boolean =>
+  const applies = ({ is, above = -Infinity, below = Infinity, sum, ...one }: Advice): boolean =>
     (is?.includes(value) ?? true) &&
     (sum === undefined ||
       sumOf([value, ...sum.with.map((name) => values[name])]) <= Number(values[sum.atMost])) &&
     (typeof value !== 'number' || (value > above && value < below)) &&
     isRelevant(one, values);
-  return (spec.advice ?? []).filter(fits).map(({ says }) => says);
+  return (spec.advice ?? []).filter(applies).map(({ says }) => says);
 }
 
 function sumOf(values: readonly ParamValue[]): number {
   return values.reduce((all: number, one) => all + Number(one), 0);
 }
 
-function show(value: unknown): string {
+function formatValue(value: unknown): string {
   if (typeof value === 'string') return value === '' ? 'nothing' : `"${value.slice(0, 40)}"`;
   if (typeof value === 'number' || typeof value === 'boolean') return String(value);
   return value === null || value === undefined ? 'nothing' : `a value of type ${typeof value}`;

@@ -4,7 +4,7 @@ import {
   appendToLog,
   copyPlain,
   createLog,
-  findImpurities,
+  findNonPlainData,
   logItem,
   truncateLog,
   type AppendLog,
@@ -166,15 +166,15 @@ describe('findImpurities', () => {
   it('finds nothing wrong with plain data', () => {
     fc.assert(
       fc.property(plain, (value) => {
-        expect(findImpurities(value)).toEqual([]);
+        expect(findNonPlainData(value)).toEqual([]);
       }),
     );
-    expect(findImpurities(Object.create(null))).toEqual([]);
+    expect(findNonPlainData(Object.create(null))).toEqual([]);
   });
 
   it('finds functions and symbols, wherever they are', () => {
     const world = { a: [() => 1], b: new Map([['k', { f: Math.abs }]]), c: Symbol('s'), d: new Set([isNaN]) };
-    expect(findImpurities(world)).toEqual([
+    expect(findNonPlainData(world)).toEqual([
       'world.a.0 is a function',
       'world.b(k).f is a function',
       'world.c is a symbol',
@@ -187,7 +187,7 @@ describe('findImpurities', () => {
       owner = 'x';
     }
     const world = { a: new Account(), b: [new Date(0)], c: new DataView(new ArrayBuffer(1)) };
-    expect(findImpurities(world)).toEqual([
+    expect(findNonPlainData(world)).toEqual([
       'world.a is a Account',
       'world.b.0 is a Date',
       'world.c is a DataView',
@@ -199,7 +199,7 @@ describe('findImpurities', () => {
     const words = new Int32Array(2);
     const circle: { self?: unknown } = {};
     circle.self = circle;
-    expect(findImpurities({ a: entry, b: [entry], c: words, d: new Map([[7, words]]), circle })).toEqual([
+    expect(findNonPlainData({ a: entry, b: [entry], c: words, d: new Map([[7, words]]), circle })).toEqual([
       'world.b.0 is the same object as world.a',
       'world.d(7) is the same object as world.c',
       'world.circle.self is the same object as world.circle',
@@ -210,6 +210,6 @@ describe('findImpurities', () => {
     const shared = { $shared: true as const, body: { x: 1 } };
     const log = createLog<object>();
     appendToLog(log, shared);
-    expect(findImpurities({ a: shared, b: [shared, shared], log, copy: copyPlain(log) })).toEqual([]);
+    expect(findNonPlainData({ a: shared, b: [shared, shared], log, copy: copyPlain(log) })).toEqual([]);
   });
 });

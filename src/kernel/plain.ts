@@ -112,7 +112,7 @@ function className(value: object): string {
  * twice. It visits everything, so it is meant for tests.
  * @returns a sentence with the path of each violation; empty when there is none
  */
-export function findImpurities(root: unknown): string[] {
+export function findNonPlainData(root: unknown): string[] {
   const findings: string[] = [];
   const seen = new Map<object, string>();
   const visit = (value: unknown, path: string): void => {

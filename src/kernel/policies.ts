@@ -19,7 +19,7 @@ import {
 import { nextUniform } from './random';
 import { EVENT, eventMeta } from './events';
 import type { Simulation } from './simulation';
-import { tell, type Wording } from './steps';
+import { emitStep, type StepFormatter } from './steps';
 import type { NoteFacts } from './trace';
 import type { PolicyState, SimNode } from './world';
 
@@ -43,12 +43,12 @@ export function usePolicies(sim: Simulation, node: SimNode, key: string, uses: r
   const sorted = [...uses].sort((a, b) => orderOf(sim, a.id) - orderOf(sim, b.id));
   const before = node.policies.get(key) ?? [];
   const policies = sorted.map(({ id, params }): PolicyState => {
-    const filled = { ...defaultsOf(policyKind(sim, id)), ...params };
+    const withDefaults = { ...defaultsOf(policyKind(sim, id)), ...params };
     const kept = before.find((policy) => policy.id === id);
-    if (kept) return { ...kept, params: filled };
+    if (kept) return { ...kept, params: withDefaults };
     return {
       id,
-      params: filled,
+      params: withDefaults,
       state: null,
       lastChange: null,
       stateSinceUs: sim.world.nowUs,
@@ -118,8 +118,8 @@ export class CallPolicyContext implements PolicyContext {
   get params(): ParamValues {
     return this.policy.params;
   }
-  get isHeard(): boolean {
-    return this.sim.heard !== null;
+  get isStepping(): boolean {
+    return this.sim.stepLog !== null;
   }
   get lastChange(): StateChange | null {
     return this.policy.lastChange;
@@ -161,7 +161,7 @@ export class CallPolicyContext implements PolicyContext {
 
   changeState(change: Omit<StateChange, 'atUs'>): void {
     const { sim, node, policy, key } = this;
-    policy.lastChange = sim.noteChange(node, `${key}/${policy.id}`, change);
+    policy.lastChange = sim.traceChange(node, `${key}/${policy.id}`, change);
     if (change.from !== change.to) policy.stateSinceUs = sim.world.nowUs;
   }
 
@@ -169,7 +169,7 @@ export class CallPolicyContext implements PolicyContext {
     this.sim.log(this.node.index, text, facts);
   }
 
-  step<F>(say: Wording<F>, fact: F): void {
-    tell(this.sim, this.node.id, say, fact);
+  step<F>(format: StepFormatter<F>, fact: F): void {
+    emitStep(this.sim, this.node.id, format, fact);
   }
 }

@@ -5,12 +5,12 @@
  */
 import type { PolicyName } from './kinds';
 import type { MachineView, StateChange } from './contract';
-import type { Answers, Until } from './narration';
+import type { FaultReactions, HealthyState } from './narration';
 import type { NodeId, Status } from './message';
 import type { ParamSpecs, ParamsOf } from './params';
 import type { Plain } from './plain';
 import type { EventHandle } from './queue';
-import type { Wording } from './steps';
+import type { StepFormatter } from './steps';
 import type { NoteFacts } from './trace';
 
 export const POLICY_ORDER = [
@@ -47,7 +47,7 @@ export interface AttemptView {
 }
 
 /** The decision of a policy before an attempt. */
-export type Before =
+export type PolicyDecision =
   | {
       do: 'pass';
       /** Time the attempt out when no response has arrived after this long. */
@@ -66,9 +66,9 @@ export type Before =
   | { do: 'wait'; forUs: number };
 
 /** Lets the attempt through. */
-export const PASS: Before = Object.freeze({ do: 'pass' });
+export const PASS: PolicyDecision = Object.freeze({ do: 'pass' });
 /** Rejects the attempt. */
-export const REFUSE: Before = Object.freeze({ do: 'refuse', status: 'rejected' });
+export const REJECT: PolicyDecision = Object.freeze({ do: 'refuse', status: 'rejected' });
 
 /** The actions that a policy can take besides deciding. */
 export interface PolicyContext<P extends ParamSpecs = ParamSpecs> {
@@ -82,9 +82,9 @@ export interface PolicyContext<P extends ParamSpecs = ParamSpecs> {
   changeState(change: Omit<StateChange, 'atUs'>): void;
   log(text: string, facts?: NoteFacts): void;
   /** Describes a step of the policy. `format` is called only while the user is stepping through the run. */
-  step<F>(say: Wording<F>, fact: F): void;
+  step<F>(format: StepFormatter<F>, fact: F): void;
   /** The user is stepping through the run. Use it only to skip computing costly facts for `step`. */
-  readonly isHeard: boolean;
+  readonly isStepping: boolean;
   /** The latest transition of the policy's state machine. */
   readonly lastChange: StateChange | null;
 }
@@ -97,7 +97,7 @@ export interface PolicyKind<P extends ParamSpecs = ParamSpecs, S = unknown> {
   switchedBy?: string;
   params: P;
   init: (ctx: PolicyContext<P>) => S;
-  before: (ctx: PolicyContext<P>, state: S, attempt: AttemptView) => Before;
+  before: (ctx: PolicyContext<P>, state: S, attempt: AttemptView) => PolicyDecision;
   /**
    * Called when the attempt has ended, for the policies that let it pass, innermost first.
    * @returns microseconds until another attempt, or null to let the call end
@@ -110,8 +110,8 @@ export interface PolicyKind<P extends ParamSpecs = ParamSpecs, S = unknown> {
   >;
   machine?: (state: S, params: ParamsOf<P>) => MachineView;
   /** For the narration: the states in which it is reacting to a fault, and (`until`) its healthy state. */
-  answers?: Answers;
-  until?: Until;
+  answers?: FaultReactions;
+  until?: HealthyState;
   /** For stepping: a clause for each timer, by name: `the breaker of {me} has waited long enough`. */
   events?: Readonly<Record<string, string>>;
   inspect: (state: S, params: ParamsOf<P>) => Plain;

@@ -60,7 +60,7 @@ export const NOT_PENDING = -2;
 export const MAX_SLOTS = 1 << 20;
 export const LEVELS = 7;
 /** Words of `occupied` per level. */
-export const WORDS = 9;
+export const LEVEL_WORDS = 9;
 /** The usual values of `frontLimit`: while the front is the whole queue, and once the wheel is in use. */
 export const SMALL_FRONT = 24;
 export const LARGE_FRONT = 64;

@@ -11,7 +11,7 @@ import {
   PREVIOUS,
   STRIDE,
   TWO_32,
-  WORDS,
+  LEVEL_WORDS,
   type EventQueue,
 } from './queue-layout';
 
@@ -20,7 +20,7 @@ const SORTED_BUCKET = 16;
 /** First and last event of each bucket. The wheel is built when the first event does not fit in front. */
 const BUCKETS_LENGTH = LEVELS * 512;
 /** A refill stops when it has moved this many events. */
-const SCOOP = 16;
+const REFILL_BATCH = 16;
 
 /** Adds an event to the front, after all events of the same time. */
 export function placeInFront(q: EventQueue, slot: number, atUs: number): void {
@@ -42,7 +42,7 @@ export function placeInFront(q: EventQueue, slot: number, atUs: number): void {
  * The position of an event in the front. The search starts at the end, because most events that are moved or
  * cancelled are timeouts, which are late.
  */
-function placeOf({ frontSlot, frontTail }: EventQueue, slot: number): number {
+function frontIndexOf({ frontSlot, frontTail }: EventQueue, slot: number): number {
   let i = frontTail - 1;
   while (frontSlot[i] !== slot) i--;
   return i;
@@ -56,7 +56,7 @@ export function moveInFront(q: EventQueue, slot: number, atUs: number): boolean 
   if (q.links[slot * LINK_STRIDE + PLACE] !== IN_FRONT) return false;
   const { frontAtUs, frontSlot } = q;
   const last = q.frontTail - 1;
-  let i = placeOf(q, slot);
+  let i = frontIndexOf(q, slot);
   if (frontAtUs[i] > atUs) return false;
   for (; i < last && frontAtUs[i + 1] <= atUs; i++) {
     frontAtUs[i] = frontAtUs[i + 1];
@@ -71,13 +71,13 @@ export function moveInFront(q: EventQueue, slot: number, atUs: number): boolean 
  * Saves the time of the event taken last. It lies just before the head of the front, and would be lost when the front
  * is rebuilt.
  */
-export function noteTaken(q: EventQueue): void {
+export function saveTakenTime(q: EventQueue): void {
   if (q.frontHead > 0) q.takenUs = q.frontAtUs[q.frontHead - 1];
 }
 
 /** Moves the front to the start of its arrays. The arrays double when the front fills more than half of them. */
 function makeRoomInFront(q: EventQueue): void {
-  noteTaken(q);
+  saveTakenTime(q);
   const length = q.frontTail - q.frontHead;
   if (length * 2 > q.frontSlot.length) {
     const at = new Float64Array(q.frontSlot.length * 2);
@@ -116,7 +116,7 @@ export function shortenFront(q: EventQueue): void {
   q.frontLimit = LARGE_FRONT;
   if (q.wheelCount === 0) {
     if (q.buckets.length === 0) q.buckets = new Int32Array(BUCKETS_LENGTH);
-    noteTaken(q);
+    saveTakenTime(q);
     setReference(q, q.takenUs);
   }
   q.frontTail = split;
@@ -159,22 +159,22 @@ function append(q: EventQueue, slot: number, bucket: number): void {
   buckets[2 * bucket] = slot + 1;
   const level = bucket >> 8;
   const word = (bucket >> 5) & 7;
-  q.occupied[level * WORDS + 1 + word] |= 1 << (bucket & 31);
-  q.occupied[level * WORDS] |= 1 << word;
-  q.occupied[LEVELS * WORDS] |= 1 << level;
+  q.occupied[level * LEVEL_WORDS + 1 + word] |= 1 << (bucket & 31);
+  q.occupied[level * LEVEL_WORDS] |= 1 << word;
+  q.occupied[LEVELS * LEVEL_WORDS] |= 1 << level;
 }
 
 export function markEmpty(q: EventQueue, bucket: number): void {
   const level = bucket >> 8;
   const word = (bucket >> 5) & 7;
-  const wordAt = level * WORDS + 1 + word;
+  const wordAt = level * LEVEL_WORDS + 1 + word;
   q.occupied[wordAt] &= ~(1 << (bucket & 31));
   if (q.occupied[wordAt] === 0) clearWord(q.occupied, level, word);
 }
 
 function clearWord(occupied: Int32Array, level: number, word: number): void {
-  occupied[level * WORDS] &= ~(1 << word);
-  if (occupied[level * WORDS] === 0) occupied[LEVELS * WORDS] &= ~(1 << level);
+  occupied[level * LEVEL_WORDS] &= ~(1 << word);
+  if (occupied[level * LEVEL_WORDS] === 0) occupied[LEVELS * LEVEL_WORDS] &= ~(1 << level);
 }
 
 function lowestBit(word: number): number {
@@ -189,12 +189,12 @@ export function refill(q: EventQueue): void {
   const { occupied, buckets, links } = q;
   q.frontHead = q.frontTail = 0;
   for (;;) {
-    const level = lowestBit(occupied[LEVELS * WORDS]);
-    const word = lowestBit(occupied[level * WORDS]);
-    const wordAt = level * WORDS + 1 + word;
+    const level = lowestBit(occupied[LEVELS * LEVEL_WORDS]);
+    const word = lowestBit(occupied[level * LEVEL_WORDS]);
+    const wordAt = level * LEVEL_WORDS + 1 + word;
     let left = occupied[wordAt];
     let digit = 0;
-    while (left !== 0 && q.frontTail < SCOOP) {
+    while (left !== 0 && q.frontTail < REFILL_BATCH) {
       const next = (word << 5) + lowestBit(left);
       const first = buckets[2 * ((level << 8) + next)];
       if (level > 0 && !isShort(links, first)) break;
@@ -295,7 +295,7 @@ export function remove(q: EventQueue, slot: number): void {
 
 function removeFromFront(q: EventQueue, slot: number): void {
   const { frontAtUs, frontSlot } = q;
-  let i = placeOf(q, slot);
+  let i = frontIndexOf(q, slot);
   for (q.frontTail--; i < q.frontTail; i++) {
     frontAtUs[i] = frontAtUs[i + 1];
     frontSlot[i] = frontSlot[i + 1];

@@ -24,11 +24,11 @@ import {
   PLACE,
   SMALL_FRONT,
   STRIDE,
-  WORDS,
+  LEVEL_WORDS,
   type EventHandle,
   type EventQueue,
 } from './queue-layout';
-import { moveInFront, noteTaken, placeInFront, placeInWheel, refill, remove } from './queue-wheel';
+import { moveInFront, saveTakenTime, placeInFront, placeInWheel, refill, remove } from './queue-wheel';
 
 export { ARG, AT, CAUSE, LINK_STRIDE, META, NO_EVENT, PARKED_US, STRIDE } from './queue-layout';
 export type { EventHandle, EventQueue } from './queue-layout';
@@ -39,27 +39,27 @@ export type { EventHandle, EventQueue } from './queue-layout';
  */
 export function createQueue(capacity = 32): EventQueue {
   const front = 2 * SMALL_FRONT;
-  const occupied = LEVELS * WORDS + 1;
+  const occupied = LEVELS * LEVEL_WORDS + 1;
   const recordBytes = capacity * STRIDE * 8;
   const frontBytes = front * 8;
-  const room = new ArrayBuffer(recordBytes + frontBytes + (front + capacity + occupied) * 4);
-  const small = recordBytes + frontBytes;
+  const buffer = new ArrayBuffer(recordBytes + frontBytes + (front + capacity + occupied) * 4);
+  const intsOffset = recordBytes + frontBytes;
   return {
-    records: new Float64Array(room, 0, capacity * STRIDE),
-    links: new Int32Array(room, 0, capacity * LINK_STRIDE),
+    records: new Float64Array(buffer, 0, capacity * STRIDE),
+    links: new Int32Array(buffer, 0, capacity * LINK_STRIDE),
     payloads: [],
-    free: new Int32Array(room, small + front * 4, capacity),
+    free: new Int32Array(buffer, intsOffset + front * 4, capacity),
     freeCount: 0,
     slotCount: 0,
-    frontAtUs: new Float64Array(room, recordBytes, front),
-    frontSlot: new Int32Array(room, small, front),
+    frontAtUs: new Float64Array(buffer, recordBytes, front),
+    frontSlot: new Int32Array(buffer, intsOffset, front),
     frontHead: 0,
     frontTail: 0,
     frontLimit: SMALL_FRONT,
     frontEndUs: Infinity,
     takenUs: 0,
     buckets: new Int32Array(0),
-    occupied: new Int32Array(room, small + (front + capacity) * 4, occupied),
+    occupied: new Int32Array(buffer, intsOffset + (front + capacity) * 4, occupied),
     reference: new Int32Array(2),
     wheelCount: 0,
   };
@@ -157,7 +157,7 @@ export function earliest(q: EventQueue): number {
 export function takeEarliest(q: EventQueue): void {
   releaseSlot(q, q.frontSlot[q.frontHead++]);
   if (q.frontHead === q.frontTail) {
-    noteTaken(q);
+    saveTakenTime(q);
     q.frontHead = q.frontTail = 0;
     if (q.wheelCount === 0) {
       q.frontEndUs = Infinity;

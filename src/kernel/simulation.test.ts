@@ -24,7 +24,7 @@ import {
   tinyLink,
   tinyModel,
   tinyRun,
-  type Moment,
+  type PlannedAction,
   type TinyParts,
 } from './testing/tiny';
 import { copyWorld } from './world';
@@ -151,7 +151,7 @@ describe('time and order', () => {
 
   it('[K-T3] inputs come before all else at their time, ends before beginnings, then in the order of the log', () => {
     const kind = plannedKind(
-      [5, 10].map((ms): Moment => [
+      [5, 10].map((ms): PlannedAction => [
         ms,
         (ctx) => {
           ctx.log(`timer ${ms}`);

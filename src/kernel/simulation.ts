@@ -6,16 +6,16 @@ import type { AnyNodeKind, StateChange } from './contract';
 import { REPLY_DELIVERED } from './invariant';
 import { hashWord, traceHashHex, type TraceHash } from './hash';
 import { EVENT, eventMeta, KIND_BITS, KIND_MASK, type CallTimer, type NextEvent } from './events';
-import type { Happenings } from './happenings';
-import { applyEdge, edgesOf, type Edge } from './faults';
+import type { RunActivity } from './activity';
+import { applyEdge, edgesOf, type InputEdge } from './faults';
 import type { Input } from './input';
-import { arriveAtDown } from './kill';
-import { bootNode, dieOfItself, handlersOf, joinNode, leaveNode, park, type Handlers } from './lifecycle';
+import { dropAtDownNode } from './kill';
+import { bootNode, selfCrash, handlersOf, joinNode, leaveNode, park, type Handlers } from './lifecycle';
 import { CANCEL, type LossReason, type Message, type Named, type NodeId, type Status } from './message';
-import { closeSampled } from './gauges';
+import { sampleAndClose } from './gauges';
 import type { Metrics } from './metrics';
 import type { Model } from './model';
-import { recordChange } from './modes';
+import { createStateChange } from './state-change';
 import { isCut } from './network';
 import { PROBE, type Probe } from './probe';
 import { ARG, AT, CAUSE, LINK_STRIDE, META, PARKED_US, STRIDE } from './queue';
@@ -24,7 +24,7 @@ import { streamOffset } from './random';
 import type { ProtocolStep } from './steps';
 import { RunStopped } from './stopped';
 import { countArrival } from './requests';
-import { MOST_AT_ONCE, standstill } from './too-much';
+import { MAX_SAME_TIME, livelockError } from './too-much';
 import { ENTRY, writeEntry, type Note, type NoteFacts, type Recorder } from './trace';
 import { InvariantWatch } from './watch';
 import { createWorld, isPaused, type SimNode, type World } from './world';
@@ -42,7 +42,7 @@ export class Simulation {
   readonly model: Model;
   world: World;
   recorder: Recorder | null;
-  readonly happenings: Happenings = { stateChanges: 0, inputs: 0, invariantsBroken: 0, delivered: null };
+  readonly activity: RunActivity = { stateChanges: 0, inputs: 0, invariantsBroken: 0, delivered: null };
   /** Called with a sentence when an input could not be carried out. */
   onRefusal: ((input: Input, sentence: string) => void) | null = null;
   /** Called when a logical request begins at a node, without a status, and when it ends. */
@@ -61,17 +61,17 @@ export class Simulation {
   /** Number of the event that caused the current one. */
   cause = 0;
   /** Collects the protocol steps that nodes describe. Null unless the user is stepping through the run. */
-  heard: ProtocolStep[] | null = null;
+  stepLog: ProtocolStep[] | null = null;
 
   /** A cache of node indices by the last character of their ids, which avoids most look-ups in the map. */
-  private readonly lastAsked = new Array<number>(16).fill(0);
-  private edges: readonly Edge[] = [];
+  private readonly indexCache = new Array<number>(16).fill(0);
+  private edges: readonly InputEdge[] = [];
   private edgeUs = Infinity;
   /** Shortcuts to the world's trace hash and metrics. Null when `without` turns them off. */
   hash: TraceHash | null = null;
   private windows: Metrics | null = null;
   private readonly without: NonNullable<SimulationOptions['without']>;
-  private readonly later: (() => void)[] = [];
+  private readonly deferred: (() => void)[] = [];
 
   constructor(model: Model, options: SimulationOptions = {}) {
     this.model = model;
@@ -83,10 +83,10 @@ export class Simulation {
     this.policyContext = new CallPolicyContext(this);
     this.without = options.without ?? [];
     this.watch = new InvariantWatch(this, !this.without.includes('invariants'));
-    this.findHot();
+    this.updateShortcuts();
     try {
       for (const node of this.world.nodes) if (node.present) bootNode(this, node);
-      this.settle();
+      this.runDeferred();
     } catch (error) {
       throw new RunStopped(this, error);
     }
@@ -96,13 +96,13 @@ export class Simulation {
   /** Continues from another world of the same model, as after a seek. */
   restore(world: World): void {
     this.world = world;
-    this.findHot();
+    this.updateShortcuts();
     this.findNextEdge();
-    this.context.forgetStreams();
+    this.context.clearStreamCache();
     for (let i = 0; i < this.touched.length; i++) this.touched[i]++;
   }
 
-  private findHot(): void {
+  private updateShortcuts(): void {
     const { world, without } = this;
     this.hash = without.includes('hash') ? null : world.hash;
     this.windows = without.includes('windows') ? null : world.metrics;
@@ -164,22 +164,22 @@ export class Simulation {
    * @returns the number of events that were handled
    * @throws RunStopped when an event cannot be handled
    */
-  advance(untilUs: number, limit = Infinity, toChange = false): number {
+  advance(untilUs: number, limit = Infinity, stopAtChange = false): number {
     try {
-      return this.handle(untilUs, limit, toChange);
+      return this.runEvents(untilUs, limit, stopAtChange);
     } catch (error) {
-      this.later.length = this.watch.pending = 0;
+      this.deferred.length = this.watch.pending = 0;
       throw new RunStopped(this, error);
     }
   }
 
-  private handle(untilUs: number, limit: number, toChange: boolean): number {
-    const { world, happenings } = this;
-    const changes = happenings.stateChanges + happenings.invariantsBroken;
+  private runEvents(untilUs: number, limit: number, stopAtChange: boolean): number {
+    const { world, activity } = this;
+    const changes = activity.stateChanges + activity.invariantsBroken;
     const { queue, nodes } = world;
     const before = world.events;
     for (let left = limit; left > 0;) {
-      if (toChange && happenings.stateChanges + happenings.invariantsBroken !== changes) break;
+      if (stopAtChange && activity.stateChanges + activity.invariantsBroken !== changes) break;
       const slot = earliest(queue);
       const atUs = slot < 0 ? PARKED_US : queue.records[slot * STRIDE + AT];
       if (this.edgeUs <= atUs && this.edgeUs < PARKED_US) {
@@ -199,26 +199,26 @@ export class Simulation {
         continue;
       }
       left--;
-      this.begin(atUs);
-      this.happen(meta & KIND_MASK, node, slot);
-      if (this.later.length > 0) this.settle();
+      this.beginEvent(atUs);
+      this.dispatchEvent(meta & KIND_MASK, node, slot);
+      if (this.deferred.length > 0) this.runDeferred();
       if (this.watch.pending !== 0) this.watch.check(node.index);
     }
     return world.events - before;
   }
 
-  private begin(atUs: number): void {
+  private beginEvent(atUs: number): void {
     const { world, windows, hash, without } = this;
-    if (windows !== null && atUs >= windows.closesAtUs) closeSampled(this, atUs, !without.includes('past'));
+    if (windows !== null && atUs >= windows.closesAtUs) sampleAndClose(this, atUs, !without.includes('past'));
     if (atUs !== world.nowUs) world.eventsBeforeNow = world.events;
-    else if (world.events - world.eventsBeforeNow > MOST_AT_ONCE) throw standstill(this.context.id);
+    else if (world.events - world.eventsBeforeNow > MAX_SAME_TIME) throw livelockError(this.context.id);
     world.nowUs = atUs;
     world.events++;
     if (hash !== null) hashWord(hash, atUs ^ Math.imul(atUs / 4294967296, 0x27d4eb2f));
   }
 
   /** Takes the event in a slot and hands it to its node. */
-  private happen(kind: number, node: SimNode, slot: number): void {
+  private dispatchEvent(kind: number, node: SimNode, slot: number): void {
     const { queue } = this.world;
     const payload = queue.payloads[slot];
     const arg = queue.records[slot * STRIDE + ARG];
@@ -250,13 +250,13 @@ export class Simulation {
       return;
     }
     if (!node.up) {
-      arriveAtDown(this, node, message);
+      dropAtDownNode(this, node, message);
       return;
     }
-    this.happenings.delivered = message;
+    this.activity.delivered = message;
     this.emit(ENTRY.deliver, node.index, message.number, message);
     if (message.role === 'reply') {
-      this.watch.show(ENTRY.deliver, node.index, message, REPLY_DELIVERED);
+      this.watch.notify(ENTRY.deliver, node.index, message, REPLY_DELIVERED);
       onReply(this, node, message);
       return;
     }
@@ -275,14 +275,14 @@ export class Simulation {
 
   private applyNextEdge(): void {
     const edge = this.edges[this.world.inputCursor++];
-    this.begin(edge.atUs);
+    this.beginEvent(edge.atUs);
     this.cause = 0;
     this.findNextEdge();
-    this.happenings.inputs++;
+    this.activity.inputs++;
     this.emit(ENTRY.input, -1, this.model.names.hashRare(`${edge.input.action} ${edge.input.target}`), edge);
     const refusal = applyEdge(this, edge);
     if (refusal !== null) this.onRefusal?.(edge.input, refusal);
-    this.settle();
+    this.runDeferred();
     if (this.watch.pending !== 0) this.watch.check(-1);
   }
 
@@ -307,7 +307,7 @@ export class Simulation {
   emitUnhashed(code: number, node: number, subject: unknown): void {
     const { world, recorder } = this;
     if (recorder !== null) writeEntry(recorder, code, world.events, this.cause, world.nowUs, node, subject);
-    this.watch.show(code, node, subject);
+    this.watch.notify(code, node, subject);
   }
 
   /** Writes a log entry. It is not hashed, so rewording a log message does not change the trace hash. */
@@ -317,14 +317,14 @@ export class Simulation {
   }
 
   /** Records a transition, or an event whose guards all failed. `machine` is empty for the node's own state. */
-  noteChange(
+  traceChange(
     node: SimNode,
     machine: string,
     change: Omit<StateChange, 'atUs' | 'epoch'>,
     epoch?: number,
   ): StateChange {
-    const full = recordChange(this.world.nowUs, change, epoch);
-    if (change.from !== change.to) this.happenings.stateChanges++;
+    const full = createStateChange(this.world.nowUs, change, epoch);
+    if (change.from !== change.to) this.activity.stateChanges++;
     const subject = { $shared: true, machine, change: full };
     const { names } = this.model;
     this.emit(ENTRY.mode, node.index, names.hashRare(machine) + names.hashRare(change.to), subject);
@@ -341,34 +341,34 @@ export class Simulation {
   }
 
   /** Calls a function after the current handler has ended. */
-  afterwards(action: () => void): void {
-    this.later.push(action);
+  defer(action: () => void): void {
+    this.deferred.push(action);
   }
 
-  private settle(): void {
-    while (this.later.length > 0) {
-      const actions = this.later.splice(0);
+  private runDeferred(): void {
+    while (this.deferred.length > 0) {
+      const actions = this.deferred.splice(0);
       for (const action of actions) action();
     }
   }
 
   join(id: NodeId): void {
     const node = this.node(id);
-    this.afterwards(() => {
+    this.defer(() => {
       joinNode(this, node);
     });
   }
 
   leave(id: NodeId): void {
     const node = this.node(id);
-    this.afterwards(() => {
+    this.defer(() => {
       leaveNode(this, node);
     });
   }
 
   die(node: SimNode, reason: string): void {
-    this.afterwards(() => {
-      dieOfItself(this, node, reason);
+    this.defer(() => {
+      selfCrash(this, node, reason);
     });
   }
 
@@ -381,11 +381,11 @@ export class Simulation {
 
   /** The index of the node with this id, or −1. */
   indexOf(id: NodeId): number {
-    const { model, lastAsked } = this;
-    const place = id.charCodeAt(id.length - 1) & 15;
-    if (model.nodes[lastAsked[place]].id === id) return lastAsked[place];
+    const { model, indexCache } = this;
+    const slot = id.charCodeAt(id.length - 1) & 15;
+    if (model.nodes[indexCache[slot]].id === id) return indexCache[slot];
     const index = model.nodeIndex.get(id) ?? -1;
-    if (index >= 0) lastAsked[place] = index;
+    if (index >= 0) indexCache[slot] = index;
     return index;
   }
 

@@ -8,23 +8,23 @@ export type Sparse = readonly number[];
  * A shared buffer in which arrays are built. The result is a slice, which has no spare capacity, unlike an array that
  * grew by appending.
  */
-const room = [0.5];
+const scratch = [0.5];
 
 /** Converts a dense vector to a sparse one. */
 export function sparse(numbers: Float64Array): Sparse {
   let used = 0;
-  for (let place = 0; place < numbers.length; place++) {
-    if (numbers[place] === 0) continue;
-    room[used++] = place;
-    room[used++] = numbers[place];
+  for (let index = 0; index < numbers.length; index++) {
+    if (numbers[index] === 0) continue;
+    scratch[used++] = index;
+    scratch[used++] = numbers[index];
   }
-  return room.slice(0, used);
+  return scratch.slice(0, used);
 }
 
 /** The value at an index. */
-export function valueAt(numbers: Sparse, place: number): number {
-  for (let i = 0; i < numbers.length && numbers[i] <= place; i += 2) {
-    if (numbers[i] === place) return numbers[i + 1];
+export function valueAt(numbers: Sparse, index: number): number {
+  for (let i = 0; i < numbers.length && numbers[i] <= index; i += 2) {
+    if (numbers[i] === index) return numbers[i + 1];
   }
   return 0;
 }
@@ -44,8 +44,8 @@ export function addSparse(a: Sparse, weightA: number, b: Sparse, weightB: number
       sum += b[j + 1] * weightB;
       j += 2;
     }
-    room[used++] = Math.min(ofA, ofB);
-    room[used++] = sum;
+    scratch[used++] = Math.min(ofA, ofB);
+    scratch[used++] = sum;
   }
-  return room.slice(0, used);
+  return scratch.slice(0, used);
 }

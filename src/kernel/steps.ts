@@ -28,21 +28,26 @@ export interface ProtocolStep {
  * @param me the node that takes the step
  * @param nodes all nodes as they are now, for global knowledge
  */
-export type Wording<F> = (fact: F, me: NodeId, nodes: readonly SeenNode[]) => ProtocolStep | null;
+export type StepFormatter<F> = (fact: F, me: NodeId, nodes: readonly SeenNode[]) => ProtocolStep | null;
 
 /** Formats a step and adds it to the step log, if the user is stepping. */
-export function tell<F>({ heard, world }: Simulation, me: NodeId, say: Wording<F>, fact: F): void {
-  const step = heard && say(fact, me, world.nodes);
-  if (step) heard.push(step);
+export function emitStep<F>(
+  { stepLog, world }: Simulation,
+  me: NodeId,
+  format: StepFormatter<F>,
+  fact: F,
+): void {
+  const step = stepLog && format(fact, me, world.nodes);
+  if (step) stepLog.push(step);
 }
 
 /** Replaces braces in user text by full-width ones, so that they do not become links. Rendering restores them. */
-export function unlinked(text: string): string {
+export function escapeBraces(text: string): string {
   return text.replaceAll('{', '\uff5b').replaceAll('}', '\uff5d');
 }
 
 /** The description of a message, as shown on its link in the diagram. */
-export interface Letter {
+export interface MessageDescription {
   /** Its name in the protocol: `RequestVote`. */
   title: string;
   /** What the sender wants, without a full stop and without the outcome: `{s2} asks {s4} for its vote`. */
@@ -54,7 +59,7 @@ export interface Letter {
 }
 
 /** A kind's descriptions of single events. `M` are the messages that it sends and receives. */
-export interface StepWords<M> {
+export interface StepDescriptions<M> {
   /** Its nodes describe protocol steps with `ctx.step`. The step buttons then go from one such step to the next. */
   isProtocol?: true;
   /** What happens when a timer fires or work ends, by its name, without a full stop: `{me} begins a request`. */
@@ -62,7 +67,7 @@ export interface StepWords<M> {
   /** The names of messages in a sentence, by type, where the type is no noun: `{ acquire: 'request for the lock' }`. */
   messages?: Readonly<Record<string, string>>;
   /** Describes a message. The sender's kind is tried first, then the receiver's. Default: the body's first fields. */
-  letter?(message: M): Letter | null;
+  letter?(message: M): MessageDescription | null;
   /** Replaces `events` where the text depends on the timer's data. */
   timer?(timer: Named): string;
   /** For a message sent by a user's code: its endpoints, content and source location. Losing it is a step. */

@@ -7,47 +7,47 @@ import { isRelevant, namesIn, type ParamSpecs, type ParamValues, type RefSpec } 
  * Pairs of nodes that talk to each other because of a node and its parameters.
  * @param membersOf ids of the nodes that a name stands for, in the order of the scenario: one node, or a group
  */
-export function talksOf(
+export function communicatingPairs(
   id: NodeId,
   specs: ParamSpecs,
   values: ParamValues,
   membersOf: (name: string) => readonly NodeId[],
 ): [from: NodeId, to: NodeId][] {
   return Object.entries(specs).flatMap(([name, spec]): [NodeId, NodeId][] => {
-    if (spec.type !== 'ref' || !talks(spec, values)) return [];
+    if (spec.type !== 'ref' || !needsLinks(spec, values)) return [];
     const named = namesIn(spec, values[name]).flatMap(membersOf);
-    return [...named.map((other): [NodeId, NodeId] => [id, other]), ...meetings(spec, values, named)];
+    return [...named.map((other): [NodeId, NodeId] => [id, other]), ...peerPairs(spec, values, named)];
   });
 }
 
 /** The nodes and groups that a node talks to because of its parameters. */
-export function talkedTo(specs: ParamSpecs, values: ParamValues): string[] {
+export function referencedPeers(specs: ParamSpecs, values: ParamValues): string[] {
   return Object.entries(specs).flatMap(([name, spec]) =>
-    spec.type === 'ref' && talks(spec, values) ? namesIn(spec, values[name]) : [],
+    spec.type === 'ref' && needsLinks(spec, values) ? namesIn(spec, values[name]) : [],
   );
 }
 
-function talks({ talks: when = true }: RefSpec, values: ParamValues): boolean {
+function needsLinks({ talks: when = true }: RefSpec, values: ParamValues): boolean {
   return typeof when === 'boolean' ? when : isRelevant({ when }, values);
 }
 
-function meetings({ meet }: RefSpec, values: ParamValues, named: readonly NodeId[]): [NodeId, NodeId][] {
+function peerPairs({ meet }: RefSpec, values: ParamValues, named: readonly NodeId[]): [NodeId, NodeId][] {
   if (meet === undefined || (meet !== true && !isRelevant(meet, values))) return [];
-  const together = meet === true ? named.length : Number(values[meet.together]);
-  return named.flatMap((one, place) =>
+  const subgroupSize = meet === true ? named.length : Number(values[meet.together]);
+  return named.flatMap((one, index) =>
     named
-      .slice(place + 1, (Math.floor(place / together) + 1) * together)
+      .slice(index + 1, (Math.floor(index / subgroupSize) + 1) * subgroupSize)
       .map((other): [NodeId, NodeId] => [one, other]),
   );
 }
 
 /** The first pair of nodes that these parameter values would make talk, but that has no link; null for none. */
-export function firstApart(model: Model, node: number, values: ParamValues): [NodeId, NodeId] | null {
+export function findUnlinkedPair(model: Model, node: number, values: ParamValues): [NodeId, NodeId] | null {
   const { nodes, nodeIndex, groups, linkMatrix } = model;
   const membersOf = (name: string): NodeId[] => (groups.get(name) ?? []).map((index) => nodes[index].id);
   const isLinked = (a: number, b: number): boolean =>
     a === b || linkMatrix[a * nodes.length + b] >= 0 || linkMatrix[b * nodes.length + a] >= 0;
   const { id, kind } = nodes[node];
-  const pairs = talksOf(id, kind.params, values, membersOf);
+  const pairs = communicatingPairs(id, kind.params, values, membersOf);
   return pairs.find(([a, b]) => !isLinked(nodeIndex.get(a) ?? -1, nodeIndex.get(b) ?? -1)) ?? null;
 }

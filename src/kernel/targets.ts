@@ -8,12 +8,12 @@ import { linkBetween } from './network';
 import type { Plain } from './plain';
 import { nextBelow } from './random';
 import type { Simulation } from './simulation';
-import { skips } from './skipping';
-import { memoOf, NOTHING_ASKED, type Attempt, type Call } from './call-record';
+import { shouldSkip } from './dead-peers';
+import { memoOf, EMPTY_PAYLOAD, type Attempt, type Call } from './call-record';
 import type { SimNode } from './world';
 
 /** The delay before a call without a reachable target fails. */
-export const NOBODY_US = 1_000;
+export const UNREACHABLE_US = 1_000;
 
 /** A request may make this many hops more than the scenario has nodes. Beyond that it counts as a routing loop. */
 const SPARE_HOPS = 32;
@@ -23,24 +23,34 @@ const SPARE_HOPS = 32;
  * that is not a group.
  * @param affinity decides which member is first; random when omitted
  */
-export function membersInTurn(sim: Simulation, node: SimNode, group: string, by?: number): NodeId[] {
+export function membersInCallOrder(
+  sim: Simulation,
+  node: SimNode,
+  group: string,
+  affinity?: number,
+): NodeId[] {
   const { nodes } = sim.world;
   const members = (sim.model.groups.get(group) ?? []).filter((i) => nodes[i].present && i !== node.index);
   if (members.length === 0) return [];
-  const living = node.dead?.size ? members.filter((i) => !skips(sim, node, nodes[i].id)) : members;
-  const asked = living.length > 0 ? living : members;
+  const living = node.dead?.size ? members.filter((i) => !shouldSkip(sim, node, nodes[i].id)) : members;
+  const candidates = living.length > 0 ? living : members;
   // [K-C17] The most recent leader comes first.
   if (members.some((i) => nodes[i].leadsSinceUs >= 0))
-    return asked.toSorted((a, b) => nodes[b].leadsSinceUs - nodes[a].leadsSinceUs).map((i) => nodes[i].id);
-  const first = by === undefined ? drawMember(sim, node, asked.length) : placeFor(by, members, asked);
-  return asked.map((_, i) => nodes[asked[(first + i) % asked.length]].id);
+    return candidates
+      .toSorted((a, b) => nodes[b].leadsSinceUs - nodes[a].leadsSinceUs)
+      .map((i) => nodes[i].id);
+  const first =
+    affinity === undefined
+      ? drawMember(sim, node, candidates.length)
+      : stickyIndex(affinity, members, candidates);
+  return candidates.map((_, i) => nodes[candidates[(first + i) % candidates.length]].id);
 }
 
 /** [K-C16] A key sticks to its member. Only the keys of a dead member are spread over the others. */
-function placeFor(by: number, members: readonly number[], asked: readonly number[]): number {
-  const number = Math.abs(Math.trunc(by));
-  const own = asked.indexOf(members[number % members.length || 0]);
-  return own >= 0 ? own : Math.floor(number / members.length) % asked.length || 0;
+function stickyIndex(affinity: number, members: readonly number[], candidates: readonly number[]): number {
+  const number = Math.abs(Math.trunc(affinity));
+  const own = candidates.indexOf(members[number % members.length || 0]);
+  return own >= 0 ? own : Math.floor(number / members.length) % candidates.length || 0;
 }
 
 function drawMember(sim: Simulation, node: SimNode, count: number): number {
@@ -51,11 +61,11 @@ function drawMember(sim: Simulation, node: SimNode, count: number): number {
 /** The index of the node that receives a one-way message to a node or group; −1 for none. */
 export function receiverIndex(sim: Simulation, node: SimNode, to: string): number {
   const index = sim.indexOf(to);
-  return index >= 0 ? index : sim.indexOf(membersInTurn(sim, node, to).at(0) ?? '');
+  return index >= 0 ? index : sim.indexOf(membersInCallOrder(sim, node, to).at(0) ?? '');
 }
 
 /** Stores the payload and the targets of a call. @returns false when no target is reachable [K-C13] */
-export function aim(
+export function resolveTarget(
   sim: Simulation,
   node: SimNode,
   call: Call,
@@ -63,18 +73,18 @@ export function aim(
   body: Plain,
   options: CallOptions | undefined,
 ): boolean {
-  const { data = null, elsewhere = NOTHING_ASKED.elsewhere } = options ?? NOTHING_ASKED;
+  const { data = null, elsewhere = EMPTY_PAYLOAD.elsewhere } = options ?? EMPTY_PAYLOAD;
   const sizes = options?.sizes ?? options?.serving?.sizes;
   call.hops = (options?.serving?.hops ?? 0) + 1;
   // A reused record has often called the same node before. Then no look-up is needed.
   const index = !to ? -1 : call.to === to ? call.toIndex : sim.indexOf(to);
   if (index >= 0 || !to) {
-    call.asked = { $shared: true, body, data, elsewhere, isToGroup: false, sizes };
+    call.payload = { $shared: true, body, data, elsewhere, isToGroup: false, sizes };
     return setTarget(sim, node, call, index);
   }
-  const [first = '', ...others] = membersInTurn(sim, node, to, options?.by);
+  const [first = '', ...others] = membersInCallOrder(sim, node, to, options?.by);
   const isToGroup = others.length > 0;
-  call.asked = {
+  call.payload = {
     $shared: true,
     body,
     data,
@@ -96,7 +106,7 @@ function setTarget(sim: Simulation, node: SimNode, call: Call, index: number): b
 }
 
 /** [K-C12] The node that an attempt goes to. */
-export function targetOf({ to, asked: { elsewhere } }: Call, attempt: number): NodeId {
+export function targetOf({ to, payload: { elsewhere } }: Call, attempt: number): NodeId {
   return attempt === 1 || elsewhere.length === 0 ? to : elsewhere[(attempt - 2) % elsewhere.length];
 }
 
@@ -118,6 +128,6 @@ export function failOverUs(
   status: Status,
   by: string,
 ): 0 | null {
-  if (!call.asked.isToGroup || call.attempts > 1 || !isUnanswered({ status, by })) return null;
+  if (!call.payload.isToGroup || call.attempts > 1 || !isUnanswered({ status, by })) return null;
   return memoOf(attempt, 'retry') !== null || sim.world.nowUs >= call.endsByUs ? null : 0;
 }

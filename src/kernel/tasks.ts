@@ -8,7 +8,7 @@ import type { Plain } from './plain';
 export type TaskSteps = Readonly<Record<string, { ask: Plain; answer: Plain }>>;
 
 /** What the host gives a step besides its request. */
-export interface StepMeans {
+export interface TaskStepContext {
   /** The file that was sent with the request. */
   file: Uint8Array | null;
   /** A heartbeat. A step that takes seconds calls it now and then, so that the page knows the worker is alive. */
@@ -19,5 +19,5 @@ export interface StepMeans {
 
 /** A task that has been started. */
 export type Task<S extends TaskSteps> = {
-  readonly [step in keyof S]: (ask: S[step]['ask'], means: StepMeans) => S[step]['answer'];
+  readonly [step in keyof S]: (ask: S[step]['ask'], context: TaskStepContext) => S[step]['answer'];
 };

@@ -4,9 +4,9 @@ export class TooMuch extends Error {
 }
 
 /** [K-T9] More events than this at one instant mean a livelock: nodes exchange messages without time passing. */
-export const MOST_AT_ONCE = 1_000_000;
+export const MAX_SAME_TIME = 1_000_000;
 
-export function standstill(node: string): TooMuch {
+export function livelockError(node: string): TooMuch {
   return new TooMuch(
     `Time stands still, because ${node} sends and is answered without any delay. Give its links a latency.`,
   );

@@ -1,22 +1,22 @@
 /** Passes trace entries to the invariants that observe them, and checks those invariants after the event. */
-import { STATE_CHANGED, waitingFor, type Waiting } from './invariant';
+import { STATE_CHANGED, subscribersByTrigger, type Subscribers } from './invariant';
 import type { Simulation } from './simulation';
 import { ENTRY, ENTRY_KINDS, type TraceEntry } from './trace';
 
 /** Index for "any node may have changed". */
-const ANY = -1;
+const ANY_NODE = -1;
 
-const NOBODY = waitingFor([]);
+const NO_SUBSCRIBERS = subscribersByTrigger([]);
 
 export class InvariantWatch {
   /** The invariants that must be checked after this event, one bit each. */
   pending = 0;
   private readonly sim: Simulation;
-  private readonly waiting: readonly Waiting[];
+  private readonly subscribers: readonly Subscribers[];
   /** A lifecycle change has occurred in this event, so nodes other than the event's own may have changed. */
-  private spread = false;
+  private othersChanged = false;
   /** The entry passed to `observe`. One object is reused, so that the hottest path allocates no memory. */
-  private readonly shown: TraceEntry = {
+  private readonly entry: TraceEntry = {
     kind: 'deliver',
     event: 0,
     cause: 0,
@@ -27,31 +27,31 @@ export class InvariantWatch {
 
   constructor(sim: Simulation, on: boolean) {
     this.sim = sim;
-    this.waiting = on ? sim.model.waiting : NOBODY;
+    this.subscribers = on ? sim.model.subscribers : NO_SUBSCRIBERS;
   }
 
   /** A node has reported a change of state. Invariants with the trigger `state` must be checked. */
   stateChanged(): void {
-    this.pending |= this.waiting[STATE_CHANGED].bits;
+    this.pending |= this.subscribers[STATE_CHANGED].bits;
   }
 
   /** Passes an entry to the invariants that subscribe to its kind, or to a narrower trigger such as `request`. */
-  show(code: number, node: number, subject: unknown, occasion = code): void {
-    const { bits, watchers } = this.waiting[occasion];
+  notify(code: number, node: number, subject: unknown, trigger = code): void {
+    const { bits, watchers } = this.subscribers[trigger];
     if (bits === 0) return;
     this.pending |= bits;
-    if (code === ENTRY.node) this.spread = true;
+    if (code === ENTRY.node) this.othersChanged = true;
     if (watchers.length === 0) return;
-    const { shown } = this;
+    const { entry } = this;
     const { world, model, cause } = this.sim;
-    shown.kind = ENTRY_KINDS[code];
-    shown.event = world.events;
-    shown.cause = cause;
-    shown.atUs = world.nowUs;
-    shown.node = node;
-    shown.subject = subject;
+    entry.kind = ENTRY_KINDS[code];
+    entry.event = world.events;
+    entry.cause = cause;
+    entry.atUs = world.nowUs;
+    entry.node = node;
+    entry.subject = subject;
     for (const index of watchers) {
-      model.invariants[index].observe?.(world.invariants[index].memo, shown, world);
+      model.invariants[index].observe?.(world.invariants[index].memo, entry, world);
     }
   }
 
@@ -61,25 +61,25 @@ export class InvariantWatch {
    */
   check(node: number): void {
     const { world, model } = this.sim;
-    const only = this.spread ? ANY : node;
-    let asked = this.pending;
+    const only = this.othersChanged ? ANY_NODE : node;
+    let remaining = this.pending;
     this.pending = 0;
-    this.spread = false;
-    for (; asked !== 0; asked &= asked - 1) {
-      const index = 31 - Math.clz32(asked & -asked);
+    this.othersChanged = false;
+    for (; remaining !== 0; remaining &= remaining - 1) {
+      const index = 31 - Math.clz32(remaining & -remaining);
       const state = world.invariants[index];
       const held = model.invariants[index].check(state.memo, world, only);
-      if (!held && state.brokenAtUs < 0) this.noteBroken(index);
+      if (!held && state.brokenAtUs < 0) this.recordViolation(index);
     }
   }
 
-  private noteBroken(index: number): void {
-    const { world, model, happenings } = this.sim;
+  private recordViolation(index: number): void {
+    const { world, model, activity } = this.sim;
     const { id, title, says } = model.invariants[index];
     const state = world.invariants[index];
     state.brokenAtUs = world.nowUs;
     state.brokenAtEvent = world.events;
-    happenings.invariantsBroken++;
+    activity.invariantsBroken++;
     this.sim.emit(ENTRY.invariant, -1, model.names.hashRare(id), {
       $shared: true,
       id,

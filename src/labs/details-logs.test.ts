@@ -1,8 +1,8 @@
 /** The words in the pictures of logs and copies agree with the metrics of the run. */
 import { expect, it } from 'vitest';
-import { play } from '../run/lesson/play';
+import { playLessonRun } from '../run/lesson/play';
 import { viewOfDetails } from '../run/cards/details';
-import { viewOf } from '../run/metrics/view';
+import { runViewOf } from '../run/metrics/view';
 import { lessonStepsOf } from '../scenario/lesson';
 import { builtIn, loadDetails } from '../scenario/parts';
 import { loadLesson } from './lessons';
@@ -15,13 +15,13 @@ async function told(id: string, index: number) {
   const [{ lab }, lesson] = await Promise.all([openLab(id), loadLesson(id)]);
   if (!lesson) throw new Error(`${id} has no beats.`);
   const { now, words } = lessonStepsOf(lesson)[index];
-  const { session, atUs } = play(builtIn, lab, now, { seed: 3, atSec: PRESS_SEC });
+  const { session, atUs } = playLessonRun(builtIn, lab, now, { seed: 3, atSec: PRESS_SEC });
   if (words?.atSec) session.seek(atUs + Math.round(words.atSec * 1e6));
   await loadDetails(lab.scenario.nodes.map(({ kind }) => kind));
   const cards = { ...lab, ...lesson.picture, ...words?.picture }.opening?.opened ?? [];
   const says = (card: string, asked?: number): string =>
     JSON.stringify(viewOfDetails(session, { cards, names: lab.names ?? {}, asked }).cards[card]);
-  return { says, count: (metric: string) => String(viewOf(session).count(metric, PRESS_SEC)) };
+  return { says, count: (metric: string) => String(runViewOf(session).count(metric, PRESS_SEC)) };
 }
 
 it.each([

@@ -1,9 +1,9 @@
 /** The numbers in opened cards are those of the run's metrics. */
 import { expect, it } from 'vitest';
-import { play } from '../run/lesson/play';
-import { gaugeOf } from '../run/lesson/figure';
+import { playLessonRun } from '../run/lesson/play';
+import { sumOfGauges } from '../run/lesson/figure';
 import { viewOfDetails, type Widget } from '../run/cards/details';
-import { viewOf } from '../run/metrics/view';
+import { runViewOf } from '../run/metrics/view';
 import { lessonStepsOf } from '../scenario/lesson';
 import { builtIn, loadDetails } from '../scenario/parts';
 import { loadLesson } from './lessons';
@@ -13,7 +13,10 @@ import { openLab } from './testing/open-lab';
 async function after(id: string, lessonStep: number, node: string, sec?: number) {
   const [{ lab }, lesson] = await Promise.all([openLab(id), loadLesson(id)]);
   if (!lesson) throw new Error(`${id} has no beats.`);
-  const { session } = play(builtIn, lab, lessonStepsOf(lesson)[lessonStep].now, { seed: 3, atSec: 12.7 });
+  const { session } = playLessonRun(builtIn, lab, lessonStepsOf(lesson)[lessonStep].now, {
+    seed: 3,
+    atSec: 12.7,
+  });
   if (sec !== undefined) session.seek(Math.round((12.7 + sec) * 1e6));
   await loadDetails(lab.scenario.nodes.map(({ kind }) => kind));
   const all = viewOfDetails(session, { cards: [{ id: node }], names: {} }).cards[node]?.widgets ?? [];
@@ -25,7 +28,7 @@ async function after(id: string, lessonStep: number, node: string, sec?: number)
 it('the queue of seats is that of the gauge, and only callers who have waited too long are gone', async () => {
   const { session, of } = await after('retries', 0, 'api');
   const [{ queue }] = of('seats');
-  expect(queue.length).toBe(gaugeOf(session, 'api.queueLength'));
+  expect(queue.length).toBe(sumOfGauges(session, 'api.queueLength'));
   // A caller waits for a second, and sends three tries for each of thirty requests in it.
   expect(queue.length - queue.gone).toBeGreaterThan(50);
   expect(queue.length - queue.gone).toBeLessThan(130);
@@ -48,14 +51,14 @@ it('a request fails after three tries without a budget, and sooner only for want
 it('a paused client believes in its lock after it ran out, and the list marks the updates that are lost', async () => {
   const { session, of } = await after('distributed-lock', 0, 'c1');
   const ranOut = (await after('distributed-lock', 0, 'l1')).of('lease')[0].spans.filter(({ end }) => end);
-  expect(ranOut).toHaveLength(viewOf(session).count('l1.ranOut', 12.7));
+  expect(ranOut).toHaveLength(runViewOf(session).count('l1.ranOut', 12.7));
   expect(ranOut.map(({ fromUs, untilUs }) => untilUs - fromUs)).toEqual([2_000_000]);
   expect(of('lease')[0].spans.flatMap(({ token, stale }) => (stale ? [[token, stale.fromUs]] : []))).toEqual(
     ranOut.map(({ token, untilUs }) => [token, untilUs]),
   );
   const [list] = (await after('distributed-lock', 0, 'storage')).of('log');
   const lost = list.form === 'list' ? list.entries.filter(({ state }) => state === 'gap') : [];
-  expect(lost).toHaveLength(viewOf(session).count('storage.updatesLost', 12.7));
+  expect(lost).toHaveLength(runViewOf(session).count('storage.updatesLost', 12.7));
 });
 
 it.each([
@@ -66,19 +69,21 @@ it.each([
   const [{ gates, lanes }] = of('gates');
   const [thief] = lanes.filter(({ isHarmful }) => isHarmful);
   expect(gates.at(thief.passed)?.name).toBe(gate);
-  const perSec = viewOf(session).rate(metric, session.playheadUs / 1e6 - 3);
+  const perSec = runViewOf(session).rate(metric, session.playheadUs / 1e6 - 3);
   expect(Math.abs((thief.perSec ?? 0) - perSec)).toBeLessThan(1.5);
 });
 
 it('the vessel has the tokens of the gauge', async () => {
   const { session, of } = await after('retries', 2, 'clients');
-  expect(Math.abs(of('vessel')[0].level - gaugeOf(session, 'clients.retryTokens'))).toBeLessThanOrEqual(1);
+  expect(Math.abs(of('vessel')[0].level - sumOfGauges(session, 'clients.retryTokens'))).toBeLessThanOrEqual(
+    1,
+  );
 });
 
 it.each([0, 1])('the crowds of a gateway hold every client once, in beat %i', async (lessonStep) => {
   const { session, of } = await after('chat', lessonStep, 'gateway2');
   const [outside, inside] = of('crowd').map(({ parts }) => parts.reduce((sum, { count }) => sum + count, 0));
-  expect(outside).toBe(gaugeOf(session, 'crowd*.offline'));
+  expect(outside).toBe(sumOfGauges(session, 'crowd*.offline'));
   // Those whose answer is on its way are on both sides of the door, and they are at most one backlog.
   expect(outside + inside).toBeGreaterThanOrEqual(20_000);
   expect(outside + inside).toBeLessThanOrEqual(21_008);
@@ -88,11 +93,11 @@ it('the feeds that have the photo are among the writes, and with the others they
   const { session, of } = await after('social-feed', 0, 'f1');
   const [has, lacks] = of('crowd')[0].parts.map(({ count }) => count);
   expect(has + lacks).toBe(100_000);
-  expect(viewOf(session).count('feedWrites', 12.7) - has).toBeGreaterThanOrEqual(0);
-  expect(viewOf(session).count('feedWrites', 12.7) - has).toBeLessThan(75 * 30);
+  expect(runViewOf(session).count('feedWrites', 12.7) - has).toBeGreaterThanOrEqual(0);
+  expect(runViewOf(session).count('feedWrites', 12.7) - has).toBeLessThan(75 * 30);
 });
 
 it('the votes in front of the only busy tally are all that wait', async () => {
   const { session, of } = await after('live-voting', 0, 'tally0');
-  expect(of('crowd')[0].parts[0].count).toBe(gaugeOf(session, 'votesWaiting'));
+  expect(of('crowd')[0].parts[0].count).toBe(sumOfGauges(session, 'votesWaiting'));
 });

@@ -1,11 +1,11 @@
 /** Gauges in the worst moment: while their node is down, paused or cut off, they tell the truth or are unknown. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import type { GaugeOf } from '../kernel/gauges';
+import type { GaugeSubject } from '../kernel/gauges';
 import { US_PER_S } from '../kernel/time';
 import type { SimNode } from '../kernel/world';
 import { viewOfSummary } from '../run/cards/summaries';
 import type { Session } from '../run/session';
-import { summarise, viewOf } from '../run/metrics/view';
+import { summarise, runViewOf } from '../run/metrics/view';
 import { loadAllParts } from '../scenario/parts';
 import type { Lab } from '../scenario/types';
 import { openLab, testedLabs } from './testing/open-lab';
@@ -44,7 +44,7 @@ interface Gauge {
   /** Its kind and its name. */
   name: string;
   index: number;
-  of: GaugeOf;
+  of: GaugeSubject;
 }
 
 function gaugesOf({ model }: Session, { index: node, kind, params }: SimNode): Gauge[] {
@@ -130,7 +130,7 @@ describe('a gauge at the end of a run', { timeout: 60_000 }, () => {
 
 describe('acknowledged writes that a new primary lacks', { timeout: 60_000 }, () => {
   const lostIn = async (id: string, input: string, knobs = {}): Promise<number> =>
-    viewOf(await ran(id, 35, { inputs: [input], knobs })).count('lostWrites');
+    runViewOf(await ran(id, 35, { inputs: [input], knobs })).count('lostWrites');
 
   it.each([
     ['replication', '14.3s', 'db1'],

@@ -9,11 +9,11 @@
 import { describe, expect, it } from 'vitest';
 import { SIGNAL_CHART_IDS } from '../scenario/signals';
 import type { Scoreboard } from '../nodes/quorum/view';
-import { holds } from '../run/grading/facts';
+import { factHolds } from '../run/grading/facts';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
 import { narrateStep } from '../run/stepping/index';
-import { viewOf } from '../run/metrics/view';
+import { runViewOf } from '../run/metrics/view';
 import { runStartOf, stopSetup, stopUs, type Guide, type Stop } from '../scenario/guide';
 import { builtIn } from '../scenario/parts';
 import type { Lab } from '../scenario/types';
@@ -104,7 +104,7 @@ it.each(guides.filter(({ labId }) => labId === 'cap'))(
     const session = sessionFrom(lab, guide, 0);
     const [stop] = guide.stops.filter(({ caption }) => caption.includes('contradict'));
     session.advance(stopUs(stop));
-    const scores = viewOf(session).picture<Scoreboard>('scoreboard');
+    const scores = runViewOf(session).picture<Scoreboard>('scoreboard');
     expect(scores.filter(({ anomalies }) => anomalies > 0).map(({ store }) => store)).toEqual(['ap']);
   },
 );
@@ -122,14 +122,14 @@ describe.each(guides)('the $id of $labId', ({ id, lab, guide }) => {
       expect(session.refusals.take(), caption).toEqual([]);
       expect(shows, caption).not.toEqual([]);
       expect(
-        shows.filter((fact) => !holds(session, fact)),
+        shows.filter((fact) => !factHolds(session, fact)),
         caption,
       ).toEqual([]);
       const question = index > 0 ? stops[index - 1].question : undefined;
       if (!question) return;
       // Every fact is read, so a wrong answer cannot name a metric that does not exist.
       const right = question.answers.filter(({ when }) =>
-        when.map((fact) => holds(session, fact)).every(Boolean),
+        when.map((fact) => factHolds(session, fact)).every(Boolean),
       );
       expect(right, question.asks).toHaveLength(1);
     });

@@ -6,7 +6,7 @@ import { CACHE } from '../nodes/caching/kinds';
 import { countTold, createScores } from '../nodes/quorum/invariants/support/scores';
 import { entriesOf } from '../patterns/cache/index';
 import type { Session } from '../run/session';
-import { viewOf } from '../run/metrics/view';
+import { runViewOf } from '../run/metrics/view';
 import { applyKnobs, type KnobValues } from '../scenario/build';
 import { builtIn } from '../scenario/parts';
 import { loadLesson } from './lessons';
@@ -20,7 +20,7 @@ async function ran(id: string, seconds: number, inputs: string[], more: KnobValu
 }
 
 function total(session: Session, ...metrics: string[]): number {
-  return Math.round(metrics.reduce((sum, metric) => sum + viewOf(session).count(metric, 0), 0));
+  return Math.round(metrics.reduce((sum, metric) => sum + runViewOf(session).count(metric, 0), 0));
 }
 
 function gauge({ model, sim }: Session, metric: string): number {
@@ -50,7 +50,7 @@ describe('the impact of a lab', { timeout: 60_000 }, () => {
     const knobs = { 'cache.graceMs': 5000, 'apps.loading': 'lock' };
     const session = await ran('cache-stampede', 9, ['6.5s do cache expire'], knobs);
     expect(total(session, 'cache.staleServed')).toBeGreaterThan(3);
-    expect(viewOf(session).count('cache.heldUp', 6)).toBe(0);
+    expect(runViewOf(session).count('cache.heldUp', 6)).toBe(0);
   });
 
   it('is the number of wrong answers on the scoreboard', async () => {

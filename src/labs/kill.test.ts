@@ -5,7 +5,7 @@ import { httpResponseIn } from '../nodes/serving/http';
 import { traceRows } from '../run/trace/rows';
 import { narrate } from '../run/narration/index';
 import { textOf } from '../run/narration/parts';
-import { viewOf } from '../run/metrics/view';
+import { runViewOf } from '../run/metrics/view';
 import { explainWhy } from '../run/trace/why';
 import type { Lab, RunView } from '../scenario/types';
 import { lab as apiGateway } from './api-gateway/lab';
@@ -22,7 +22,7 @@ import { lab as zab } from './zab/lab';
 /** The run in which a node is killed at 3 s, and the one in which it crashes. */
 function both(lab: Lab, node: string, untilSec: number, knobs = {}): RunView[] {
   return ['kill', 'crash'].map((fault) =>
-    viewOf(runFor(lab, untilSec, { knobs, inputs: [`3s ${fault} ${node}`] })),
+    runViewOf(runFor(lab, untilSec, { knobs, inputs: [`3s ${fault} ${node}`] })),
   );
 }
 
@@ -36,7 +36,7 @@ describe('kill beside crash', { timeout: 60_000 }, () => {
   it('a leader of Zab gives up with its next tick when it has lost its majority', () => {
     const looks = ['kill', 'crash'].map((fault) => {
       const inputs = ['s1', 's2', 's3'].map((id) => `3s ${fault} ${id}`);
-      return viewOf(runFor(zab, 3.3, { inputs })).count('s5.elections', 3);
+      return runViewOf(runFor(zab, 3.3, { inputs })).count('s5.elections', 3);
     });
     expect(looks).toEqual([1, 0]);
   });
@@ -91,7 +91,7 @@ describe('kill beside crash', { timeout: 60_000 }, () => {
   });
 
   it('a stage keeps the items that a killed stage has refused', () => {
-    const run = viewOf(runFor(backpressure, 8, { inputs: ['3s..5s kill writer'] }));
+    const run = runViewOf(runFor(backpressure, 8, { inputs: ['3s..5s kill writer'] }));
     expect(run.count('parser.sentAgain')).toBeGreaterThan(0);
     expect(run.count('parser.refusedDownstream')).toBe(0);
   });

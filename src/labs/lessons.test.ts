@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { isLong } from '../kernel/testing/effort';
 import { judgeLesson } from '../run/lesson/judge';
-import type { Press } from '../run/lesson/play';
+import type { LessonStepStart } from '../run/lesson/play';
 import { lessonStepsOf, type FixLesson } from '../scenario/lesson';
 import { LATENCY_KNOB } from '../scenario/build';
 import { experimentSetup } from '../scenario/experiment';
@@ -22,7 +22,7 @@ const labs = await Promise.all(
 const ODD_SEC = [2.37, 6.71, 23.45, 1.2, 3.55, 5.08, 8.94, 12.6, 17.26];
 
 /** Three seeds at three moments, and odd moments with a new seed each. A short test takes a part of them. */
-function pressesOf(seed: number, opensAtSec = 10): Press[] {
+function pressesOf(seed: number, opensAtSec = 10): LessonStepStart[] {
   const nine = [0, 1, 2].flatMap((more) => [11, 14, 20].map((atSec) => ({ seed: seed + more, atSec })));
   const odd = ODD_SEC.map((sec, i) => ({ seed: seed + 3 + i, atSec: opensAtSec + sec }));
   return isLong ? [...nine, ...odd] : [nine[0], odd[0]];

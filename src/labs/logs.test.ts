@@ -1,6 +1,6 @@
 /** The logs and screens of opened cards agree with the metrics of the run. */
 import { expect, it } from 'vitest';
-import { play } from '../run/lesson/play';
+import { playLessonRun } from '../run/lesson/play';
 import { viewOfDetails } from '../run/cards/details';
 import { countOf } from '../run/metrics/metrics-of';
 import { lessonStepsOf } from '../scenario/lesson';
@@ -11,8 +11,11 @@ import { openLab } from './testing/open-lab';
 /** The run of a lesson step at its end. */
 async function after(id: string, lessonStep: number) {
   const [{ lab }, lesson] = await Promise.all([openLab(id), loadLesson(id)]);
-  if (!lesson) throw new Error(`${id} has no beats.`);
-  const { session } = play(builtIn, lab, lessonStepsOf(lesson)[lessonStep].now, { seed: 3, atSec: 4 });
+  if (!lesson) throw new Error(`${id} has no lesson.`);
+  const { session } = playLessonRun(builtIn, lab, lessonStepsOf(lesson)[lessonStep].now, {
+    seed: 3,
+    atSec: 4,
+  });
   await loadDetails(lab.scenario.nodes.map(({ kind }) => kind));
   const first = (node: string, shows?: string[]) =>
     viewOfDetails(session, { cards: [{ id: node, shows }], names: {} }).cards[node]?.widgets[0];

@@ -4,9 +4,9 @@ import type { Message } from '../kernel/message';
 import { forEachInFlight } from '../kernel/network';
 import { isLong } from '../kernel/testing/effort';
 import { Session } from '../run/session';
-import { stepOn, narrateStep } from '../run/stepping/index';
-import { meddle } from '../run/stepping/meddling';
-import type { LetterView, NarratedStep } from '../run/stepping/narrated-step';
+import { stepForward, narrateStep } from '../run/stepping/index';
+import { actOnMessage } from '../run/stepping/message-actions';
+import type { MessageLabel, NarratedStep } from '../run/stepping/narrated-step';
 import { openSession, quiet } from '../run/testing/sessions';
 import { builtIn } from '../scenario/parts';
 import { openLab, testedLabs } from './testing/open-lab';
@@ -19,7 +19,7 @@ const ACTIONS = ['copy', 'drop', 'delay', 'deliver'] as const;
 const MOST_STEPS = 3_000;
 
 /** The times at which a message and its copies will arrive. */
-function arrivals({ sim }: Session, { link, number }: LetterView): number[] {
+function arrivals({ sim }: Session, { link, number }: MessageLabel): number[] {
   const times: number[] = [];
   forEachInFlight(sim, (message, atUs) => {
     if (message.link === link && message.number === number) times.push(atUs);
@@ -27,7 +27,7 @@ function arrivals({ sim }: Session, { link, number }: LetterView): number[] {
   return times;
 }
 
-function targetOf({ from, to, number }: LetterView): string {
+function targetOf({ from, to, number }: MessageLabel): string {
   return `${from}->${to}#${number}`;
 }
 
@@ -40,7 +40,7 @@ function nextLetter(session: Session, from: NarratedStep | null): NarratedStep |
   for (let step = from, left = MOST_STEPS; left > 0; left--) {
     const letter = step?.next?.letter;
     if (letter && arrivals(session, letter).length === 1) return step;
-    if (hasProtocol(session)) step = stepOn(session, step?.follows ?? null);
+    if (hasProtocol(session)) step = stepForward(session, step?.follows ?? null);
     else if (!session.stepEvent()) step = null;
     else if (session.sim.peek()?.kind === 'deliver') step = narrateStep(session, 'event', null);
     else continue;
@@ -61,7 +61,7 @@ function expectEqualWhenReopened(session: Session): void {
 
 /** Acts on the letter of a step, and checks what follows. */
 function check(session: Session, step: NarratedStep, action: (typeof ACTIONS)[number]): NarratedStep | null {
-  const letter = step.next?.letter as LetterView;
+  const letter = step.next?.letter as MessageLabel;
   const [[dueUs], beforeUs] = [arrivals(session, letter), session.playheadUs];
   const act = { action, target: targetOf(letter), args: action === 'delay' ? [DELAY_US] : [] };
   // Without a step the run stays just after the action, where its effect can be seen.
@@ -71,14 +71,14 @@ function check(session: Session, step: NarratedStep, action: (typeof ACTIONS)[nu
     { clockMs: () => 0, recorded: false },
   );
   twin.returnTo(session.sim.world.events, beforeUs);
-  meddle(twin, act, null);
+  actOnMessage(twin, act, null);
   const expected = { copy: [dueUs, dueUs], drop: [], delay: [dueUs + DELAY_US], deliver: [] }[action];
   expect(arrivals(twin, letter), `${action} ${act.target}`).toEqual(expected);
   expect(twin.playheadUs - beforeUs).toBe(dueUs === beforeUs ? 0 : 1);
   const [lost, lostBefore] = [twin, session].map(({ sim }) => sim.world.links[letter.link].dropped);
   if (action === 'drop') expect(lost).toBeGreaterThan(lostBefore);
 
-  const narration = meddle(session, act, step);
+  const narration = actOnMessage(session, act, step);
   expect(session.log.branches).toHaveLength(1);
   expect(session.log.branches[0].inputs).toEqual(twin.log.branches[0].inputs);
   if (narration && action !== 'deliver')
@@ -102,10 +102,10 @@ describe('an action on the next letter', () => {
 
 describe('a message that is due in this microsecond', () => {
   /** A message and its copy arrive together. The run stands between them. */
-  function between(): { session: Session; target: string; letter: LetterView } {
+  function between(): { session: Session; target: string; letter: MessageLabel } {
     const session = openSession(quiet);
-    const letter = nextLetter(session, null)?.next?.letter as LetterView;
-    meddle(session, { action: 'copy', target: targetOf(letter), args: [] }, null);
+    const letter = nextLetter(session, null)?.next?.letter as MessageLabel;
+    actOnMessage(session, { action: 'copy', target: targetOf(letter), args: [] }, null);
     while ((session.sim.peek() as { subject?: Message }).subject?.number !== letter.number)
       session.stepEvent();
     session.stepEvent();
@@ -118,7 +118,7 @@ describe('a message that is due in this microsecond', () => {
     const [events, us] = [session.sim.world.events, session.playheadUs];
     session.advance(us + 1_000_000);
     session.returnTo(events, us);
-    meddle(session, { action: 'drop', target, args: [] }, null);
+    actOnMessage(session, { action: 'drop', target, args: [] }, null);
     expect(session.log.branches.map(({ inputs }) => inputs.length)).toEqual([1, 2]);
     expect(session.branch.forkAtUs).toBe(us - 1);
     expect(arrivals(session, letter)).toEqual([]);
@@ -127,8 +127,10 @@ describe('a message that is due in this microsecond', () => {
 
   it('is delivered without an input, and then out of reach', () => {
     const { session, target } = between();
-    meddle(session, { action: 'deliver', target, args: [] }, null);
-    expect(() => meddle(session, { action: 'drop', target, args: [] }, null)).toThrow('no longer in flight');
+    actOnMessage(session, { action: 'deliver', target, args: [] }, null);
+    expect(() => actOnMessage(session, { action: 'drop', target, args: [] }, null)).toThrow(
+      'no longer in flight',
+    );
     expect(session.branch.inputs).toHaveLength(1);
   });
 });

@@ -1,7 +1,7 @@
 /** The line agrees with the counters where the visitor would see a contradiction: lasting losses, and spikes. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { US_PER_S } from '../kernel/time';
-import { viewOf } from '../run/metrics/view';
+import { runViewOf } from '../run/metrics/view';
 import { narrate } from '../run/narration/index';
 import { textOf } from '../run/narration/parts';
 import type { Session } from '../run/session';
@@ -54,7 +54,7 @@ describe.each(ids)('the line of %s', { timeout: 60_000 }, (id) => {
     if (metric === undefined) return;
     const [{ id: first }] = (await openLab(id)).lab.scenario.nodes;
     const session = await opened(id, [...inputs, `25s..26s slow ${first} 1`]);
-    const lost = (): number => Math.round(viewOf(session).count(metric, 0));
+    const lost = (): number => Math.round(runViewOf(session).count(metric, 0));
     for (const sec of [5, 7, 9, 11, 13, 16, 20, 24, 32]) {
       const line = lineAt(session, sec);
       if (lost() > 0) expect(line).not.toMatch(/all is well|notice nothing|no request was lost/i);
@@ -72,7 +72,7 @@ describe.each(ids)('the line of %s', { timeout: 60_000 }, (id) => {
     const open = [`3s slow ${first} 1`, ...inputs, `20s skew ${first} 1ms`];
     const session = await opened(id, open);
     const line = lineAt(session, 24);
-    expect(viewOf(session).count(metric, 0)).toBeGreaterThan(0);
+    expect(runViewOf(session).count(metric, 0)).toBeGreaterThan(0);
     expect(line).toMatch(/\d+ .*(lost|twice|half done|skipped|missed|overwritten|never arrived|logged out)/);
   });
 
@@ -81,7 +81,7 @@ describe.each(ids)('the line of %s', { timeout: 60_000 }, (id) => {
     const source = sim.world.nodes.find((node) => node.present && sim.kindOf(node).isSource === true)?.id;
     const session = await opened(id, [`2s spike ${source} 10x`]);
     const line = lineAt(session, 3.5);
-    const { count } = viewOf(session);
+    const { count } = runViewOf(session);
     const [usual, sent] = [
       0.75 * count(`${source}.requests.arrived`, 0, 2),
       count(`${source}.requests.arrived`, 2),
@@ -114,7 +114,7 @@ it.each([
 ])('the work queue counts as lost only the jobs that are never done, after %j', async (inputs, loses) => {
   const session = await opened('work-queue', [...inputs, '20s spike producers 0x 100s', '20s heal c1']);
   session.advance(60 * US_PER_S);
-  const { count, mean } = viewOf(session);
+  const { count, mean } = runViewOf(session);
   const undone = count('queue.accepted') - count('ledger.effects');
   expect(count('queue.timeouts') + undone).toBeGreaterThan(0);
   expect(undone > 0).toBe(loses);

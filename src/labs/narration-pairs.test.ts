@@ -3,13 +3,13 @@
  * @module-tag slow
  */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { askedBetween } from '../kernel/asked';
+import { cohortsBetween } from '../kernel/request-cohorts';
 import { createStreams, nextBelow, streamOffset } from '../kernel/random';
 import { US_PER_S } from '../kernel/time';
-import { adopt } from '../run/steering/inherit';
+import { applyEditedLog } from '../run/steering/apply-edited-log';
 import { createLog } from '../run/history/log';
 import type { Session } from '../run/session';
-import { narrate, Without } from '../run/narration/index';
+import { narrate, CounterfactualRun } from '../run/narration/index';
 import { textOf } from '../run/narration/parts';
 import { loadAllParts } from '../scenario/parts';
 import type { Lab } from '../scenario/types';
@@ -58,14 +58,14 @@ function during({ atSec, untilSec }: typeof FIRST, fault: string): string {
 }
 
 function runWith(session: Session, inputs: readonly string[]): void {
-  adopt(session, createLog());
-  adopt(session, createLog(inputsOf(inputs)));
+  applyEditedLog(session, createLog());
+  applyEditedLog(session, createLog(inputsOf(inputs)));
   session.seek(FIRST.atSec * US_PER_S - 1);
 }
 
 /** The fate of the requests that were asked since the second fault. */
 function sinceSecond({ sim }: Session): { failed: number; answered: number } {
-  const { givenUp, answered } = askedBetween(sim.world.metrics, SECOND.atSec * US_PER_S, Infinity);
+  const { givenUp, answered } = cohortsBetween(sim.world.metrics, SECOND.atSec * US_PER_S, Infinity);
   return { failed: givenUp, answered };
 }
 
@@ -92,7 +92,7 @@ describe('the line with two faults', { timeout: LONG ? 1_800_000 : 60_000 }, () 
     const lab = await loadLab(id);
     if (!lab) throw new Error(`There is no lab ${id}.`);
     const session = sessionOf(lab, { lookMs: 15 });
-    const without = new Without(Infinity);
+    const without = new CounterfactualRun(Infinity);
     const withFirst = new Map<string, ReturnType<typeof sinceSecond>[]>();
     const problems = pairsOf(id, lab).flatMap(([first, second]) => {
       if (!withFirst.has(first)) runWith(session, [during(FIRST, first)]);
@@ -134,7 +134,7 @@ describe('the line with two faults', { timeout: LONG ? 1_800_000 : 60_000 }, () 
       lab &&
       narrate(
         runFor(lab, 17, { inputs: [`10s crash ${first}`, `13s crash ${second}`] }),
-        new Without(Infinity),
+        new CounterfactualRun(Infinity),
       );
     expect(narration && textOf(narration.parts)).toMatch(says);
   });

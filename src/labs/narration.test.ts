@@ -1,7 +1,7 @@
 /** The narration, over first breaks and faults in every lab: what it says must be so. */
 import { isDeepStrictEqual } from 'node:util';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { askedBetween } from '../kernel/asked';
+import { cohortsBetween } from '../kernel/request-cohorts';
 import { US_PER_S } from '../kernel/time';
 import { createLog } from '../run/history/log';
 import { meanOf } from '../run/metrics/metrics-of';
@@ -18,7 +18,7 @@ import { loadLab } from './index';
 import { testedLabs } from './testing/open-lab';
 import { inputsOf, sessionOf } from './testing/runs';
 import { DENIALS, falsehoodsOf } from './testing/narration';
-import { adopt } from '../run/steering/inherit';
+import { applyEditedLog } from '../run/steering/apply-edited-log';
 
 const AT_SEC = 10;
 const LONG = process.env.FAULTLINE_LONG !== undefined;
@@ -33,9 +33,9 @@ async function livedIn(id: string): Promise<{ lab: Lab; session: Session }> {
 }
 
 function breakIt(session: Session, action: string, untilSec = ''): void {
-  adopt(session, createLog());
+  applyEditedLog(session, createLog());
   session.refusals.take();
-  adopt(session, createLog(inputsOf([`${AT_SEC}s${untilSec} ${action}`])));
+  applyEditedLog(session, createLog(inputsOf([`${AT_SEC}s${untilSec} ${action}`])));
 }
 
 /** The line so many seconds after the action. */
@@ -75,7 +75,7 @@ function statesOf({ sim: { world, model }, playheadUs }: Session): Map<string, u
   return new Map(
     world.nodes.map(({ id, state, index }) => [
       id,
-      [structuredClone(state), tookMs(id), sentBy(index), askedBetween(world.metrics, 0, Infinity, index)],
+      [structuredClone(state), tookMs(id), sentBy(index), cohortsBetween(world.metrics, 0, Infinity, index)],
     ]),
   );
 }
@@ -101,7 +101,7 @@ function deniesLoss({ sim }: Session, { rule }: Narration): boolean {
   if (!DENIALS.includes(rule)) return false;
   const clients = sim.model.nodes.flatMap(({ kind }, index) => (kind.isSource === true ? [index] : []));
   return clients.some(
-    (index) => askedBetween(sim.world.metrics, AT_SEC * US_PER_S, Infinity, index).givenUp > 0,
+    (index) => cohortsBetween(sim.world.metrics, AT_SEC * US_PER_S, Infinity, index).givenUp > 0,
   );
 }
 

@@ -5,8 +5,8 @@ import { US_PER_S } from '../kernel/time';
 import { TooMuch } from '../kernel/too-much';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
-import { eventWords } from '../run/stepping/event-words';
-import { Scout } from '../run/stepping/scout';
+import { narrateEvent } from '../run/stepping/narrate-event';
+import { StepObserver } from '../run/stepping/step-observer';
 import { ScenarioProblem } from '../scenario/build';
 import { builtIn } from '../scenario/parts';
 import { labEntries, loadLab } from './index';
@@ -39,8 +39,8 @@ function run({ scenario, invariants, inputs }: RandomCase, seed: number): boolea
     sim.kindOf(node).summary(node.state, node.params, node.policies, sim.world.nodes);
     sim.kindOf(node).inspect(node.state, node.params, sim.world.nowUs);
   }
-  const scout = new Scout(session, sim.world.events);
-  for (let i = 0, heard; i < TOLD && (heard = scout.next()); i++) eventWords(session.model, heard);
+  const scout = new StepObserver(session, sim.world.events);
+  for (let i = 0, heard; i < TOLD && (heard = scout.next()); i++) narrateEvent(session.model, heard);
   return true;
 }
 

@@ -9,7 +9,7 @@ import type { ReplicaAnswer } from '../nodes/replication/messages';
 import type { ReplicaState } from '../nodes/replication/replica/state';
 import { drawKeyList } from '../nodes/caching/key-lists/key-list';
 import { KeyRace } from '../nodes/caching/key-lists/key-race';
-import { viewOf } from '../run/metrics/view';
+import { runViewOf } from '../run/metrics/view';
 import type { KnobValues } from '../scenario/build';
 import { lab as gossip } from './gossip/lab';
 import { lab as balancing } from './load-balancing/lab';
@@ -66,7 +66,7 @@ describe('HAProxy', PATIENT, () => {
   ])('after %s a server is out as soon, and as many requests are lost', (fault, out, lost) => {
     const knobs = { ...NEAR, 'lb.probeIntervalFrom': 'end' };
     const found = Array.from(runsOf(balancing, knobs, SEEDS, 3, 0.5), (run) => {
-      const { happenings } = run.give(`0s ${fault} s2`).sim;
+      const { activity: happenings } = run.give(`0s ${fault} s2`).sim;
       const before = happenings.stateChanges;
       return [run.until(() => happenings.stateChanges > before), run.goTo(6).count(...FAILED)];
     });
@@ -223,7 +223,7 @@ describe('nginx', PATIENT, () => {
       { 'gateways.limiterPassesAtOnce': false },
     ];
     const [tokens, atOnce, later] = others.map((more) =>
-      viewOf(runFor(limiting, 30, { knobs: { ...knobs, ...more } })).mean('responseTimeMs'),
+      runViewOf(runFor(limiting, 30, { knobs: { ...knobs, ...more } })).mean('responseTimeMs'),
     );
     expectWithin('nginx, wait', [atOnce - tokens], -20, 20);
     expectWithin('nginx, wait of the plain bucket', [later - tokens], 180, 220);

@@ -1,7 +1,7 @@
 /** Own systems beside RabbitMQ, Redis Sentinel and a shop: Faultline's side of their table in `docs/truths.md`. */
 import { describe, expect, it } from 'vitest';
 import { makeReport } from '../run/resilience/report';
-import { askOf, planOf, resultOf } from '../run/testing/breaking';
+import { inThreadRunner, planOf, resultOf } from '../run/testing/breaking';
 import type { KnobValues } from '../scenario/build';
 import { part, runSystem, systemOf, team } from './testing/own-system';
 
@@ -75,7 +75,7 @@ describe('a shop behind HAProxy', { timeout: 300_000 }, () => {
 
   it('has the tipping load and the harms of its report', async () => {
     const plan = planOf(shop({ ratePerSec: 24 }));
-    const { load, failures } = resultOf(await makeReport(plan, askOf(plan)));
+    const { load, failures } = resultOf(await makeReport(plan, inThreadRunner(plan)));
     expect(load?.full).toEqual(['db']);
     for (const perSec of load?.perSec ?? []) expectNear('tips', perSec, 39);
     for (const [name, fault, least, most] of [

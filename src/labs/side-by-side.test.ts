@@ -1,7 +1,7 @@
 /** The table of the view, made as the page makes it, and what its counters stand for. */
 import { describe, expect, it } from 'vitest';
 import { jobsOf, pictureOf, valueOf } from '../app/views/side-by-side/plan';
-import { standings } from '../kernel/invariant';
+import { invariantStatuses } from '../kernel/invariant';
 import { stateOf } from '../kernel/kinds';
 import type { Simulation } from '../kernel/simulation';
 import { nodeIn } from '../kernel/testing/tiny';
@@ -128,7 +128,7 @@ describe('Raft, Multi-Paxos and Zab', { timeout: 120_000 }, () => {
     expect(
       runs
         .flat()
-        .flatMap(standings)
+        .flatMap(invariantStatuses)
         .filter(({ brokenAtUs }) => brokenAtUs >= 0),
     ).toEqual([]);
   });

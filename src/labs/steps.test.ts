@@ -1,17 +1,17 @@
 /** Laws of stepping, for every lab: its words, and that a step is a place in the run. */
 import { describe, expect, it } from 'vitest';
 import type { NextEvent } from '../kernel/events';
-import { COMES_BACK } from '../kernel/lifecycle';
+import { RESTART_TIMER } from '../kernel/lifecycle';
 import type { Message, Named } from '../kernel/message';
 import { findInFlight } from '../kernel/network';
 import { isLong } from '../kernel/testing/effort';
 import { US_PER_S } from '../kernel/time';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
-import { eventWords, triggerWords } from '../run/stepping/event-words';
-import { stepBack, stepThrough, narrateStep } from '../run/stepping/index';
-import { letterOf } from '../run/stepping/letters';
-import { Scout } from '../run/stepping/scout';
+import { narrateEvent, describeTrigger } from '../run/stepping/narrate-event';
+import { stepBack, stepToReaction, narrateStep } from '../run/stepping/index';
+import { describeMessage } from '../run/stepping/describe-message';
+import { StepObserver } from '../run/stepping/step-observer';
 import { textOf } from '../run/narration/parts';
 import { experimentSetup } from '../scenario/experiment';
 import { breaksOf } from '../scenario/first-break';
@@ -38,7 +38,7 @@ function wordless({ model }: Session, next: NonNullable<NextEvent>): string[] {
   if (next.kind !== 'timer' && next.kind !== 'work') return [];
   const { kind, steps } = model.nodes[next.node].kind;
   const { name } = next.subject as Named;
-  return name !== COMES_BACK && steps?.events?.[name] === undefined
+  return name !== RESTART_TIMER && steps?.events?.[name] === undefined
     ? [`${kind} has no words for ${name}`]
     : [];
 }
@@ -46,19 +46,19 @@ function wordless({ model }: Session, next: NonNullable<NextEvent>): string[] {
 it.each(labs)('every event of $id is told without words of the engine', ({ lab }) => {
   const session = broken(lab);
   const { model } = session;
-  const scout = new Scout(session, session.sim.world.events);
+  const scout = new StepObserver(session, session.sim.world.events);
   const faults = new Set<string>();
   let heard;
   for (let i = 0; i < EVENTS && (heard = scout.next()); i++) {
     const { trigger } = heard;
     for (const fault of wordless(session, trigger)) faults.add(fault);
-    for (const words of [triggerWords(model, trigger), ...eventWords(model, heard)]) {
+    for (const words of [describeTrigger(model, trigger), ...narrateEvent(model, heard)]) {
       if (!isPlain(model, words)) faults.add(words.replace(/\d+/g, '1'));
     }
     if (trigger.kind !== 'deliver') continue;
     const message = trigger.subject as Message;
-    const { title, fields } = letterOf(model, message);
-    const announced = triggerWords(model, trigger);
+    const { title, fields } = describeMessage(model, message);
+    const announced = describeTrigger(model, trigger);
     if (!message.connection && !announced.endsWith(` from {${message.from}} reaches {${message.to}}`))
       faults.add(`an arrival is not told as one: ${announced}`);
     if (fields.length > 4 || title.length > 20) faults.add(`${title} is too large for a letter`);
@@ -70,7 +70,7 @@ it.each(labs)('each single event of $id is told as it was announced', ({ lab }) 
   const session = broken(lab);
   let { next } = narrateStep(session, 'event', null);
   for (let i = 0; i < 20 && next; i++) {
-    const heard = new Scout(session, session.sim.world.events).next();
+    const heard = new StepObserver(session, session.sim.world.events).next();
     session.stepEvent();
     const narration = narrateStep(session, 'event', null);
     expect(session.playheadUs).toBe(next.atUs);
@@ -107,7 +107,7 @@ describe.each(labs.filter(({ id }) => PROTOCOLS.includes(id)))('the steps of $id
         expect(findInFlight(session.sim, link, next.letter.number)?.arrivesAtUs).toBe(next.atUs);
       }
       [step] = pressNext(session, 1, undefined, step);
-      const trigger = new Scout(session, step.event - 1).peek();
+      const trigger = new StepObserver(session, step.event - 1).peek();
       expect(trigger?.atUs).toBe(next?.atUs);
       if (trigger?.kind !== 'input') expect(session.model.nodes[trigger?.node ?? -1].id).toBe(next?.node);
       if (trigger?.kind !== 'input')
@@ -132,11 +132,11 @@ describe.each(labs.filter(({ id }) => PROTOCOLS.includes(id)))('the steps of $id
       const session = new Session(builtIn, { ...setup, log: createLog(inputs) }, { clockMs: () => 0 });
       session.advance(Math.max(0, (inputs.at(0)?.atUs ?? 0) - 1));
       const { model } = session;
-      const scout = new Scout(session, session.sim.world.events);
+      const scout = new StepObserver(session, session.sim.world.events);
       const said = new Set<string>();
       for (let i = 0, heard; i < EVENTS && (heard = scout.next()); i++)
         if (heard.steps.length > 0)
-          for (const words of [triggerWords(model, heard.trigger), ...eventWords(model, heard)])
+          for (const words of [describeTrigger(model, heard.trigger), ...narrateEvent(model, heard)])
             said.add(words);
       expect([...said].filter((words) => !isPlain(model, words)).slice(0, 5)).toEqual([]);
     },
@@ -146,8 +146,8 @@ describe.each(labs.filter(({ id }) => PROTOCOLS.includes(id)))('the steps of $id
     const [soon, late] = [broken(lab), broken(lab)];
     soon.advance(BREAK_US);
     late.advance(9 * US_PER_S);
-    const first = stepThrough(soon, BREAK_US);
+    const first = stepToReaction(soon, BREAK_US);
     expect(first).not.toBeNull();
-    expect(stepThrough(late, BREAK_US)).toEqual(first);
+    expect(stepToReaction(late, BREAK_US)).toEqual(first);
   });
 });

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { US_PER_S } from '../kernel/time';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
-import { viewOf } from '../run/metrics/view';
+import { runViewOf } from '../run/metrics/view';
 import { readFile } from '../scenario/file';
 import { builtIn } from '../scenario/parts';
 import { problemsOf } from './testing/runs';
@@ -25,7 +25,7 @@ it.each(files)('%s answers its clients, with every part busy', (name) => {
   const spec = { scenario, knobs: {}, seed: scenario.seed, invariants: [], log: createLog() };
   const session = new Session(builtIn, spec, { clockMs: () => 0, recorded: false });
   session.advance(30 * US_PER_S);
-  const { count, rate } = viewOf(session);
+  const { count, rate } = runViewOf(session);
   expect(problemsOf(session)).toEqual([]);
   for (const { id } of scenario.nodes) {
     expect(rate(`${id}.requests.completed`, 20), id).toBeGreaterThan(1);
@@ -35,5 +35,5 @@ it.each(files)('%s answers its clients, with every part busy', (name) => {
   }
   expect(count('staleReads')).toBe(0);
   for (const { id } of scenario.nodes.filter(({ kind }) => kind === 'queue' || kind === 'broker'))
-    expect(viewOf(session).mean(`${id}.waiting`, 20), id).toBeLessThan(5);
+    expect(runViewOf(session).mean(`${id}.waiting`, 20), id).toBeLessThan(5);
 });

@@ -4,10 +4,10 @@ import type { Message } from '../kernel/message';
 import { US_PER_S } from '../kernel/time';
 import { victimOf } from '../scenario/signals';
 import { createLog } from '../run/history/log';
-import { entryInRing, replayTime } from '../run/history/past';
-import { play } from '../run/lesson/play';
-import { replayOf } from '../run/why/index';
-import type { Caption, Replay } from '../run/why/story';
+import { entryInRing, replayTimeRange } from '../run/history/past';
+import { playLessonRun } from '../run/lesson/play';
+import { buildReplay } from '../run/why/index';
+import type { Caption, Replay } from '../run/why/types';
 import { Session } from '../run/session';
 import { lessonStepsOf } from '../scenario/lesson';
 import { experimentSetup } from '../scenario/experiment';
@@ -33,7 +33,7 @@ async function broken(id: string): Promise<Session> {
   const isPlain = trouble && !trouble.when && !trouble.inputs.join().includes('$');
   const pressed = isPlain
     ? { atUs: atSec * US_PER_S, inputs: trouble.inputs }
-    : trouble && play(builtIn, lab, { ...trouble, figure }, { seed: scenario.seed, atSec });
+    : trouble && playLessonRun(builtIn, lab, { ...trouble, figure }, { seed: scenario.seed, atSec });
   const atUs = pressed?.atUs ?? atSec * US_PER_S;
   session.advance(atUs);
   const own = pressed ? null : firstBreak(lab);
@@ -50,7 +50,7 @@ async function broken(id: string): Promise<Session> {
 /** The messages of the request, read without the code that makes captions. */
 function messagesOf(session: Session, { request, captions }: Replay): { kind: string; message: Message }[] {
   const found: { kind: string; message: Message }[] = [];
-  replayTime(session, captions[0].atUs, session.playheadUs, Infinity, (recorder, at) => {
+  replayTimeRange(session, captions[0].atUs, session.playheadUs, Infinity, (recorder, at) => {
     const { kind, subject } = entryInRing(recorder, at);
     if (kind !== 'send' && kind !== 'drop' && kind !== 'deliver') return;
     const message = kind === 'drop' ? (subject as { message: Message }).message : (subject as Message);
@@ -145,7 +145,7 @@ it.each(testedLabs)(
     const lesson = await loadLesson(id);
     const impact = lesson && 'impact' in lesson ? { ...lesson.impact, total: 0 } : undefined;
     const [untilUs, hash] = [session.playheadUs, session.sim.hashHex()];
-    const replay = replayOf(session, { about: null, untilUs, impact });
+    const replay = buildReplay(session, { about: null, untilUs, impact });
     expect([session.playheadUs, session.sim.hashHex()]).toEqual([untilUs, hash]);
     if (!replay) throw new Error('There is nothing to replay.');
     const { captions, request } = replay;
@@ -174,7 +174,7 @@ it.each(testedLabs)(
 it('Why? tells of a request that still waits', () => {
   const clients = part('clients', 'traffic-source', { to: 'api', ratePerSec: 5, timeoutMs: 0 });
   const { session } = runSystem(systemOf(clients, part('api', 'service')), 12, ['6s pause api']);
-  const replay = replayOf(session, { about: null, untilUs: session.playheadUs });
+  const replay = buildReplay(session, { about: null, untilUs: session.playheadUs });
   if (!replay) throw new Error('There is nothing to replay.');
   expect(replay.captions.at(-1)?.says).toContain('still has no answer');
   checkClaims(session, replay);

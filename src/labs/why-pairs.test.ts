@@ -3,10 +3,10 @@
  * @module-tag slow
  */
 import { beforeAll, expect, it } from 'vitest';
-import { askedBetween } from '../kernel/asked';
+import { cohortsBetween } from '../kernel/request-cohorts';
 import { US_PER_S } from '../kernel/time';
 import type { Session } from '../run/session';
-import { replayOf } from '../run/why/index';
+import { buildReplay } from '../run/why/index';
 import { loadAllParts } from '../scenario/parts';
 import { openLab, testedLabs } from './testing/open-lab';
 import { runFor } from './testing/runs';
@@ -16,13 +16,13 @@ const [FIRST, SECOND, END] = [3, 5, 11];
 beforeAll(loadAllParts, 120_000);
 
 function whyIn(session: Session, isOfReport = false): string[] {
-  const replay = replayOf(session, { about: null, untilUs: session.playheadUs, isOfReport });
+  const replay = buildReplay(session, { about: null, untilUs: session.playheadUs, isOfReport });
   return [...(replay?.captions ?? []).map(({ says }) => says), replay?.act?.says ?? ''];
 }
 
 /** The failed requests of the last seconds, by the counters, which *Why?* does not read. */
 function failedIn({ sim }: Session): number {
-  return askedBetween(sim.world.metrics, (END - 4) * US_PER_S, Infinity).givenUp;
+  return cohortsBetween(sim.world.metrics, (END - 4) * US_PER_S, Infinity).givenUp;
 }
 
 it.each(testedLabs)(
@@ -35,7 +35,7 @@ it.each(testedLabs)(
     const [a, b] = (twins.length > 0 ? twins : nodes).slice(-2).map((node) => node.id);
     const inputs = [`${FIRST}s crash ${a}`, `${SECOND}s crash ${b}`];
     const session = runFor(lab, END, { inputs });
-    const replay = replayOf(session, { about: null, untilUs: session.playheadUs });
+    const replay = buildReplay(session, { about: null, untilUs: session.playheadUs });
     if (replay?.request?.fate !== 'failed') return;
     const says = replay.captions.map((one) => one.says).join(' ');
     const both = failedIn(session);

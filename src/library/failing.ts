@@ -1,20 +1,20 @@
 /** Says why requests of an own system fail before any fault. */
 import { formatDuration } from '../kernel/time';
-import { hasFailedLately, LATELY_US, whyFailing } from '../run/why/without-fault/index';
+import { hasFailedLately, RECENT_FAILURE_US, whyFailing } from '../run/why/without-fault/index';
 import type { SweepPlan } from '../run/sweep/sweep-plan';
 import { textOf } from '../run/narration/parts';
 import type { Catalogue } from '../scenario/catalogue';
 import { advanceLightly, lightSession } from './narrated-run';
 
 /** The run is made a second time. After this time it ends as soon as there is something to explain. */
-const ENOUGH_US = 12 * LATELY_US;
+const ENOUGH_US = 12 * RECENT_FAILURE_US;
 
 export function failingIn(catalogue: Catalogue, plan: SweepPlan): string | null {
   const endUs = Math.min(plan.untilUs, ...plan.inputs.map(({ atUs }) => atUs - 1));
   const session = lightSession(catalogue, plan);
   let lastUs = 0;
   while (session.playheadUs < endUs && (lastUs === 0 || session.playheadUs < ENOUGH_US)) {
-    advanceLightly(session, Math.min(endUs, session.playheadUs + LATELY_US));
+    advanceLightly(session, Math.min(endUs, session.playheadUs + RECENT_FAILURE_US));
     if (hasFailedLately(session, session.playheadUs)) lastUs = session.playheadUs;
   }
   if (lastUs === 0) return null;

@@ -2,9 +2,9 @@
 import { US_PER_S } from '../kernel/time';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
-import { Sweeper, type Swept } from '../run/sweep/sweep';
+import { Sweeper, type SweepRunResult } from '../run/sweep/sweep';
 import type { SweepPlan } from '../run/sweep/sweep-plan';
-import { narrate, Without } from '../run/narration/index';
+import { narrate, CounterfactualRun } from '../run/narration/index';
 import { textOf } from '../run/narration/parts';
 import { summarise } from '../run/metrics/view';
 import type { Catalogue } from '../scenario/catalogue';
@@ -26,14 +26,14 @@ export function narratedRun(
   plan: SweepPlan,
   events: number,
   scope: SignalScope,
-): Swept & { told: string | null } {
+): SweepRunResult & { told: string | null } {
   // Without an input there is nothing to tell, so the run stores no past.
   if (plan.inputs.length === 0) return { ...new Sweeper(catalogue, plan).run(0, events), told: null };
   const { untilUs } = plan;
   const session = lightSession(catalogue, plan);
   if (events === Infinity) advanceLightly(session, untilUs);
   else advanceWithin(session, untilUs, events);
-  const narration = narrate(session, new Without(Infinity), { scope, step: null });
+  const narration = narrate(session, new CounterfactualRun(Infinity), { scope, step: null });
   const { model, sim, spec } = session;
   return {
     summary: summarise({ model, sim, spec, playheadUs: untilUs }, plan.lab, plan.inputWords),

@@ -1,7 +1,7 @@
 /** Options that several commands share. */
 import { availableParallelism } from 'node:os';
 import { parseDurationUs, US_PER_S } from '../kernel/time';
-import type { Shard } from '../run/sweep/joining';
+import type { Shard } from '../run/sweep/shards';
 import { UsageError } from './usage-error';
 
 /** The port of the playground, unless it is taken. */

@@ -1,6 +1,6 @@
 /** `run`: one run, and its summary. */
-import { isSameRun, OTHER_VERSION } from '../run/history/made-with';
-import { DERIVED } from '../run/metrics/metrics-of';
+import { isSameRun, OTHER_VERSION } from '../run/history/saved-moment';
+import { DERIVED_METRICS } from '../run/metrics/metrics-of';
 import type { RunSummary } from '../run/metrics/view';
 import type { SweepPlan } from '../run/sweep/sweep-plan';
 import { failingIn } from './failing';
@@ -38,7 +38,7 @@ export function runSubject(
   if (isAsRecorded && !(recorded.known && (found.guide !== undefined || isSameRun(recorded.moment, reached))))
     host.note(OTHER_VERSION);
   const isOwn = found.charts === null || Boolean(recorded?.moment.scenario);
-  const hasFailures = DERIVED.errorsPerSec.plus.some((name) => name in summary.metrics);
+  const hasFailures = DERIVED_METRICS.errorsPerSec.plus.some((name) => name in summary.metrics);
   const failing = isOwn && hasFailures ? failingIn(host.catalogue, plan) : null;
   const signals = options.signals === true ? signalSeries(host.catalogue, plan, scope) : null;
   return {

@@ -1,7 +1,7 @@
 /** `search`: looks for an outcome in many runs, and reduces the faults of the first run with it. */
-import { Searcher, type Hit, type SearchPlan } from '../run/search/search';
-import { SeedBook, shardOf } from '../run/search/seeds';
-import { shrunk } from '../run/search/shrink';
+import { Searcher, type SearchHit, type SearchPlan } from '../run/search/search';
+import { SeedScheduler, shardOf } from '../run/search/seeds';
+import { shrinkFully } from '../run/search/shrink';
 import { buildModel } from '../scenario/build';
 import type { Catalogue } from '../scenario/catalogue';
 import { outcomesOf, untilUsOf, type Outcome } from '../scenario/outcome';
@@ -40,7 +40,7 @@ export async function searchSubject(
   host: Host,
   found: Subject,
   options: SearchWords,
-): Promise<{ plan: SearchPlan; hit: Hit | null; result: SearchResult }> {
+): Promise<{ plan: SearchPlan; hit: SearchHit | null; result: SearchResult }> {
   const outcome = readOutcome(options.outcome, found.name, outcomesFor(host.catalogue, found));
   const plan: SearchPlan = {
     scenario: found.scenario,
@@ -56,11 +56,11 @@ export async function searchSubject(
   // The constructor reports problems with the plan before any thread is started.
   const searcher = new Searcher(host.catalogue, plan);
   lacksIn(host.catalogue, found, { knobs: plan.knobs, axes: [], inputs: [] }).forEach(host.note);
-  const book = new SeedBook<Hit>(shardOf(from, to, part, of));
+  const book = new SeedScheduler<SearchHit>(shardOf(from, to, part, of));
   await inThreads(host, 'search', plan, workers, (threads) =>
     Promise.all(threads.map((thread) => book.workThrough(thread))),
   );
-  const hit = book.hit && shrunk(searcher, book.hit);
+  const hit = book.hit && shrinkFully(searcher, book.hit);
   const { seed = null, atUs = null, inputs = [] } = hit ?? {};
   const result = { outcome: outcome.id, seed, atUs, inputs: inputs.map(formatInput), tried: book.tried };
   return { plan, hit, result };

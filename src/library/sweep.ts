@@ -2,8 +2,8 @@
 import type { Signals } from '../run/metrics/signals';
 import type { RunSummary } from '../run/metrics/view';
 import { shardOf, type Seeds } from '../run/search/seeds';
-import { markOf, type ShardMark, type Shard } from '../run/sweep/joining';
-import { InOrder, type Spared, type Swept } from '../run/sweep/sweep';
+import { createShardTagger, type ShardTag, type Shard } from '../run/sweep/shards';
+import { ReorderBuffer, type SkippedFeatures, type SweepRunResult } from '../run/sweep/sweep';
 import { runCount, type SweepPlan } from '../run/sweep/sweep-plan';
 import { axisOf, parseAxis } from '../scenario/axis';
 import type { Host } from './host';
@@ -56,13 +56,13 @@ export function readSweep(host: Host, found: Subject, options: SweepWords): Swee
 export async function makeRuns(
   host: Host,
   { plan, shard, runs, workers }: Sweep,
-  without: Spared,
-  take: (summary: RunSummary & { sweep?: ShardMark }, run: number, signals?: Signals) => void,
+  without: SkippedFeatures,
+  take: (summary: RunSummary & { sweep?: ShardTag }, run: number, signals?: Signals) => void,
 ): Promise<void> {
-  const mark = shard && markOf(plan, shard);
+  const mark = shard && createShardTagger(plan, shard);
   const told = new Set<string>();
   const runAt = (place: number): number => runs.from + place * runs.step;
-  const inOrder = new InOrder<Swept>(({ summary, refusals, signals }, place) => {
+  const inOrder = new ReorderBuffer<SweepRunResult>(({ summary, refusals, signals }, place) => {
     const run = runAt(place);
     for (const sentence of refusals) {
       if (!told.has(sentence)) host.note(sentence);
@@ -71,7 +71,7 @@ export async function makeRuns(
     take(mark ? { ...summary, sweep: mark(run) } : summary, run, signals);
   });
   let given = 0;
-  const workOff = async (thread: (run: number) => Promise<Swept>): Promise<void> => {
+  const workOff = async (thread: (run: number) => Promise<SweepRunResult>): Promise<void> => {
     while (given < runs.count) {
       const place = given++;
       inOrder.note(place, await thread(runAt(place)));

@@ -3,13 +3,13 @@ import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { trierOf, type TrialPlan } from '../challenges/seed';
 import type { Tried } from '../challenges/types';
 import type { CheckAnswer, CheckJob, CheckPlan } from '../exercises/types';
-import { finish } from '../run/grading/walk';
-import type { BreakingPlan, Job, JobResult } from '../run/resilience/jobs';
-import { runnerOf } from '../run/resilience/runner';
+import { runToCompletion } from '../run/grading/run-guide';
+import type { ResiliencePlan, Job, JobResult } from '../run/resilience/jobs';
+import { createJobRunner } from '../run/resilience/runner';
 import { FIX_KINDS } from '../run/fixes/kinds';
-import { Searcher, type Hit, type SearchPlan } from '../run/search/search';
-import type { Searched, Seeds } from '../run/search/seeds';
-import { Sweeper, type Spared, type Swept } from '../run/sweep/sweep';
+import { Searcher, type SearchHit, type SearchPlan } from '../run/search/search';
+import type { SeedBlockResult, Seeds } from '../run/search/seeds';
+import { Sweeper, type SkippedFeatures, type SweepRunResult } from '../run/sweep/sweep';
 import type { SweepPlan } from '../run/sweep/sweep-plan';
 import type { Catalogue } from '../scenario/catalogue';
 import { invariantsOf } from '../scenario/outcome';
@@ -24,9 +24,9 @@ const SLICE_MS = 50;
 type Thread = Worker & { pulse: Pulse };
 
 interface Jobs {
-  search: { plan: SearchPlan; job: Seeds; result: Searched<Hit> };
-  sweep: { plan: SweepPlan & { without: Spared }; job: number; result: Swept };
-  report: { plan: BreakingPlan; job: Job; result: JobResult };
+  search: { plan: SearchPlan; job: Seeds; result: SeedBlockResult<SearchHit> };
+  sweep: { plan: SweepPlan & { without: SkippedFeatures }; job: number; result: SweepRunResult };
+  report: { plan: ResiliencePlan; job: Job; result: JobResult };
   check: {
     plan: CheckPlan & { scenario: Scenario; invariants: readonly string[] };
     job: CheckJob;
@@ -54,13 +54,13 @@ const RUNNERS: {
     return (run) => sweeper.run(run);
   },
   report(catalogue, plan) {
-    const run = runnerOf(catalogue, plan);
+    const run = createJobRunner(catalogue, plan);
     return (job) => unlessKeptBusy(() => run(job));
   },
   check: async (catalogue, plan) => (await import('../exercises/runner')).runnerOf(catalogue, plan),
   trySeed(catalogue, plan) {
     const trier = trierOf(catalogue, plan);
-    return (seed) => finish(trier(seed));
+    return (seed) => runToCompletion(trier(seed));
   },
 };
 

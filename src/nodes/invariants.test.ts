@@ -1,6 +1,6 @@
 /** Every invariant can break: each module has one run per invariant in which it breaks, and names what took part. */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../kernel/invariant';
+import { invariantStatuses } from '../kernel/invariant';
 import { US_PER_S } from '../kernel/time';
 import { openLab } from '../labs/testing/open-lab';
 import { experimentOf } from '../labs/testing/runs';
@@ -33,14 +33,14 @@ async function breaksIn(
   const { inputs, ...setup } = experimentSetup(lab, found, beside);
   const run = { ...setup, invariants: [id], log: createLog(inputs) };
   const session = new Session(builtIn, run, { clockMs: () => 0 });
-  const isBroken = (): boolean => standings(session.sim)[0].brokenAtUs >= 0;
+  const isBroken = (): boolean => invariantStatuses(session.sim)[0].brokenAtUs >= 0;
   for (let sec = 1; sec <= found.untilSec && !isBroken(); sec++) session.advance(sec * US_PER_S);
   return isBroken() ? session : null;
 }
 
 /** The other events that took part in the violation, and the events that *Why?* tells of it. */
 function blamedIn(session: Session): { blamed: number[]; told: number[] } {
-  const event = standings(session.sim)[0].brokenAtEvent;
+  const event = invariantStatuses(session.sim)[0].brokenAtEvent;
   const past = new PastTrace(session);
   const violations = past.entriesOf(event)?.filter(({ kind }) => kind === 'invariant') ?? [];
   return {

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { Message } from '../kernel/message';
 import { defaultParams } from '../kernel/params';
 import { Simulation } from '../kernel/simulation';
-import { mesh, plannedKind, tinyRun, type Moment } from '../kernel/testing/tiny';
+import { mesh, plannedKind, tinyRun, type PlannedAction } from '../kernel/testing/tiny';
 import { labEntries, loadLab } from '../labs/index';
 import { buildModel } from '../scenario/build';
 import { builtIn } from '../scenario/parts';
@@ -55,7 +55,7 @@ async function requestsOfLabs(): Promise<Message[]> {
     for (const knobs of [{}, ...sources.map(({ id }) => ({ [`${id}.operation`]: 'checkout' }))]) {
       const sim = new Simulation(buildModel(builtIn, lab.scenario, knobs));
       for (let i = 0; i < 2_000 && sim.step(); i++) {
-        const message = sim.happenings.delivered;
+        const message = sim.activity.delivered;
         if (message?.role !== 'request') continue;
         const fields = Object.entries(message.body ?? {}).map(([name, value]) => `${name} ${typeof value}`);
         forms.set(`${message.type} ${fields.join()}`, message);
@@ -69,7 +69,7 @@ it('no kind fails on a request of any lab', { timeout: 120_000 }, async () => {
   const requests = await requestsOfLabs();
   expect(requests.length).toBeGreaterThan(40);
   const stranger = plannedKind(
-    requests.map(({ type, body }, i): Moment => [2_000 + i, (ctx) => ctx.call('node', type, body)]),
+    requests.map(({ type, body }, i): PlannedAction => [2_000 + i, (ctx) => ctx.call('node', type, body)]),
   );
   const tables = { program: { language: 'js', source: '' } };
   const failures = kindNames.flatMap((name) => {

@@ -1,9 +1,9 @@
 /** The tasks that modules run for their views. */
 import type { Plain } from '../kernel/plain';
-import type { StepMeans } from '../kernel/tasks';
+import type { TaskStepContext } from '../kernel/tasks';
 import { keyRaceTask } from './caching/key-lists/key-race-task';
 
-type AnyTask = Readonly<Record<string, (ask: never, means: StepMeans) => Plain>>;
+type AnyTask = Readonly<Record<string, (ask: never, means: TaskStepContext) => Plain>>;
 
 /** The functions that start each task, by name. */
 export const TASKS: ReadonlyMap<string, () => AnyTask> = new Map([['key-race', keyRaceTask]]);

@@ -1,5 +1,5 @@
 /** The format of a frame: the snapshot of a run that the worker sends for the page to draw. */
-import type { InvariantStanding } from '../kernel/invariant';
+import type { InvariantStatus } from '../kernel/invariant';
 import type { SummaryView } from '../run/cards/summaries';
 import type { DetailsView } from '../run/cards/details';
 import type { Clip, InputLog } from '../run/history/log';
@@ -19,12 +19,12 @@ export interface Position {
 export type RunId = number;
 
 /** The way to draw messages: one by one, in bundles, or as a flow. */
-export type Detail = 'single' | 'bundle' | 'flow';
+export type MessageDetailLevel = 'single' | 'bundle' | 'flow';
 
 /** Number of values per message in `Frame.messages`: link, number, time sent, time of arrival, style, count. */
 export const MESSAGE_STRIDE = 6;
 /** The styles in which messages are drawn. `refusal` is a rejection, and `note` a one-way message. */
-export const LOOK = { request: 0, reply: 1, refusal: 2, failure: 3, note: 4, control: 5 } as const;
+export const MESSAGE_STYLE = { request: 0, reply: 1, refusal: 2, failure: 3, note: 4, control: 5 } as const;
 
 /** A short event since the last frame, which is drawn once. */
 export interface Flash {
@@ -46,7 +46,7 @@ export interface Frame {
   headUs: number;
   /** Real speed in simulated seconds per real second, smoothed; 0 while paused. */
   realSpeed: number;
-  detail: Detail;
+  detail: MessageDetailLevel;
   messages: Float64Array;
   /**
    * For each link: messages in flight, all sent messages, all lost messages, whether it is cut, the added delay (µs),
@@ -63,7 +63,7 @@ export interface Frame {
   summaries: SummaryView[];
   /** The time of the next event; Infinity when there is none. */
   nextUs: number;
-  invariants: InvariantStanding[];
+  invariants: InvariantStatus[];
   /** Timeline marks of the branch, from index `marksFrom` on. */
   marks: Mark[];
   marksFrom: number;

@@ -6,36 +6,36 @@ import type { TrialPlan } from '../challenges/seed';
 import type { Admitted, Tried } from '../challenges/types';
 import type { CheckAnswer, CheckJob, CheckPlan } from '../exercises/types';
 import type { Plain } from '../kernel/plain';
-import type { BreakingPlan, Job, JobResult } from '../run/resilience/jobs';
+import type { ResiliencePlan, Job, JobResult } from '../run/resilience/jobs';
 import type { ChartData } from '../run/metrics/charts';
-import type { Glance, NodeDetails, PictureAsk } from '../run/cards/summaries';
+import type { NodeSnapshot, NodeDetails, ViewRequest } from '../run/cards/summaries';
 import type { Divergence } from '../run/steering/divergence';
 import type { LogEdit } from '../run/steering/edits';
-import type { DetailsAsk, DetailsView } from '../run/cards/details';
+import type { DetailsRequest, DetailsView } from '../run/cards/details';
 import type { InputLog } from '../run/history/log';
 import type { NarrationPart } from '../run/narration/narration';
-import type { JourneyAsk, JourneysView } from '../run/trace/journeys';
-import type { Hit, SearchPlan } from '../run/search/search';
-import type { Searched, Seeds } from '../run/search/seeds';
+import type { JourneyQuery, JourneysView } from '../run/trace/journeys';
+import type { SearchHit, SearchPlan } from '../run/search/search';
+import type { SeedBlockResult, Seeds } from '../run/search/seeds';
 import type { HistoryQuery, HistoryView } from '../run/trace/operations';
-import type { Act, RunSpec } from '../run/session';
+import type { ActionRequest, RunSpec } from '../run/session';
 import type { ShivizLog } from '../run/trace/shiviz';
-import type { LetterView, StepSize, NarratedStep } from '../run/stepping/narrated-step';
+import type { MessageLabel, StepSize, NarratedStep } from '../run/stepping/narrated-step';
 import type { SweepPlan } from '../run/sweep/sweep-plan';
-import type { TypedAct } from '../run/steering/typed-act';
+import type { ParsedAction } from '../run/steering/typed-action';
 import type { RunSummary } from '../run/metrics/view';
-import type { Until } from '../run/steering/until';
-import type { Replay, ReplayAsk } from '../run/why/story';
-import type { Why, WhyAsk } from '../run/trace/why';
+import type { StopCondition } from '../run/steering/until';
+import type { Replay, ReplayQuery } from '../run/why/types';
+import type { CausalChain, WhyQuery } from '../run/trace/why';
 import type { TraceQuery, TraceRow } from '../run/trace/rows';
-import type { AskedQuestion } from '../run/grading/questions';
+import type { SuggestedQuestion } from '../run/grading/questions';
 import type { Fact, Guide } from '../scenario/guide';
 import type { GuideLab, Judged, Rights } from '../scenario/guide-goal';
 import type { ChartSpec, Scenario } from '../scenario/types';
 import type { readWithKinds } from '../scenario/written/file';
-import type { ChartStretch, RowRequests, Signals } from './charts';
+import type { ChartRange, RowRequests, Signals } from './charts';
 import type { Frame, Position, RunId, Still } from './frame';
-import type { Opened } from './opened';
+import type { RunDescription } from './opened';
 import type { SpaceTimeData, SpaceTimeQuery } from './space-time';
 
 export const PROTOCOL_VERSION = 1;
@@ -66,17 +66,17 @@ interface GuidePlan {
 /** Background jobs, which simulate their own runs. `plan` is the configuration that many jobs share. */
 export interface Jobs {
   /** Tries seeds in order, for a short time or up to the first hit. */
-  search: { plan: SearchPlan; job: Seeds; result: Searched<Hit> };
+  search: { plan: SearchPlan; job: Seeds; result: SeedBlockResult<SearchHit> };
   /** Minimises the faults of a hit. */
-  shrink: { plan: SearchPlan; job: Hit; result: Hit };
+  shrink: { plan: SearchPlan; job: SearchHit; result: SearchHit };
   /** Simulates the run with this index of a parameter sweep. */
   sweep: {
-    plan: SweepPlan & { charts: readonly ChartSpec[]; lines: readonly ChartStretch[] };
+    plan: SweepPlan & { charts: readonly ChartSpec[]; lines: readonly ChartRange[] };
     job: number;
     result: SweptRun;
   };
   /** The runs of a resilience report, or of a search for actions that would have saved a run. */
-  report: { plan: BreakingPlan; job: Job; result: JobResult };
+  report: { plan: ResiliencePlan; job: Job; result: JobResult };
   /** One test run of a learner's solution to an exercise. */
   check: { plan: CheckPlan; job: CheckJob; result: CheckAnswer };
   /** `admit` checks that a design obeys a challenge's rules, and `trySeed` tests it with one seed. */
@@ -87,23 +87,23 @@ export interface Jobs {
   /** Grades an attempt, with these knobs, at the goal of a guide's stop (slide). */
   tryGoal: { plan: GuidePlan & { index: number }; job: RunSpec['knobs']; result: Judged };
   /** For each stop, the questions that have exactly one right answer at the next one. */
-  questions: { plan: GuidePlan; job: null; result: AskedQuestion[][] };
+  questions: { plan: GuidePlan; job: null; result: SuggestedQuestion[][] };
 }
 
 export type JobKind = keyof Jobs;
-export type JobAsk<K extends JobKind = JobKind> = {
+export type JobRequest<K extends JobKind = JobKind> = {
   [One in K]: { kind: One; plan: Jobs[One]['plan']; job?: Jobs[One]['job'] };
 }[K];
 
 /** A request without further data. */
-type Nothing = { readonly nothing?: undefined };
+type NoPayload = { readonly nothing?: undefined };
 
 /** The requests of the page, by type. `ask` is the payload of the request, and `answer` that of the response. */
 export interface Requests extends RowRequests {
   /** Starts a run, or opens it at a saved position. */
-  open: { ask: { lab: string; spec: RunSpec; at: Position | null }; answer: Opened };
-  close: { ask: Nothing; answer: null };
-  step: { ask: { grain: 'event' | 'meaningful'; back: boolean; focus: string | null }; answer: Moved };
+  open: { ask: { lab: string; spec: RunSpec; at: Position | null }; answer: RunDescription };
+  close: { ask: NoPayload; answer: null };
+  step: { ask: { grain: 'event' | 'meaningful'; back: boolean; focus: string | null }; answer: MoveResult };
   /**
    * Goes to a step of the protocol: the next or the previous one, or the one in which the system reacts to an input at
    * a time. `follows` names the case to follow, such as `trip 42`. `narration` is null when there is no such step.
@@ -115,37 +115,37 @@ export interface Requests extends RowRequests {
   /** Describes the last step up to the playhead, and the next one. */
   narrateStep: { ask: { size: StepSize; follows: string | null }; answer: NarratedStep };
   /** Moves to a time, or to the moment after this many events. */
-  seek: { ask: { us: number; events?: number }; answer: Moved };
+  seek: { ask: { us: number; events?: number }; answer: MoveResult };
   /** Fast-forwards to a time, in slices. */
-  runUntil: { ask: { us: number }; answer: Moved };
+  runUntil: { ask: { us: number }; answer: MoveResult };
   /** Adds an input, such as a fault or a knob change, at the playhead. */
-  act: { ask: Act; answer: Acted };
+  act: { ask: ActionRequest; answer: ActionResult };
   /** Parses an input that the user has typed, as it would apply at the playhead. It is not applied. */
-  typedAct: { ask: { text: string }; answer: TypedAct };
+  typedAct: { ask: { text: string }; answer: ParsedAction };
   /** Acts on a message in flight, and runs until that takes effect. `step` is set while the user single-steps. */
   meddle: {
-    ask: { act: Act; step: Pick<NarratedStep, 'size' | 'follows'> | null };
-    answer: Acted & { position: Position; hasInput: boolean; narration: NarratedStep | null };
+    ask: { act: ActionRequest; step: Pick<NarratedStep, 'size' | 'follows'> | null };
+    answer: ActionResult & { position: Position; hasInput: boolean; narration: NarratedStep | null };
   };
-  switchBranch: { ask: { branch: string }; answer: Moved };
+  switchBranch: { ask: { branch: string }; answer: MoveResult };
   /** Fast-forwards until a condition is true, for at most this much simulated time. */
-  runTo: { ask: { until: Until; withinUs: number }; answer: RanTo };
+  runTo: { ask: { until: StopCondition; withinUs: number }; answer: RunToResult };
   /** Ends a `runTo` at its current position. */
-  stop: { ask: Nothing; answer: null };
+  stop: { ask: NoPayload; answer: null };
   /** Loads the simulator's code in advance, for offline use. */
-  prepare: { ask: Nothing; answer: null };
+  prepare: { ask: NoPayload; answer: null };
   /** For a video export: advances the run to a time, and sends its frame. */
-  still: { ask: { us: number; speed: number; opened?: DetailsAsk }; answer: Still };
+  still: { ask: { us: number; speed: number; opened?: DetailsRequest }; answer: Still };
   /** Changes the log, except for new actions, which have their own request. The playhead stays where it is. */
-  editLog: { ask: { edit: LogEdit }; answer: LogChanged };
+  editLog: { ask: { edit: LogEdit }; answer: LogChangeResult };
   /** Replaces the log, for example to undo a change. */
-  setLog: { ask: { log: InputLog }; answer: LogChanged };
+  setLog: { ask: { log: InputLog }; answer: LogChangeResult };
   /** Finds the first difference between another branch and the one on screen. */
   diverge: { ask: { branch: string }; answer: Divergence };
   /** Finds the first difference between another run, with other knobs or inputs, and the one on screen. */
   divergeFrom: { ask: { beside: RunId }; answer: Divergence };
   charts: {
-    ask: { specs: readonly ChartSpec[] } & ChartStretch;
+    ask: { specs: readonly ChartSpec[] } & ChartRange;
     answer: ChartData[];
   };
   inspect: { ask: { node: string }; answer: NodeDetails };
@@ -153,32 +153,32 @@ export interface Requests extends RowRequests {
    * A snapshot of each node, with the data set (`picture`) that a view draws. `nodes` is null for all nodes that
    * provide this data set; nodes that do not exist are left out.
    */
-  glances: { ask: { nodes: readonly string[] | null; of: PictureAsk | null }; answer: Glance[] };
+  glances: { ask: { nodes: readonly string[] | null; of: ViewRequest | null }; answer: NodeSnapshot[] };
   /** The detail views of the expanded cards. */
-  details: { ask: DetailsAsk; answer: DetailsView };
+  details: { ask: DetailsRequest; answer: DetailsView };
   /** The history of client operations, and whether one sequential order explains it. */
   operations: { ask: HistoryQuery; answer: HistoryView };
   message: { ask: { link: number; number: number }; answer: MessageDetails | null };
   /** Rows of the log, newest first. */
   trace: { ask: TraceQuery; answer: TraceRow[] };
   /** The chain of causes of an event or message, back to its roots; null when it does not exist. */
-  why: { ask: WhyAsk; answer: Why | null };
+  why: { ask: WhyQuery; answer: CausalChain | null };
   /** The path of one request with captions, for an animated replay. */
-  replay: { ask: ReplayAsk; answer: Replay | null };
+  replay: { ask: ReplayQuery; answer: Replay | null };
   /** Recently ended requests, and the journey of one of them. */
-  journeys: { ask: { of: JourneyAsk }; answer: JourneysView };
+  journeys: { ask: { of: JourneyQuery }; answer: JourneysView };
   /** A part of the trace, packed for drawing. */
   spaceTime: { ask: SpaceTimeQuery; answer: SpaceTimeData };
   /** A part of the trace as a log for ShiViz. */
   shiviz: { ask: { fromUs: number; toUs: number }; answer: ShivizLog };
-  summary: { ask: Nothing; answer: RunSummary };
+  summary: { ask: NoPayload; answer: RunSummary };
   /** Warnings about what the scenario's components lack in order to work, a sentence each. */
-  lacks: { ask: Nothing; answer: string[] };
+  lacks: { ask: NoPayload; answer: string[] };
   /** Why requests fail at the playhead; null when none does. */
-  failing: { ask: Nothing; answer: NarrationPart[] | null };
+  failing: { ask: NoPayload; answer: NarrationPart[] | null };
   readFile: { ask: { name: string; bytes: Uint8Array }; answer: Awaited<ReturnType<typeof readWithKinds>> };
   /** What a link or a recording needs to return to this position. */
-  moment: { ask: Nothing; answer: MomentFacts };
+  moment: { ask: NoPayload; answer: MomentFacts };
   /** The scenario with other knobs, for a file. */
   scenario: { ask: { knobs: RunSpec['knobs'] }; answer: Scenario };
   /** Checks the prediction of an experiment whose runs have both ended. */
@@ -189,7 +189,7 @@ export interface Requests extends RowRequests {
   /** Tells for each list of facts whether all of them hold at the playhead. */
   holds: { ask: { claims: readonly (readonly Fact[])[] }; answer: boolean[] };
   /** Runs a background job. Without `job` it only prepares the plan, and responds with null. */
-  job: { ask: JobAsk; answer: Jobs[JobKind]['result'] | null };
+  job: { ask: JobRequest; answer: Jobs[JobKind]['result'] | null };
   /**
    * Runs one step of a view's computation that belongs to no run, for about `budgetMs`. `nodes/tasks.ts` lists the
    * tasks. The run id of the request identifies the task.
@@ -201,7 +201,7 @@ export interface Requests extends RowRequests {
 }
 
 export type RequestType = keyof Requests;
-export type Answer<T extends RequestType> = Requests[T]['answer'];
+export type ResponseOf<T extends RequestType> = Requests[T]['answer'];
 
 export type RequestMessage = {
   [T in RequestType]: { type: T; request: number; run: RunId } & Requests[T]['ask'];
@@ -267,14 +267,14 @@ export interface MomentFacts {
   hash: string;
 }
 
-export interface Moved {
+export interface MoveResult {
   position: Position;
   /** False when there was no event for the step. */
   moved: boolean;
 }
 
 /** The result of `runTo`. */
-export interface RanTo {
+export interface RunToResult {
   position: Position;
   /**
    * `missed`: the condition was not met in time, and the run has returned to its old position. `stopped`: another
@@ -285,13 +285,13 @@ export interface RanTo {
   says: string;
 }
 
-export interface LogChanged {
+export interface LogChangeResult {
   before: InputLog;
   log: InputLog;
   position: Position;
 }
 
-export interface Acted {
+export interface ActionResult {
   /** The log before, to return to. */
   before: InputLog;
   log: InputLog;
@@ -302,7 +302,7 @@ export interface Acted {
 export interface MessageDetails {
   name: string;
   type: string;
-  letter: Pick<LetterView, 'title' | 'fields'>;
+  letter: Pick<MessageLabel, 'title' | 'fields'>;
   role: string;
   status: string;
   from: string;
@@ -319,7 +319,7 @@ export interface MessageDetails {
 }
 
 /** Types of lower layers that the page needs to display the data. */
-export type { ClusterWords } from '../kernel/cluster-words';
+export type { ClusterLabels } from '../kernel/cluster-labels';
 export type {
   ChartEdge,
   Glyph,
@@ -330,18 +330,18 @@ export type {
   Tone,
 } from '../kernel/contract';
 export type { NumberSpec, ParamSpec, ParamValue } from '../kernel/params';
-export type { Opened, OpenedNode } from './opened';
+export type { RunDescription, NodeDescription } from './opened';
 export type * from './charts';
 export type { Plain } from '../kernel/plain';
 export type { ChartData } from '../run/metrics/charts';
-export type { Glance, NodeDetails, SummaryView } from '../run/cards/summaries';
+export type { NodeSnapshot, NodeDetails, SummaryView } from '../run/cards/summaries';
 export type { Divergence, DifferingEvents } from '../run/steering/divergence';
 export type { LogEdit } from '../run/steering/edits';
 export type { Bookmark, Branch, Clip, InputLog } from '../run/history/log';
 export type {
   Arrow,
   CardDetail,
-  DetailsAsk,
+  DetailsRequest,
   Widget,
   Item,
   LabelledValue,
@@ -349,19 +349,19 @@ export type {
   Stress,
 } from '../run/cards/details';
 export type { Hop, HopEnd } from '../run/trace/hop';
-export type { EndedRequest, Journey, JourneyAsk, JourneysView } from '../run/trace/journeys';
-export type { AskedQuestion } from '../run/grading/questions';
+export type { EndedRequest, Journey, JourneyQuery, JourneysView } from '../run/trace/journeys';
+export type { SuggestedQuestion } from '../run/grading/questions';
 export type { Mark } from '../run/history/marks';
-export type { Hit, SearchPlan } from '../run/search/search';
+export type { SearchHit, SearchPlan } from '../run/search/search';
 export type { HistoryQuery, HistoryView, OperationView } from '../run/trace/operations';
-export type { Act, RunSpec } from '../run/session';
+export type { ActionRequest, RunSpec } from '../run/session';
 export type { ShivizLog } from '../run/trace/shiviz';
-export type { LetterView, StepSize, NarratedStep } from '../run/stepping/narrated-step';
+export type { MessageLabel, StepSize, NarratedStep } from '../run/stepping/narrated-step';
 export type { SweepPlan } from '../run/sweep/sweep-plan';
 export type { Narration, NarrationLink, NarrationPart } from '../run/narration/narration';
 export type { RunSummary } from '../run/metrics/view';
-export type { Awaited, Until } from '../run/steering/until';
-export type { Bar, Caption, Leg, Replay, ReplayAsk } from '../run/why/story';
-export type { EntryName, Why, WhyAsk, WhyStep } from '../run/trace/why';
+export type { AwaitedEvent, StopCondition } from '../run/steering/until';
+export type { TimeBar, Caption, Leg, Replay, ReplayQuery } from '../run/why/types';
+export type { EntryName, CausalChain, WhyQuery, WhyStep } from '../run/trace/why';
 export type { EntryRow, TraceQuery, TraceRow } from '../run/trace/rows';
 export * from './frame';

@@ -1,10 +1,10 @@
 /** The static description of a run, which the worker sends in response to `open`. */
-import type { ClusterWords } from '../kernel/cluster-words';
+import type { ClusterLabels } from '../kernel/cluster-labels';
 import type { Glyph } from '../kernel/contract';
 import type { ParamSpec } from '../kernel/params';
 import type { OfferedAction } from '../run/cards/summaries';
 
-export interface OpenedNode {
+export interface NodeDescription {
   id: string;
   kind: string;
   title: string;
@@ -21,15 +21,15 @@ export interface OpenedNode {
   mode: string;
   /** The actions of the node's kind, except those that are known to be impossible now. */
   actions: OfferedAction[];
-  cluster?: ClusterWords;
+  cluster?: ClusterLabels;
   /** The named data sets that the node provides to views. */
   pictures?: { name: string; role?: string }[];
   /** The policies that its calls may use, and the parameters that switch them on. */
   policies?: { id: string; switchedBy?: string }[];
 }
 
-export interface Opened {
-  nodes: OpenedNode[];
+export interface RunDescription {
+  nodes: NodeDescription[];
   /** Some nodes implement a protocol that the user can step through. */
   hasProtocol: boolean;
   links: { from: string; to: string }[];

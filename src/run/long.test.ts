@@ -5,7 +5,7 @@
 import { expect, it, vi } from 'vitest';
 import { US_PER_S } from '../kernel/time';
 import { bytesOf } from './history/checkpoints';
-import { livingBytes } from './testing/memory';
+import { liveHeapBytes } from './testing/memory';
 import { chain, momentOf, openSession, quiet } from './testing/sessions';
 
 vi.setConfig({ testTimeout: 120_000 });
@@ -66,7 +66,7 @@ it('a hundred branches take as much as ten, and each is there when it is gone ba
       session.seek((1 + (ends.size % 7)) * US_PER_S);
       session.act({ action: 'slow', target: 'back', args: [1 + ends.size / 100] });
     }
-    return livingBytes();
+    return liveHeapBytes();
   };
   const few = openBranches(10);
   expect(openBranches(100) - few).toBeLessThan(8_000_000 / 4);

@@ -9,7 +9,7 @@ import type { World } from '../kernel/world';
 import { loadLab } from '../labs/index';
 import { bytesOf } from './history/checkpoints';
 import type { Session } from './session';
-import { livingBytes } from './testing/memory';
+import { liveHeapBytes } from './testing/memory';
 import { openSession } from './testing/sessions';
 
 const MINUTE_US = 60 * US_PER_S;
@@ -51,11 +51,11 @@ async function runFor(id: string, minutes: number): Promise<LongRun> {
 /** The memory of a run in bytes, and separately that of its records. */
 async function heldAfter(id: string, minutes: number) {
   const run = await runFor(id, minutes);
-  const all = livingBytes();
+  const all = liveHeapBytes();
   run.session = null;
-  const withRecords = livingBytes();
+  const withRecords = liveHeapBytes();
   run.records = null;
-  const without = livingBytes();
+  const without = liveHeapBytes();
   return { ...run, bytes: all - withRecords, recordBytes: withRecords - without };
 }
 

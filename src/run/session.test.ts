@@ -3,7 +3,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { parseInput } from '../scenario/read-input';
 import { US_PER_S } from '../kernel/time';
 import { createLog } from './history/log';
-import type { Act, Session } from './session';
+import type { ActionRequest, Session } from './session';
 import { balancing, chain, chainActs, logOf, momentOf, openSession, quiet } from './testing/sessions';
 
 vi.setConfig({ testTimeout: 60_000 });
@@ -120,7 +120,7 @@ describe('stepping', () => {
 
     session.seek(0);
     expect(session.stepMeaningful('back')).toBe(true);
-    expect(session.sim.happenings.delivered?.to).toBe('back');
+    expect(session.sim.activity.delivered?.to).toBe('back');
   });
 
   it('goes back over long stretches without anything meaningful, and past checkpoints', () => {
@@ -151,7 +151,8 @@ describe('stepping', () => {
 });
 
 /** The possible actions of a user on a session. */
-type Move = { act: Act } | { onUs: number } | { backTo: number } | { steps: number } | { branch: number };
+type Move =
+  { act: ActionRequest } | { onUs: number } | { backTo: number } | { steps: number } | { branch: number };
 
 const moves: fc.Arbitrary<Move[]> = fc.array(
   fc.oneof(
@@ -205,7 +206,7 @@ describe('acting', () => {
   );
 
   /** The quiet scenario has no node `front`. */
-  const onlyBack = (act: Act): Act =>
+  const onlyBack = (act: ActionRequest): ActionRequest =>
     act.target.includes('front') ? { ...act, action: 'pause', target: 'back', args: [] } : act;
 
   it('at the head appends; in the past it forks, and the parent’s future comes back exactly', () => {

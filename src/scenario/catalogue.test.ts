@@ -3,7 +3,7 @@ import { tinyKind } from '../kernel/testing/tiny';
 import { US_PER_S } from '../kernel/time';
 import { inputsOf } from '../labs/testing/runs';
 import { createLog } from '../run/history/log';
-import { viewOf } from '../run/metrics/view';
+import { runViewOf } from '../run/metrics/view';
 import { Session } from '../run/session';
 import type { Catalogue } from './catalogue';
 import { builtIn } from './parts';
@@ -38,8 +38,8 @@ function runWith(catalogue: Catalogue): Session {
 
 it('a kind from outside the rooms answers a built-in one until it crashes, alike in every run', () => {
   const session = runWith(withEcho);
-  expect(viewOf(session).count('throughputPerSec', 0, 3)).toBeGreaterThan(0);
-  expect(viewOf(session).count('throughputPerSec', 4, 6)).toBe(0);
+  expect(runViewOf(session).count('throughputPerSec', 0, 3)).toBeGreaterThan(0);
+  expect(runViewOf(session).count('throughputPerSec', 4, 6)).toBe(0);
   expect(runWith(withEcho).sim.hashHex()).toBe(session.sim.hashHex());
 });
 

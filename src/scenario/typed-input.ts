@@ -1,8 +1,8 @@
 /** Inputs and values of knobs as people type them, checked against a system: on the command line, and in a page. */
 import { parseParamTarget, type Input } from '../kernel/input';
-import { typedProblem } from '../kernel/input-check';
+import { typedInputProblem } from '../kernel/input-check';
 import type { Model } from '../kernel/model';
-import { heldValue, paramProblem, real, type ParamSpec, type ParamValue } from '../kernel/params';
+import { coerceValue, paramProblem, real, type ParamSpec, type ParamValue } from '../kernel/params';
 import type { Checked } from '../patterns/reading/checked';
 import type { ValueOf } from './axis';
 import { LATENCY_KNOB, LOSS_KNOB } from './build';
@@ -26,7 +26,7 @@ function specOf({ nodes }: Model, target: string): ParamSpec | undefined {
 export function readValue(model: Model, target: string, word: string): ParamValue {
   const spec = specOf(model, target);
   const plain = parseValue(word);
-  const fits = spec === undefined || paramProblem(target, spec, heldValue(spec, plain)) === null;
+  const fits = spec === undefined || paramProblem(target, spec, coerceValue(spec, plain)) === null;
   return fits ? plain : typedValue(spec, word);
 }
 
@@ -39,7 +39,7 @@ export function readInput(model: Model, text: string, id: string, valueOf: Value
     action === 'set' ? { ...parsed.value, args: [valueOf(target, String(args[0]))] } : parsed.value;
   const problem =
     onNodes(model, [input])
-      .map((one) => typedProblem(model, one))
+      .map((one) => typedInputProblem(model, one))
       .find(Boolean) ?? null;
   return problem === null
     ? { ok: true, value: input }

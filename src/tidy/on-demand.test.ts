@@ -5,8 +5,8 @@ import { importsOf, sources } from './testing/sources';
 const ONLY_FOR_OWN_CODE = [
   /^(exercises|nodes\/own-code|app\/(pages\/exercise|state\/programs|diagram\/(sketch|widgets\/values)))\//,
   /^app\/(diagram\/layout\/(crowd|facing|for-programs)|state\/exercise|features\/share\/linked-code)$/,
-  /^run\/(cases|history\/found|stepping\/(losses|trail|trail-step)|trace\/case-story)$/,
-  /^worker\/(checks|life-signs|programs)$/,
+  /^run\/(failure-helpers|history\/failure|stepping\/(losses|trail|trail-step)|trace\/case-story)$/,
+  /^worker\/(checks|heartbeats|programs)$/,
 ];
 /** The names on the map, the format of a program in a scenario, and the way to the rest. */
 const FOR_ALL = ['exercises/titles', 'nodes/own-code/guest/program', 'app/state/programs/load'];

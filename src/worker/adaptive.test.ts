@@ -7,13 +7,13 @@ const quietly = { stateChanges: 0, inputs: 0, invariantsBroken: 0, delivered: nu
 describe('adaptive pace', () => {
   it('is the pace asked for while things happen and none of them matters', () => {
     const pace = new AdaptivePace();
-    pace.look(quietly);
+    pace.observe(quietly);
     expect(pace.factor(16, 5)).toBe(1);
   });
 
   it('is slow just after something that matters, and then less and less so', () => {
     const pace = new AdaptivePace();
-    pace.look({ ...quietly, stateChanges: 1 });
+    pace.observe({ ...quietly, stateChanges: 1 });
     const factors = Array.from({ length: 200 }, () => pace.factor(16, 5));
     expect(factors[0]).toBeLessThan(0.3);
     expect(factors).toEqual([...factors].sort((a, b) => a - b));
@@ -28,8 +28,8 @@ describe('adaptive pace', () => {
 
   it('forgets what was met on the way to another moment', () => {
     const pace = new AdaptivePace();
-    pace.forget({ ...quietly, inputs: 3 });
-    pace.look({ ...quietly, inputs: 3 });
+    pace.reset({ ...quietly, inputs: 3 });
+    pace.observe({ ...quietly, inputs: 3 });
     expect(pace.factor(16, 5)).toBe(1);
   });
 
@@ -40,7 +40,7 @@ describe('adaptive pace', () => {
       await rig.ask('act', { action: 'crash', target: 'back', args: [] });
       for (let i = 0; i < 30; i++) {
         rig.host.receive({ type: 'tick', run: 1, elapsedMs: 16, speed: 1, adaptive });
-        while (rig.busy) rig.goOn();
+        while (rig.busy) rig.runNext();
       }
       return rig.lastFrame.position.us - 2_000_000;
     };

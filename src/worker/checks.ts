@@ -5,14 +5,14 @@ import { exerciseOf } from '../exercises/list';
 import { runnerOf } from '../exercises/runner';
 import { INVARIANTS, scenarioOf } from '../exercises/scenario';
 import { builtIn, loadParts } from '../scenario/parts';
-import type { Opener } from './jobs';
-import { loading } from './loading';
+import type { JobFactory } from './jobs';
+import { awaitCode } from './loading';
 
-export const check: Opener<'check'> = async (plan, { post }) => {
+export const check: JobFactory<'check'> = async (plan, { post }) => {
   const exercise = exerciseOf(plan.exercise);
   const parts = exercise && loadParts(scenarioOf(exercise, plan.program), INVARIANTS);
   if (parts)
-    await loading(parts, (isLoading) => {
+    await awaitCode(parts, (isLoading) => {
       post({ type: 'loading', loading: isLoading });
     });
   return runnerOf(builtIn, plan);

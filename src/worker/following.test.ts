@@ -10,7 +10,7 @@ const PINNED = 2;
 function follow(rig: Rig, us: number, speed = 1): void {
   const message: FollowMessage = { type: 'follow', run: PINNED, us, speed };
   rig.host.receive(message);
-  while (rig.busy) rig.goOn();
+  while (rig.busy) rig.runNext();
 }
 
 async function openBoth(rig: Rig): Promise<void> {
@@ -39,7 +39,7 @@ describe('a run that follows another', () => {
     const rig = new Rig();
     await openBoth(rig);
     // Every read of the clock takes longer than a slice may take.
-    rig.lookMs = 20;
+    rig.msPerClockRead = 20;
     const before = rig.frames.length;
     follow(rig, 20_000_000);
     expect(rig.lastFrame).toMatchObject({ run: PINNED, position: { us: 20_000_000 } });
@@ -85,10 +85,10 @@ describe('a sweep in a worker', () => {
       expect(swept.figures).toEqual([(metrics.responseTimeMs as { mean: number }).mean]);
       expect(swept.lines[0]?.[0]?.lines[0]?.label).toBe('mean');
     }
-    rig.lookMs = 100;
+    rig.msPerClockRead = 100;
     const long = { ...plan, untilUs: 60_000_000, charts, lines: [] };
     const swept = await rig.job('sweep', long, 1);
-    expect(rig.signs).toBeGreaterThan(0);
+    expect(rig.heartbeats).toBeGreaterThan(0);
     const { metrics } = new Sweeper(builtIn, long).run(1).summary;
     expect(swept.figures).toEqual([(metrics.responseTimeMs as { mean: number }).mean]);
   });

@@ -6,19 +6,19 @@ import { US_PER_S } from '../kernel/time';
 import { freePlays, labsForLaws } from '../labs/testing/free-play';
 import { extremesOf, placesOfKnob } from '../labs/testing/knobs';
 import { sessionOf } from '../labs/testing/runs';
-import { rowData, type RowAsk, type RowData } from '../run/metrics/row';
-import type { Act, Session } from '../run/session';
+import { chartRowData, type ChartRowRequest, type ChartRowData } from '../run/metrics/row';
+import type { ActionRequest, Session } from '../run/session';
 import { momentOf } from '../run/testing/sessions';
 import { PLAIN_GRID, scopeOf } from '../scenario/signals';
 import type { Lab } from '../scenario/types';
-import { answerForecast } from './forecast';
+import { handleForecast } from './forecast';
 
 const HEAD_SEC = isLong ? 12 : 5;
 /** The charts ask for 20 s. A forecast that goes wrong does so at its start, so CI looks less far. */
 const AHEAD_US = (isLong ? 20 : 5) * US_PER_S;
 
 /** The inputs that a held control can give. */
-function settingsOf(lab: Lab): Act[] {
+function settingsOf(lab: Lab): ActionRequest[] {
   const isLive = (target: string): boolean =>
     placesOfKnob(lab, target).every(({ spec }) => spec !== null && spec.restarts !== true);
   return extremesOf(lab)
@@ -27,7 +27,7 @@ function settingsOf(lab: Lab): Act[] {
     .map(([target, value]) => ({ action: 'set', target, args: [value] }));
 }
 
-function askAt(lab: Lab, us: number): RowAsk {
+function askAt(lab: Lab, us: number): ChartRowRequest {
   return {
     range: { fromUs: 0, toUs: Math.ceil(us / US_PER_S) * US_PER_S + AHEAD_US },
     grid: PLAIN_GRID,
@@ -38,10 +38,10 @@ function askAt(lab: Lab, us: number): RowAsk {
 }
 
 /** Asks as the page does, until the forecast is whole. The clock lets each answer compute only a few slices. */
-function forecastOf(session: Session, act: Act | null, row: RowAsk): RowData {
+function forecastOf(session: Session, act: ActionRequest | null, row: ChartRowRequest): ChartRowData {
   let nowMs = 0;
   for (;;) {
-    const data = answerForecast(session, { act, row }, () => (nowMs += 4));
+    const data = handleForecast(session, { act, row }, () => (nowMs += 4));
     if (data.atUs >= row.range.toUs) return data;
   }
 }
@@ -66,14 +66,14 @@ describe.each(await labsForLaws())('the forecast in $id', ({ lab }) => {
       if (isPast) session.seek(pastUs);
       const [row, moment, { log }] = [askAt(lab, session.playheadUs), momentOf(session), session];
       // The drag passes another value on its way.
-      answerForecast(session, { act: passed, row }, () => Infinity);
+      handleForecast(session, { act: passed, row }, () => Infinity);
       const forecast = forecastOf(session, isChanged ? last : null, row);
       expect(momentOf(session)).toEqual(moment);
       expect(session.log).toBe(log);
 
       if (isChanged) session.act(last);
       session.advance(row.range.toUs);
-      expect(forecast).toEqual(rowData(session, row));
+      expect(forecast).toEqual(chartRowData(session, row));
     },
   );
 });

@@ -2,28 +2,28 @@
  * Simulates a copy of the run ahead, to preview an input in the charts. Each request advances the copy for a short
  * time, so that the page can draw partial results.
  */
-import type { Requests, RowData } from '../protocol/messages';
+import type { Requests, ChartRowData } from '../protocol/messages';
 import type { ReplayableRun } from '../run/metrics/exact-count';
 import { advanceForecast, beginForecast } from '../run/metrics/forecast';
-import { rowData } from '../run/metrics/row';
+import { chartRowData } from '../run/metrics/row';
 import type { Session } from '../run/session';
 
 /** Computing time per request. Less would make the page draw more often, which delays the whole forecast. */
 const BUDGET_MS = 150;
 
-const underWay = new WeakMap<Session, { key: string; inputs: unknown; run: ReplayableRun }>();
+const forecasts = new WeakMap<Session, { key: string; inputs: unknown; run: ReplayableRun }>();
 
-export function answerForecast(
+export function handleForecast(
   session: Session,
   { act, row }: Requests['forecast']['ask'],
   clockMs: () => number,
-): RowData {
+): ChartRowData {
   const endMs = clockMs() + BUDGET_MS;
   const { inputs } = session.branch;
   const key = JSON.stringify([act, session.playheadUs, session.sim.world.events]);
-  const known = underWay.get(session);
-  const run = known?.key === key && known.inputs === inputs ? known.run : beginForecast(session, act);
-  underWay.set(session, { key, inputs, run });
+  const cached = forecasts.get(session);
+  const run = cached?.key === key && cached.inputs === inputs ? cached.run : beginForecast(session, act);
+  forecasts.set(session, { key, inputs, run });
   advanceForecast(run, row.range.toUs, () => clockMs() < endMs);
-  return rowData(run, row);
+  return chartRowData(run, row);
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Message } from '../kernel/message';
 import { entryAt, entryCount, type TraceEntry } from '../kernel/trace';
-import { LINK_FRAME_STRIDE, LOOK, MESSAGE_STRIDE, type Flash } from '../protocol/messages';
+import { LINK_FRAME_STRIDE, MESSAGE_STYLE, MESSAGE_STRIDE, type Flash } from '../protocol/messages';
 import type { Session } from '../run/session';
 import { balancing, chain, openSession } from '../run/testing/sessions';
 import type { Scenario } from '../scenario/types';
@@ -91,13 +91,18 @@ describe('messages, each drawn on its own', () => {
         const message = known.get(`${link}#${number}`);
         expect(count).toBe(1);
         looks.add(look);
-        if (message?.role === 'request') expect(look).toBe(LOOK.request);
-        else if (message?.status === 'completed') expect(look).toBe(LOOK.reply);
-        else if (message?.status === 'rejected') expect(look).toBe(LOOK.refusal);
-        else expect(look).toBe(LOOK.failure);
+        if (message?.role === 'request') expect(look).toBe(MESSAGE_STYLE.request);
+        else if (message?.status === 'completed') expect(look).toBe(MESSAGE_STYLE.reply);
+        else if (message?.status === 'rejected') expect(look).toBe(MESSAGE_STYLE.refusal);
+        else expect(look).toBe(MESSAGE_STYLE.failure);
       }
     }
-    expect([...looks].sort()).toEqual([LOOK.request, LOOK.reply, LOOK.refusal, LOOK.failure]);
+    expect([...looks].sort()).toEqual([
+      MESSAGE_STYLE.request,
+      MESSAGE_STYLE.reply,
+      MESSAGE_STYLE.refusal,
+      MESSAGE_STYLE.failure,
+    ]);
   });
 
   it('look like control when they are no traffic, such as probes', () => {
@@ -108,7 +113,7 @@ describe('messages, each drawn on its own', () => {
       const known = underWay(session);
       for (const [link, number, , , look] of messagesOf(session)) {
         const isProbe = known.get(`${link}#${number}`)?.type === 'probe';
-        expect(look === LOOK.control).toBe(isProbe);
+        expect(look === MESSAGE_STYLE.control).toBe(isProbe);
         if (isProbe) probes++;
       }
     }
@@ -172,7 +177,7 @@ describe('bundles of messages', () => {
     const tenth = (sentAtUs: number) => Math.floor(((session.playheadUs - sentAtUs) / 500_000) * 10);
     const count = new Map<string, number>();
     for (const { link, role, sentAtUs } of flights) {
-      const key = `${link} ${role === 'request' ? LOOK.request : LOOK.reply} ${tenth(sentAtUs)}`;
+      const key = `${link} ${role === 'request' ? MESSAGE_STYLE.request : MESSAGE_STYLE.reply} ${tenth(sentAtUs)}`;
       count.set(key, (count.get(key) ?? 0) + 1);
     }
     const shown = rows.map(([link, , sentAtUs, , look, many]): [string, number] => {

@@ -8,10 +8,10 @@ import { ENTRY } from '../kernel/trace';
 import { US_PER_S } from '../kernel/time';
 import {
   LINK_FRAME_STRIDE,
-  LOOK,
+  MESSAGE_STYLE,
   MESSAGE_STRIDE,
-  type Answer,
-  type Detail,
+  type ResponseOf,
+  type MessageDetailLevel,
   type Flash,
 } from '../protocol/messages';
 import { dialOf } from '../run/cards/summaries';
@@ -20,10 +20,10 @@ import type { Session } from '../run/session';
 /** Above this number, messages are not drawn one by one. */
 const SINGLE_LIMIT = 600;
 /** The eye cannot follow messages that cross the longest link in less time than this, in real seconds. */
-const FOLLOWED_SEC = 0.05;
+const MIN_VISIBLE_SEC = 0.05;
 /** The most bundles along one link. */
 const BINS = 10;
-const FLASHES_KEPT = 60;
+const MAX_FLASHES = 60;
 
 interface Flight {
   message: Message;
@@ -40,29 +40,29 @@ function inFlight(sim: Simulation): Flight[] {
  * The way to draw messages at this speed. They are drawn one by one while the eye can follow those on the longest
  * link. The decision depends on the links and not on the current messages, so that the drawing does not flicker.
  */
-export function detailOf(sim: Simulation, messages: number, speed: number): Detail {
+export function detailOf(sim: Simulation, messages: number, speed: number): MessageDetailLevel {
   const longestUs = sim.model.links.reduce((longest, link) => Math.max(longest, link.latencyUs.mean), 0);
-  if (longestUs / US_PER_S / speed < FOLLOWED_SEC) return 'flow';
+  if (longestUs / US_PER_S / speed < MIN_VISIBLE_SEC) return 'flow';
   return messages > SINGLE_LIMIT ? 'bundle' : 'single';
 }
 
-const LOOK_OF_NOTE = {
-  news: LOOK.note,
-  answer: LOOK.reply,
-  refusal: LOOK.refusal,
-  beat: LOOK.control,
+const STYLE_OF_NOTE = {
+  news: MESSAGE_STYLE.note,
+  answer: MESSAGE_STYLE.reply,
+  refusal: MESSAGE_STYLE.refusal,
+  beat: MESSAGE_STYLE.control,
 } as const;
 
 /** The style in which a message is drawn: one of `MESSAGE_STYLE`. One-way messages are styled by their meaning. */
-export function lookOf(model: Model, message: Message): number {
+export function messageStyleOf(model: Model, message: Message): number {
   if (message.role === 'note') {
     const { kind } = model.nodes[model.nodeIndex.get(message.from) ?? 0];
-    return LOOK_OF_NOTE[kind.noteMeaning?.(message) ?? 'beat'];
+    return STYLE_OF_NOTE[kind.noteMeaning?.(message) ?? 'beat'];
   }
-  if (message.role === 'control' || message.request === 0) return LOOK.control;
-  if (message.role === 'request') return LOOK.request;
-  if (message.status === 'rejected') return LOOK.refusal;
-  return isGood(message.status ?? 'completed') ? LOOK.reply : LOOK.failure;
+  if (message.role === 'control' || message.request === 0) return MESSAGE_STYLE.control;
+  if (message.role === 'request') return MESSAGE_STYLE.request;
+  if (message.status === 'rejected') return MESSAGE_STYLE.refusal;
+  return isGood(message.status ?? 'completed') ? MESSAGE_STYLE.reply : MESSAGE_STYLE.failure;
 }
 
 /**
@@ -73,14 +73,21 @@ export function packMessages(
   sim: Simulation,
   nowUs: number,
   speed: number,
-): { detail: Detail; messages: Float64Array } {
+): { detail: MessageDetailLevel; messages: Float64Array } {
   const flights = inFlight(sim);
   const detail = detailOf(sim, flights.length, speed);
   if (detail === 'flow') return { detail, messages: new Float64Array(0) };
   if (detail === 'bundle') return { detail, messages: packBundles(sim.model, flights, nowUs) };
   const messages = new Float64Array(flights.length * MESSAGE_STRIDE);
   for (const [i, { message, arrivesAtUs }] of flights.entries()) {
-    const row = [message.link, message.number, message.sentAtUs, arrivesAtUs, lookOf(sim.model, message), 1];
+    const row = [
+      message.link,
+      message.number,
+      message.sentAtUs,
+      arrivesAtUs,
+      messageStyleOf(sim.model, message),
+      1,
+    ];
     messages.set(row, i * MESSAGE_STRIDE);
   }
   return { detail, messages };
@@ -93,7 +100,7 @@ function packBundles(model: Model, flights: readonly Flight[], nowUs: number): F
     const { message, arrivesAtUs } = flight;
     const span = Math.max(1, arrivesAtUs - message.sentAtUs);
     const along = Math.min(BINS - 1, Math.max(0, Math.floor(((nowUs - message.sentAtUs) / span) * BINS)));
-    const key = (message.link * 8 + lookOf(model, message)) * BINS + along;
+    const key = (message.link * 8 + messageStyleOf(model, message)) * BINS + along;
     const bundle = bundles.get(key);
     if (bundle) bundle.count++;
     else bundles.set(key, { flight, count: 1 });
@@ -102,8 +109,8 @@ function packBundles(model: Model, flights: readonly Flight[], nowUs: number): F
   let at = 0;
   for (const { flight, count } of bundles.values()) {
     const { message, arrivesAtUs } = flight;
-    const look = lookOf(model, message);
-    packed.set([message.link, message.number, message.sentAtUs, arrivesAtUs, look, count], at);
+    const style = messageStyleOf(model, message);
+    packed.set([message.link, message.number, message.sentAtUs, arrivesAtUs, style, count], at);
     at += MESSAGE_STRIDE;
   }
   return packed;
@@ -151,7 +158,7 @@ export function collectFlashes(session: Session, from: number): Flash[] {
   const { recorder, sim } = session;
   if (!recorder) return [];
   const flashes: Flash[] = [];
-  for (let i = Math.max(from, recorder.first); i < recorder.written && flashes.length < FLASHES_KEPT; i++) {
+  for (let i = Math.max(from, recorder.first); i < recorder.written && flashes.length < MAX_FLASHES; i++) {
     const at = i % recorder.size;
     const code = recorder.kinds[at];
     const subject = recorder.subjects[at];
@@ -179,6 +186,6 @@ export function collectFlashes(session: Session, from: number): Flash[] {
 /** The buffers of a response that are transferred instead of copied. */
 export function buffersOf(value: unknown): ArrayBufferLike[] {
   if (typeof value !== 'object' || value === null || !('flights' in value)) return [];
-  const { flights, points } = value as Answer<'spaceTime'>;
+  const { flights, points } = value as ResponseOf<'spaceTime'>;
   return [flights.buffer, points.buffer];
 }

@@ -1,22 +1,22 @@
 /** Handles requests that read many nodes at once: chart data, and node snapshots (`glances`) for views. */
-import type { Answer, RequestMessage, Requests } from '../protocol/messages';
-import { givesPicture, glanceAt } from '../run/cards/summaries';
+import type { ResponseOf, RequestMessage, Requests } from '../protocol/messages';
+import { providesView, snapshotNode } from '../run/cards/summaries';
 import { chartData } from '../run/metrics/charts';
-import { rowData } from '../run/metrics/row';
+import { chartRowData } from '../run/metrics/row';
 import type { Session } from '../run/session';
 
-export function glance(
+export function handleChartQuery(
   session: Session,
   message: RequestMessage & { type: 'charts' | 'row' | 'glances' },
-): Answer<'charts' | 'row' | 'glances'> {
+): ResponseOf<'charts' | 'row' | 'glances'> {
   if (message.type === 'charts') return chartsOf(session, message);
-  return message.type === 'row' ? rowData(session, message) : glancesOf(session, message);
+  return message.type === 'row' ? chartRowData(session, message) : glancesOf(session, message);
 }
 
 function chartsOf(
   { model, sim, playheadUs }: Session,
   { specs, fromUs, toUs, stepUs }: Requests['charts']['ask'],
-): Answer<'charts'> {
+): ResponseOf<'charts'> {
   const { metrics } = sim.world;
   const endUs = Math.min(toUs, playheadUs);
   return specs.map((spec) => chartData(model, metrics, spec, fromUs, endUs, stepUs));
@@ -25,13 +25,13 @@ function chartsOf(
 function glancesOf(
   { model, sim }: Session,
   { nodes: ids, of }: RequestMessage & { type: 'glances' },
-): Answer<'glances'> {
+): ResponseOf<'glances'> {
   const nodes =
     ids === null
-      ? sim.world.nodes.filter((node) => of !== null && givesPicture(sim.kindOf(node), of.name))
+      ? sim.world.nodes.filter((node) => of !== null && providesView(sim.kindOf(node), of.name))
       : ids.flatMap((id) => {
           const index = model.nodeIndex.get(id);
           return index === undefined ? [] : [sim.world.nodes[index]];
         });
-  return nodes.map((node) => glanceAt(sim, node, of));
+  return nodes.map((node) => snapshotNode(sim, node, of));
 }

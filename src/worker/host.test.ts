@@ -156,7 +156,7 @@ describe('running until a time', () => {
 
   it('answers what is asked in the meantime', async () => {
     const rig = await rigWithRun();
-    rig.lookMs = 3;
+    rig.msPerClockRead = 3;
     const run = rig.reply({ type: 'runUntil', us: 60 * SECOND_US });
     const { untilUs } = await rig.ask('summary', {});
     expect(untilUs).toBeLessThan(60 * SECOND_US);
@@ -165,7 +165,7 @@ describe('running until a time', () => {
 
   it('gives signs of life on the way, a few a second', async () => {
     const rig = await rigWithRun();
-    rig.lookMs = 5;
+    rig.msPerClockRead = 5;
     const sinceMs = rig.nowMs;
     await rig.ask('runUntil', { us: 120 * SECOND_US });
     const seconds = (rig.nowMs - sinceMs) / 1000;
@@ -176,7 +176,7 @@ describe('running until a time', () => {
 
   it('ends early when the run is closed', async () => {
     const rig = await rigWithRun();
-    rig.lookMs = 3;
+    rig.msPerClockRead = 3;
     const run = rig.reply({ type: 'runUntil', us: 600 * SECOND_US });
     await rig.ask('close', {});
     const answer = await run;
@@ -484,10 +484,10 @@ describe('two runs at once', () => {
 
   it('closed in the middle of catching up, a run is heard of no more', async () => {
     const rig = await rigWithRun();
-    rig.lookMs = 3;
+    rig.msPerClockRead = 3;
     rig.send(100, 1000);
     await rig.ask('close', {});
-    while (rig.busy) rig.goOn();
+    while (rig.busy) rig.runNext();
     expect(rig.frames).toEqual([]);
     expect(rig.posted.some(({ type }) => type === 'failed')).toBe(false);
   });

@@ -5,10 +5,10 @@
 import { RunStopped } from '../kernel/stopped';
 import { PROTOCOL_VERSION } from '../protocol/messages';
 import type {
-  Acted,
-  Answer,
-  Moved,
-  Opened,
+  ActionResult,
+  ResponseOf,
+  MoveResult,
+  RunDescription,
   Position,
   RequestMessage,
   RequestType,
@@ -21,22 +21,22 @@ import { allWindows, wholeRunSignals } from '../run/metrics/whole-run';
 import { ScenarioProblem } from '../scenario/build';
 import { formatInput } from '../scenario/words';
 import { buffersOf } from './frame';
-import { answerForecast } from './forecast';
-import { glance } from './glances';
+import { handleForecast } from './forecast';
+import { handleChartQuery } from './glances';
 import type { HostOptions } from './host-options';
-import { hostJobs } from './jobs';
-import { loading, NotLoaded } from './loading';
+import { createJobHandler } from './jobs';
+import { awaitCode, NotLoaded } from './loading';
 import type { LongTasks } from './long-tasks';
-import { openedOf } from './opened';
-import { Line, loadFor, PARTS } from './parts';
-import { answerAbout } from './questions';
-import { finite, messageOf, Refused } from './refused';
-import { ShownRun } from './shown-run';
+import { describeRun } from './opened';
+import { RequestQueue, loadForRequest, MODULES } from './parts';
+import { handleQuery } from './queries';
+import { requireFinite, messageOf, Rejected } from './rejected';
+import { HostedRun } from './hosted-run';
 import { SHOWN_EVERY_MS, SLICE_MS } from './slices';
 import type { Tasks } from './tasks';
 
 /** Requests that handle events of the run. When one of them throws, the run is broken. Other requests only read. */
-const RUNNING: ReadonlySet<RequestType> = new Set<RequestType>([
+const MUTATING_REQUESTS: ReadonlySet<RequestType> = new Set<RequestType>([
   'open',
   'step',
   'protocolStep',
@@ -51,22 +51,22 @@ const RUNNING: ReadonlySet<RequestType> = new Set<RequestType>([
 ]);
 
 /** The simulated time that is searched for the next meaningful event. */
-const LOOKED_FOR_US = 600_000_000;
+const STEP_SEARCH_LIMIT_US = 600_000_000;
 
 /** Errors that tell the user why a request was rejected. They leave the run as it was. */
-const REFUSALS = [Refused, NotLoaded, ScenarioProblem, EditProblem, RunStopped];
+const REJECTIONS = [Rejected, NotLoaded, ScenarioProblem, EditProblem, RunStopped];
 
-type AboutRun = Exclude<
+type RunRequest = Exclude<
   RequestMessage,
   { type: 'open' | 'close' | 'stop' | 'prepare' | 'readFile' | 'job' | 'task' }
 >;
 
 export class Host {
   private readonly options: HostOptions;
-  private readonly runs = new Map<RunId, ShownRun>();
+  private readonly runs = new Map<RunId, HostedRun>();
   private readonly labs = new Map<RunId, string>();
-  private readonly line = new Line();
-  private readonly doJob: ReturnType<typeof hostJobs>;
+  private readonly queue = new RequestQueue();
+  private readonly doJob: ReturnType<typeof createJobHandler>;
   /** Created with the first of their requests. */
   private tasks: Tasks | null = null;
   private longTasks: LongTasks | null = null;
@@ -76,13 +76,13 @@ export class Host {
 
   constructor(options: HostOptions) {
     this.options = options;
-    this.doJob = hostJobs(options);
+    this.doJob = createJobHandler(options);
     options.post({ type: 'ready', version: PROTOCOL_VERSION });
   }
 
   receive(message: ToWorker): void {
     if (message.type !== 'tick' && message.type !== 'follow') {
-      void this.answer(message);
+      void this.respond(message);
       return;
     }
     const run = this.runs.get(message.run);
@@ -111,7 +111,7 @@ export class Host {
   private workOn(id: RunId): void {
     const run = this.runs.get(id);
     try {
-      if (run && !run.slice()) return;
+      if (run && !run.runSlice()) return;
       if (run?.behind !== true) this.waiting.delete(id);
       if (run) this.sendFrame(run);
     } catch (error) {
@@ -120,31 +120,31 @@ export class Host {
     }
   }
 
-  private readonly sayLoading = (loading: boolean): void => {
+  private readonly reportLoading = (loading: boolean): void => {
     this.options.post({ type: 'loading', loading });
   };
 
-  private sendFrame(run: ShownRun): void {
+  private sendFrame(run: HostedRun): void {
     const frame = run.frame();
     this.options.post(frame, [frame.messages.buffer, frame.links.buffer]);
-    if (!run.owesWords) return;
+    if (!run.hasPendingNarration) return;
     this.waiting.add(run.id);
     this.work();
   }
 
-  private async answer(message: RequestMessage): Promise<void> {
+  private async respond(message: RequestMessage): Promise<void> {
     const { request } = message;
     try {
-      const turn = this.line.turn(loadFor(message, this.sayLoading));
+      const turn = this.queue.enqueue(loadForRequest(message, this.reportLoading));
       if (turn) await turn;
       // After each wait another request may have started a change.
-      const moves = RUNNING.has(message.type);
-      for (let first; (first = this.longTasks?.before(message.run, message.type, moves));) await first;
+      const moves = MUTATING_REQUESTS.has(message.type);
+      for (let first; (first = this.longTasks?.beforeRequest(message.run, message.type, moves));) await first;
       const value = await this.handle(message);
       this.options.post({ type: 'answer', request, ok: true, value }, buffersOf(value));
     } catch (error) {
-      const refused = REFUSALS.some((kind) => error instanceof kind);
-      const fatal = RUNNING.has(message.type) && !refused;
+      const rejected = REJECTIONS.some((kind) => error instanceof kind);
+      const fatal = MUTATING_REQUESTS.has(message.type) && !rejected;
       const missing = error instanceof NotLoaded;
       const path = error instanceof ScenarioProblem ? error.path : undefined;
       const problem = messageOf(error);
@@ -152,7 +152,7 @@ export class Host {
     }
   }
 
-  private handle(message: RequestMessage): Answer<RequestType> | Promise<Answer<RequestType>> {
+  private handle(message: RequestMessage): ResponseOf<RequestType> | Promise<ResponseOf<RequestType>> {
     switch (message.type) {
       case 'open':
         return this.open(message);
@@ -165,16 +165,16 @@ export class Host {
       case 'job':
         return this.doJob(message);
       case 'readFile':
-        return PARTS.readFile.code.read(message);
+        return MODULES.readFile.code.read(message);
       case 'task':
-        this.tasks ??= new PARTS.tasks.code.Tasks(this.options);
+        this.tasks ??= new MODULES.tasks.code.Tasks(this.options);
         return this.tasks.answer(message);
       default:
         return this.handleForRun(message);
     }
   }
 
-  private handleForRun(message: AboutRun): Answer<RequestType> | Promise<Answer<RequestType>> {
+  private handleForRun(message: RunRequest): ResponseOf<RequestType> | Promise<ResponseOf<RequestType>> {
     const run = this.run(message.run);
     const { session } = run;
     switch (message.type) {
@@ -182,35 +182,35 @@ export class Host {
         return this.step(run, message);
       case 'protocolStep':
       case 'meddle':
-        return { ...PARTS.steps.code.move(run, message), ...this.moved(run, true) };
+        return { ...MODULES.steps.code.handleStepRequest(run, message), ...this.moved(run, true) };
       case 'narrateStep':
-        return PARTS.steps.code.narrateStep(session, message.size, message.follows);
+        return MODULES.steps.code.narrateStep(session, message.size, message.follows);
       case 'seek':
         return this.seek(run, message);
       case 'runUntil':
-        return this.runUntil(run, finite(message.us));
+        return this.runUntil(run, requireFinite(message.us));
       case 'act':
         return this.act(run, message);
       case 'switchBranch':
-        return this.openLongTasks().switchBranch(run, message.branch);
+        return this.getLongTasks().switchBranch(run, message.branch);
       case 'runTo':
-        return this.openLongTasks().runTo(run, message.until, run.within(message.withinUs));
+        return this.getLongTasks().runTo(run, message.until, run.clampDuration(message.withinUs));
       case 'still':
-        return PARTS.stills.code.stillFor(run, message, this.sayLoading);
+        return MODULES.stills.code.renderStill(run, message, this.reportLoading);
       case 'details':
-        return PARTS.details.code.detailsOf(session, message, this.sayLoading);
+        return MODULES.details.code.detailsOf(session, message, this.reportLoading);
       case 'editLog':
-        return this.openLongTasks().edit(run, message.edit);
+        return this.getLongTasks().edit(run, message.edit);
       case 'setLog':
-        return this.openLongTasks().changeTo(run, message.log);
+        return this.getLongTasks().changeTo(run, message.log);
       case 'diverge':
-        return this.openLongTasks().diverge(run, message.branch);
+        return this.getLongTasks().diverge(run, message.branch);
       case 'divergeFrom':
-        return this.openLongTasks().divergeFrom(run, this.run(message.beside));
+        return this.getLongTasks().divergeFrom(run, this.run(message.beside));
       case 'charts':
       case 'row':
       case 'glances':
-        return glance(session, message);
+        return handleChartQuery(session, message);
       case 'chartContext':
         run.setChartContext(message.context);
         return null;
@@ -219,21 +219,21 @@ export class Host {
           ? [wholeRunSignals(session, message.scope)]
           : allWindows(session, message.scope);
       case 'forecast':
-        return answerForecast(session, message, this.options.clockMs);
+        return handleForecast(session, message, this.options.clockMs);
       case 'lessonStep':
       case 'ghost':
-        return PARTS.lesson.code.answerLessonStep(run, message, this.options.post);
+        return MODULES.lesson.code.handleLessonRequest(run, message, this.options.post);
       case 'summary':
         return this.summary(run);
       case 'judge':
         return this.judge(run, message);
       default:
-        return answerAbout(run, message);
+        return handleQuery(run, message);
     }
   }
 
-  private openLongTasks(): LongTasks {
-    this.longTasks ??= new PARTS.longTasks.code.LongTasks({
+  private getLongTasks(): LongTasks {
+    this.longTasks ??= new MODULES.longTasks.code.LongTasks({
       ...this.options,
       isOpen: (run) => this.runs.get(run.id) === run,
       show: (run) => {
@@ -243,59 +243,61 @@ export class Host {
     return this.longTasks;
   }
 
-  private run(id: RunId): ShownRun {
+  private run(id: RunId): HostedRun {
     const run = this.runs.get(id);
-    if (!run) throw new Refused('That run is not open any more.');
+    if (!run) throw new Rejected('That run is not open any more.');
     return run;
   }
 
-  private async open(message: RequestMessage & { type: 'open' }): Promise<Opened> {
+  private async open(message: RequestMessage & { type: 'open' }): Promise<RunDescription> {
     const show = (): void => {
       if (this.runs.get(message.run) === run) this.sendFrame(run);
     };
-    const run: ShownRun = new ShownRun(message.run, message.spec, this.options.clockMs, this.runs, show);
+    const run: HostedRun = new HostedRun(message.run, message.spec, this.options.clockMs, this.runs, show);
     const { session } = run;
     this.runs.set(message.run, run);
     this.labs.set(message.run, message.lab);
-    const began = session.sim.world.nodes.map((node) => machinesOf(session.sim, node).at(0)?.mode ?? '');
-    if (message.at) await this.takeUp(run, message.at);
-    run.jumped();
-    return openedOf(session.model, began);
+    const initialStates = session.sim.world.nodes.map(
+      (node) => machinesOf(session.sim, node).at(0)?.mode ?? '',
+    );
+    if (message.at) await this.restorePosition(run, message.at);
+    run.noteJump();
+    return describeRun(session.model, initialStates);
   }
 
-  private summary({ id, session }: ShownRun): Answer<'summary'> {
+  private summary({ id, session }: HostedRun): ResponseOf<'summary'> {
     const inputs = session.branch.inputs.filter(({ muted }) => !muted).map(formatInput);
-    return PARTS.view.code.summarise(session, this.labs.get(id) ?? '', inputs);
+    return MODULES.view.code.summarise(session, this.labs.get(id) ?? '', inputs);
   }
 
-  private act({ session }: ShownRun, message: RequestMessage & { type: 'act' }): Acted {
+  private act({ session }: HostedRun, message: RequestMessage & { type: 'act' }): ActionResult {
     const before = session.log;
     const { forked } = session.act(message);
     return { before, log: session.log, forked };
   }
 
-  private seek(run: ShownRun, { us, events }: RequestMessage & { type: 'seek' }): Moved {
-    run.seek(finite(us), events === undefined ? undefined : finite(events));
+  private seek(run: HostedRun, { us, events }: RequestMessage & { type: 'seek' }): MoveResult {
+    run.seek(requireFinite(us), events === undefined ? undefined : requireFinite(events));
     return this.moved(run, true);
   }
 
-  private moved(run: ShownRun, moved: boolean): Moved {
-    run.jumped();
+  private moved(run: HostedRun, moved: boolean): MoveResult {
+    run.noteJump();
     this.sendFrame(run);
     return { position: run.position, moved };
   }
 
-  private async step(run: ShownRun, message: RequestMessage & { type: 'step' }): Promise<Moved> {
+  private async step(run: HostedRun, message: RequestMessage & { type: 'step' }): Promise<MoveResult> {
     const { session } = run;
     const { grain, back, focus } = message;
     if (grain === 'event') return this.moved(run, run.stepEvent(back));
     if (back) return this.moved(run, session.stepMeaningfulBack(focus));
     // The next such event may be far away, or never come. So other requests are handled during the search, and a
     // search without a result changes nothing.
-    const { position, outcome } = await this.openLongTasks().runTo(
+    const { position, outcome } = await this.getLongTasks().runTo(
       run,
       { kind: 'meaningful', node: focus },
-      run.within(LOOKED_FOR_US),
+      run.clampDuration(STEP_SEARCH_LIMIT_US),
     );
     return { position, moved: outcome !== 'missed' };
   }
@@ -304,14 +306,14 @@ export class Host {
    * Moves a run to its saved position while it is being opened. This may take long, and the page may close the run in
    * the meantime.
    */
-  private async takeUp(run: ShownRun, at: Position): Promise<void> {
+  private async restorePosition(run: HostedRun, at: Position): Promise<void> {
     const { session } = run;
-    const stillGoing = (): void => {
+    const heartbeat = (): void => {
       this.options.post({ type: 'busy', run: run.id });
     };
     try {
-      if (!(await this.runOn(run, finite(at.us), stillGoing)))
-        throw new Refused('it was stopped on its way.');
+      if (!(await this.advanceInSlices(run, requireFinite(at.us), heartbeat)))
+        throw new Rejected('it was stopped on its way.');
       if (session.sim.world.events > at.events) session.seekEvent(at.events);
     } catch (error) {
       this.runs.delete(run.id);
@@ -320,13 +322,13 @@ export class Host {
   }
 
   /** Fast-forwards to a time. Other requests are handled in between. */
-  private async runUntil(run: ShownRun, us: number): Promise<Moved> {
+  private async runUntil(run: HostedRun, us: number): Promise<MoveResult> {
     const show = (): void => {
       this.sendFrame(run);
     };
     // The run only moves forward here; `seek` moves it back.
     const targetUs = Math.max(us, run.session.playheadUs);
-    if (await this.runOn(run, targetUs, show)) return this.moved(run, true);
+    if (await this.advanceInSlices(run, targetUs, show)) return this.moved(run, true);
     return { position: run.position, moved: false };
   }
 
@@ -335,18 +337,18 @@ export class Host {
    * @param onProgress called at intervals
    * @returns false when the run was closed in the meantime
    */
-  private runOn(run: ShownRun, us: number, alive: () => void): Promise<boolean> {
+  private advanceInSlices(run: HostedRun, us: number, onProgress: () => void): Promise<boolean> {
     const { clockMs, later } = this.options;
     let shownAtMs = clockMs();
     return new Promise((resolve, reject) => {
       const slice = (): void => {
         try {
           if (this.runs.get(run.id) !== run) resolve(false);
-          else if (run.happen(() => run.session.advance(run.reach(us), SLICE_MS), true)) resolve(true);
+          else if (run.catchStop(() => run.session.advance(run.clampTime(us), SLICE_MS), true)) resolve(true);
           else {
             if (clockMs() - shownAtMs >= SHOWN_EVERY_MS) {
               shownAtMs = clockMs();
-              alive();
+              onProgress();
             }
             later(slice);
           }
@@ -359,16 +361,16 @@ export class Host {
   }
 
   private async judge(
-    run: ShownRun,
+    run: HostedRun,
     message: RequestMessage & { type: 'judge' },
   ): Promise<{ held: boolean; says: string }> {
-    const claims = await loading(this.options.loadClaims(message.lab), this.sayLoading);
+    const claims = await awaitCode(this.options.loadClaims(message.lab), this.reportLoading);
     if (!Object.hasOwn(claims, message.experiment))
-      throw new Refused(`There is no claim for ${message.experiment}.`);
+      throw new Rejected(`There is no claim for ${message.experiment}.`);
     const beside = message.beside === null ? run : this.run(message.beside);
     const stopped = run.stopped ?? beside.stopped;
-    if (stopped !== null) throw new Refused(stopped);
-    const { viewOf } = PARTS.view.code;
+    if (stopped !== null) throw new Rejected(stopped);
+    const { runViewOf: viewOf } = MODULES.view.code;
     return claims[message.experiment](viewOf(run.session), viewOf(beside.session));
   }
 }

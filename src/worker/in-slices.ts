@@ -3,7 +3,7 @@ import type { HostOptions } from './host-options';
 import { SLICE_MS } from './slices';
 
 /** Runs a generator to its end. After each time slice it sends a heartbeat and lets other requests be handled. */
-export async function inSlices<T>(
+export async function runInSlices<T>(
   steps: Generator<unknown, T>,
   { clockMs, later, post }: HostOptions,
   sliceMs = SLICE_MS,

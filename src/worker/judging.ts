@@ -3,19 +3,19 @@
  * They simulate their own runs in slices, so that other requests are handled in between.
  */
 import { GoalJudge } from '../run/grading/goal';
-import { questionsOf } from '../run/grading/questions';
-import { rightsOf } from '../run/grading/walk';
+import { suggestQuestions } from '../run/grading/questions';
+import { findCorrectAnswers } from '../run/grading/run-guide';
 import { builtIn } from '../scenario/parts';
-import { inSlices } from './in-slices';
-import type { Opener } from './jobs';
+import { runInSlices } from './in-slices';
+import type { JobFactory } from './jobs';
 
-export const rights: Opener<'rights'> = (plan, options) => () =>
-  inSlices(rightsOf(builtIn, plan.lab, plan.guide), options);
+export const rights: JobFactory<'rights'> = (plan, options) => () =>
+  runInSlices(findCorrectAnswers(builtIn, plan.lab, plan.guide), options);
 
-export const questions: Opener<'questions'> = (plan, options) => () =>
-  inSlices(questionsOf(builtIn, plan.lab, plan.guide), options);
+export const questions: JobFactory<'questions'> = (plan, options) => () =>
+  runInSlices(suggestQuestions(builtIn, plan.lab, plan.guide), options);
 
-export const tryGoal: Opener<'tryGoal'> = ({ lab, guide, index }, options) => {
+export const tryGoal: JobFactory<'tryGoal'> = ({ lab, guide, index }, options) => {
   const judge = new GoalJudge(builtIn, lab, guide, index);
-  return (knobs) => inSlices(judge.judge(knobs), options);
+  return (knobs) => runInSlices(judge.judge(knobs), options);
 };

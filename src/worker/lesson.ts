@@ -1,36 +1,36 @@
 /** Simulates a lesson step off screen, together with the run that it is compared with (the `ghost` in the charts). */
-import type { FromWorker, RequestMessage, RowData, StagedLessonStep } from '../protocol/messages';
-import { LOOK_EVERY_US } from '../run/lesson/play';
-import { runsOf, stageLessonStep, type LessonStepAsk } from '../run/lesson/stage';
-import { rowData } from '../run/metrics/row';
+import type { FromWorker, RequestMessage, ChartRowData, StagedLessonStep } from '../protocol/messages';
+import { SAMPLE_INTERVAL_US } from '../run/lesson/play';
+import { createStepRunner, stageLessonStep, type LessonStepRequest } from '../run/lesson/stage';
+import { chartRowData } from '../run/metrics/row';
 import { Session } from '../run/session';
-import type { ShownRun } from './shown-run';
+import type { HostedRun } from './hosted-run';
 
 /** A heartbeat is sent once in this many progress callbacks. */
-const LOOKS = 20;
+const CALLS_PER_HEARTBEAT = 20;
 
-export function answerLessonStep(
-  { id, session }: ShownRun,
+export function handleLessonRequest(
+  { id, session }: HostedRun,
   message: RequestMessage & { type: 'lessonStep' | 'ghost' },
   post: (message: FromWorker) => void,
-): StagedLessonStep | RowData {
-  let looks = 0;
-  const alive = (): void => {
-    if (++looks % LOOKS === 0) post({ type: 'busy', run: id });
+): StagedLessonStep | ChartRowData {
+  let calls = 0;
+  const onProgress = (): void => {
+    if (++calls % CALLS_PER_HEARTBEAT === 0) post({ type: 'busy', run: id });
   };
-  if (message.type === 'lessonStep') return stageLessonStep(session, message, alive);
+  if (message.type === 'lessonStep') return stageLessonStep(session, message, onProgress);
   if ('spec' in message) {
     const other = new Session(session.catalogue, message.spec, { clockMs: () => 0, recorded: false });
-    for (let us = 0; us <= message.toUs; us += LOOK_EVERY_US) {
+    for (let us = 0; us <= message.toUs; us += SAMPLE_INTERVAL_US) {
       other.advance(us);
-      alive();
+      onProgress();
     }
-    return rowData(other, message.row);
+    return chartRowData(other, message.row);
   }
-  return rowData(ghostOf(session, message, alive), message.row);
+  return chartRowData(comparisonRunOf(session, message, onProgress), message.row);
 }
 
 /** The run with which a lesson step is compared, at its end. */
-export function ghostOf(shown: Session, ask: LessonStepAsk, alive: () => void): Session {
-  return runsOf(shown, ask, alive)('before').session;
+export function comparisonRunOf(shown: Session, ask: LessonStepRequest, onProgress: () => void): Session {
+  return createStepRunner(shown, ask, onProgress)('before').session;
 }

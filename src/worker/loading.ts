@@ -8,25 +8,25 @@ export class NotLoaded extends Error {
   }
 }
 
-const SAID_EVERY_MS = 1_000;
+const REPORT_EVERY_MS = 1_000;
 
 /**
  * Waits for code.
  * @param onLoading called with true every second while the code is being loaded, and then with false
  * @throws NotLoaded
  */
-export async function loading<T>(code: Promise<T>, say: (isLoading: boolean) => void): Promise<T> {
-  let said = 0;
-  const saying = setInterval(() => {
-    said++;
-    say(true);
-  }, SAID_EVERY_MS);
+export async function awaitCode<T>(code: Promise<T>, onLoading: (isLoading: boolean) => void): Promise<T> {
+  let reports = 0;
+  const timer = setInterval(() => {
+    reports++;
+    onLoading(true);
+  }, REPORT_EVERY_MS);
   try {
     return await code;
   } catch (error) {
     throw new NotLoaded(error);
   } finally {
-    clearInterval(saying);
-    if (said > 0) say(false);
+    clearInterval(timer);
+    if (reports > 0) onLoading(false);
   }
 }

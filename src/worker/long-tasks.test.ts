@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { LogChanged } from '../protocol/messages';
+import type { LogChangeResult } from '../protocol/messages';
 import { currentBranch } from '../run/history/log';
 import { chainSpec, Rig, rigWithRun } from './testing/rig';
 
@@ -19,21 +19,21 @@ async function hashOf(rig: Rig): Promise<string> {
 }
 
 /** Sends several requests at the same time. @returns the answers, when all have arrived */
-async function allAtOnce(rig: Rig, messages: readonly object[]): Promise<LogChanged[]> {
+async function allAtOnce(rig: Rig, messages: readonly object[]): Promise<LogChangeResult[]> {
   const requests = messages.map((message, i) => {
     const request = 1_000 + i;
     rig.host.receive({ ...message, run: 1, request } as Parameters<typeof rig.host.receive>[0]);
     return request;
   });
-  const answers: LogChanged[] = [];
+  const answers: LogChangeResult[] = [];
   for (const request of requests) {
     let found = await rig.answerTo(request);
     for (let i = 0; !found && i < 10_000; i++) {
-      rig.goOn();
+      rig.runNext();
       found = await rig.answerTo(request);
     }
     if (!found?.ok) throw new Error('It was not answered.');
-    answers.push(found.value as LogChanged);
+    answers.push(found.value as LogChangeResult);
   }
   return answers;
 }
@@ -61,7 +61,7 @@ describe('changing the log', () => {
 
   it('what is asked meanwhile waits, on a machine however slow', async () => {
     const rig = await rigWithCrash();
-    rig.lookMs = 20;
+    rig.msPerClockRead = 20;
     const log = (await rig.ask('act', { action: 'heal', target: '', args: [] })).before;
     const asked = [3, 4, 3.5].map((sec) => ({
       type: 'editLog',
@@ -141,14 +141,14 @@ describe('running to something', () => {
 
   it.each(disturbances)('is given up at %s', async (_name, disturb) => {
     const rig = await rigWithCrash();
-    rig.lookMs = 10;
+    rig.msPerClockRead = 10;
     const going = rig.reply({
       type: 'runTo',
       until: { kind: 'time', us: 1e12 },
       withinUs: 1,
     });
-    rig.goOn();
-    rig.goOn();
+    rig.runNext();
+    rig.runNext();
     disturb(rig);
     const answer = await going;
     expect(answer).toMatchObject({ ok: true, value: { outcome: 'stopped' } });
@@ -175,7 +175,7 @@ it('another branch is taken up at its head in slices, and what is asked meanwhil
   await rig.ask('act', { action: 'slow', target: 'back', args: [3] });
   await rig.ask('runUntil', { us: 4 * SECOND_US });
   // Every read of the clock takes longer than a slice may take.
-  rig.lookMs = 20;
+  rig.msPerClockRead = 20;
   const frames = rig.frames.length;
   const [moved, stepped] = await allAtOnce(rig, [
     { type: 'switchBranch', branch: 'b0' },

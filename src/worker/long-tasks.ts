@@ -2,24 +2,31 @@
  * Operations on a run that take longer than one time slice. The worker reads its messages between slices. `runTo` is
  * interrupted by any request that moves the run. A change of the input log is completed first, and such requests wait.
  */
-import type { Divergence, LogChanged, Moved, RanTo, RequestType, RunId } from '../protocol/messages';
+import type {
+  Divergence,
+  LogChangeResult,
+  MoveResult,
+  RunToResult,
+  RequestType,
+  RunId,
+} from '../protocol/messages';
 import { checkpointAtTime } from '../run/history/checkpoints';
 import { firstDifferenceUs } from '../run/history/difference';
-import { compareRuns, type Course } from '../run/steering/divergence';
+import { compareRuns, type ComparedRun } from '../run/steering/divergence';
 import { editLog, type LogEdit } from '../run/steering/edits';
 import { EditProblem, type InputLog } from '../run/history/log';
-import { setOut, type Progress, type Until } from '../run/steering/until';
-import type { ShownRun } from './shown-run';
-import { adopt } from '../run/steering/inherit';
+import { startRunUntil, type RunUntilProgress, type StopCondition } from '../run/steering/until';
+import type { HostedRun } from './hosted-run';
+import { applyEditedLog } from '../run/steering/apply-edited-log';
 import { SHOWN_EVERY_MS, SLICE_MS } from './slices';
 
 export interface LongTaskOptions {
   clockMs: () => number;
   /** Calls back after the worker has read its messages. */
   later: (action: () => void) => void;
-  isOpen: (run: ShownRun) => boolean;
+  isOpen: (run: HostedRun) => boolean;
   /** Sends a frame of a run. */
-  show: (run: ShownRun) => void;
+  show: (run: HostedRun) => void;
 }
 
 /** The computing time for events beyond the playhead after a change of the log. */
@@ -28,7 +35,7 @@ const AHEAD_MS = 600;
 export class LongTasks {
   private readonly options: LongTaskOptions;
   /** Runs that are running until a condition. Removing a run from this map stops it. */
-  private readonly journeys = new Map<RunId, symbol>();
+  private readonly activeSearches = new Map<RunId, symbol>();
   /** Runs whose log is being changed, each with a promise that resolves when the change is done. */
   private readonly changes = new Map<RunId, Promise<unknown>>();
 
@@ -38,108 +45,108 @@ export class LongTasks {
 
   /** Stops a run that is running until a condition. */
   stop(run: RunId): void {
-    this.journeys.delete(run);
+    this.activeSearches.delete(run);
   }
 
   /** Interrupts a `runTo` if the request moves or stops the run. Returns the change to wait for, or null. */
-  before(run: RunId, type: RequestType, moves: boolean): Promise<unknown> | null {
+  beforeRequest(run: RunId, type: RequestType, moves: boolean): Promise<unknown> | null {
     if (moves || type === 'stop') this.stop(run);
     return moves ? (this.changes.get(run) ?? null) : null;
   }
 
   /** Runs until a condition is met. If this does not happen in time, the run returns to where it was. */
-  async runTo(run: ShownRun, until: Until, withinUs: number): Promise<RanTo> {
+  async runTo(run: HostedRun, until: StopCondition, withinUs: number): Promise<RunToResult> {
     if (!Number.isFinite(withinUs) || (until.kind === 'time' && !Number.isFinite(until.us))) {
       throw new EditProblem('There is no such moment.');
     }
     const { session } = run;
     const { us, events } = run.position;
     const { headUs } = session.branch;
-    run.jumped();
-    const journey = setOut(session, until, us + withinUs);
-    const mine = Symbol('journey');
-    this.journeys.set(run.id, mine);
-    let progress: Progress = { state: 'going' };
-    await this.go(
+    run.noteJump();
+    const search = startRunUntil(session, until, us + withinUs);
+    const token = Symbol('journey');
+    this.activeSearches.set(run.id, token);
+    let progress: RunUntilProgress = { state: 'going' };
+    await this.runInSlices(
       run,
       () => {
-        progress = journey.goOn(SLICE_MS, this.options.clockMs);
+        progress = search.goOn(SLICE_MS, this.options.clockMs);
         return progress.state !== 'going';
       },
-      () => this.journeys.get(run.id) !== mine,
+      () => this.activeSearches.get(run.id) !== token,
     );
-    this.journeys.delete(run.id);
-    const { state, says } = endOf(progress);
-    if (state === 'missed') session.retreat(events, us, headUs);
-    run.jumped();
-    run.marksChanged();
+    this.activeSearches.delete(run.id);
+    const { state, says } = outcomeOf(progress);
+    if (state === 'missed') session.rewindAndTruncate(events, us, headUs);
+    run.noteJump();
+    run.resendMarks();
     this.options.show(run);
     return { position: run.position, outcome: state, says };
   }
 
   /** Changes the log by an edit. */
-  edit(run: ShownRun, edit: LogEdit): Promise<LogChanged> {
+  edit(run: HostedRun, edit: LogEdit): Promise<LogChangeResult> {
     return this.changeTo(run, editLog(run.session.log, edit));
   }
 
   /** Replaces the log. The playhead stays where it is. */
-  changeTo(run: ShownRun, log: InputLog): Promise<LogChanged> {
-    return this.holdingUp(run, this.change(run, log));
+  changeTo(run: HostedRun, log: InputLog): Promise<LogChangeResult> {
+    return this.blockRequestsDuring(run, this.change(run, log));
   }
 
   /** Moves the run to the head of another branch. */
-  switchBranch(run: ShownRun, branch: string): Promise<Moved> {
-    if (!run.session.log.branches.some(({ id }) => id === branch)) throw noBranch(branch);
-    return this.holdingUp(run, this.enter(run, branch));
+  switchBranch(run: HostedRun, branch: string): Promise<MoveResult> {
+    if (!run.session.log.branches.some(({ id }) => id === branch)) throw unknownBranchError(branch);
+    return this.blockRequestsDuring(run, this.enter(run, branch));
   }
 
-  private async enter(run: ShownRun, branch: string): Promise<Moved> {
+  private async enter(run: HostedRun, branch: string): Promise<MoveResult> {
     const { session } = run;
     const headUs = session.enterBranch(branch);
-    run.jumped();
-    await this.go(run, () => session.advance(headUs, SLICE_MS));
-    run.jumped();
+    run.noteJump();
+    await this.runInSlices(run, () => session.advance(headUs, SLICE_MS));
+    run.noteJump();
     this.options.show(run);
     return { position: run.position, moved: true };
   }
 
   /** Other requests for a run wait until its change is done. */
-  private holdingUp<T>(run: ShownRun, change: Promise<T>): Promise<T> {
-    const over = change.then(
+  private blockRequestsDuring<T>(run: HostedRun, change: Promise<T>): Promise<T> {
+    const settled = change.then(
       () => undefined,
       () => undefined,
     );
-    this.changes.set(run.id, over);
-    void over.then(() => {
-      if (this.changes.get(run.id) === over) this.changes.delete(run.id);
+    this.changes.set(run.id, settled);
+    void settled.then(() => {
+      if (this.changes.get(run.id) === settled) this.changes.delete(run.id);
     });
     return change;
   }
 
-  private async change(run: ShownRun, log: InputLog): Promise<LogChanged> {
+  private async change(run: HostedRun, log: InputLog): Promise<LogChangeResult> {
     const { session } = run;
     const before = session.log;
     const { inputs } = session.branch;
-    const untilUs = adopt(session, log);
+    const untilUs = applyEditedLog(session, log);
     // Earlier ticks must not move the run further.
-    run.jumped();
-    if (untilUs > session.playheadUs) await this.go(run, () => session.advance(untilUs, SLICE_MS));
+    run.noteJump();
+    if (untilUs > session.playheadUs) await this.runInSlices(run, () => session.advance(untilUs, SLICE_MS));
     if (firstDifferenceUs(inputs, session.branch.inputs) < session.branch.headUs) await this.lookAhead(run);
-    run.jumped();
-    run.marksChanged();
+    run.noteJump();
+    run.resendMarks();
     this.options.show(run);
     return { before, log: session.log, position: run.position };
   }
 
   /** Runs the rest of the branch again, so that the timeline shows it, as far as the time limit allows. */
-  private async lookAhead(run: ShownRun): Promise<void> {
+  private async lookAhead(run: HostedRun): Promise<void> {
     const { session } = run;
     const { headUs } = session.branch;
     const { us, events } = run.position;
     if (headUs <= us) return;
     const { clockMs } = this.options;
     const startMs = clockMs();
-    await this.go(
+    await this.runInSlices(
       run,
       () => session.advance(headUs, SLICE_MS) || clockMs() - startMs > AHEAD_MS,
       () => false,
@@ -149,22 +156,22 @@ export class LongTasks {
   }
 
   /** Finds the first difference between another branch and the one on screen. */
-  async diverge(run: ShownRun, branch: string): Promise<Divergence> {
+  async diverge(run: HostedRun, branch: string): Promise<Divergence> {
     const { session } = run;
     const other = session.log.branches.find(({ id }) => id === branch);
-    if (!other) throw noBranch(branch);
+    if (!other) throw unknownBranchError(branch);
     const { inputs, headUs } = session.branch;
     const differsUs = firstDifferenceUs(inputs, other.inputs);
     if (differsUs === Infinity) return { first: null, effect: null };
     const { model } = session;
     const from = checkpointAtTime(session.kept, differsUs - 1);
-    const [here, there] = [inputs, other.inputs].map((one): Course => ({ model, from, inputs: one }));
+    const [here, there] = [inputs, other.inputs].map((one): ComparedRun => ({ model, from, inputs: one }));
     return this.compare(run, here, there, Math.min(headUs, other.headUs));
   }
 
   /** Finds the first difference between another run and the one on screen, as far as both have been run. */
-  divergeFrom(run: ShownRun, beside: ShownRun): Promise<Divergence> {
-    const [here, there] = [run.session, beside.session].map(({ model, kept, branch }): Course => ({
+  divergeFrom(run: HostedRun, beside: HostedRun): Promise<Divergence> {
+    const [here, there] = [run.session, beside.session].map(({ model, kept, branch }): ComparedRun => ({
       model,
       from: kept[0],
       inputs: branch.inputs,
@@ -172,10 +179,15 @@ export class LongTasks {
     return this.compare(run, here, there, Math.min(run.session.branch.headUs, beside.session.branch.headUs));
   }
 
-  private async compare(run: ShownRun, here: Course, there: Course, untilUs: number): Promise<Divergence> {
+  private async compare(
+    run: HostedRun,
+    here: ComparedRun,
+    there: ComparedRun,
+    untilUs: number,
+  ): Promise<Divergence> {
     const comparison = compareRuns(here, there, untilUs);
     const found: Divergence[] = [];
-    await this.go(
+    await this.runInSlices(
       run,
       () => {
         const answer = comparison.goOn(SLICE_MS, this.options.clockMs);
@@ -189,22 +201,22 @@ export class LongTasks {
   }
 
   /** Runs a task in slices until it is done or no longer wanted. */
-  private go(
-    run: ShownRun,
+  private runInSlices(
+    run: HostedRun,
     slice: () => boolean,
-    unwanted = (): boolean => false,
-    shown = true,
+    isCancelled = (): boolean => false,
+    sendsFrames = true,
   ): Promise<void> {
     const { clockMs, later, isOpen, show } = this.options;
     let shownAtMs = clockMs();
     return new Promise((resolve, reject) => {
       const next = (): void => {
         try {
-          if (!isOpen(run) || unwanted() || run.happen(slice, true)) {
+          if (!isOpen(run) || isCancelled() || run.catchStop(slice, true)) {
             resolve();
             return;
           }
-          if (shown && clockMs() - shownAtMs >= SHOWN_EVERY_MS) {
+          if (sendsFrames && clockMs() - shownAtMs >= SHOWN_EVERY_MS) {
             shownAtMs = clockMs();
             show(run);
           }
@@ -218,11 +230,11 @@ export class LongTasks {
   }
 }
 
-function noBranch(id: string): EditProblem {
+function unknownBranchError(id: string): EditProblem {
   return new EditProblem(`There is no branch called ${id}.`);
 }
 
-function endOf(progress: Progress): { state: RanTo['outcome']; says: string } {
+function outcomeOf(progress: RunUntilProgress): { state: RunToResult['outcome']; says: string } {
   if (progress.state === 'going') return { state: 'stopped', says: '' };
   return { state: progress.state, says: progress.state === 'there' ? progress.says : '' };
 }

@@ -5,9 +5,9 @@
 import { expect, it } from 'vitest';
 import { US_PER_S } from '../kernel/time';
 import { loadLab } from '../labs/index';
-import type { Answer, FromWorker, RequestType, Requests } from '../protocol/messages';
+import type { ResponseOf, FromWorker, RequestType, Requests } from '../protocol/messages';
 import { createLog } from '../run/history/log';
-import { livingBytes } from '../run/testing/memory';
+import { liveHeapBytes } from '../run/testing/memory';
 import { Host } from './host';
 import './testing/parts';
 
@@ -27,10 +27,10 @@ function openHost() {
     later: setImmediate,
     loadClaims: () => Promise.resolve({}),
   });
-  return <T extends RequestType>(type: T, ask: Requests[T]['ask']): Promise<Answer<T>> =>
+  return <T extends RequestType>(type: T, ask: Requests[T]['ask']): Promise<ResponseOf<T>> =>
     new Promise((resolve, reject) => {
       answered = (answer) => {
-        if (answer.ok) resolve(answer.value as Answer<T>);
+        if (answer.ok) resolve(answer.value as ResponseOf<T>);
         else reject(new Error(answer.problem));
       };
       host.receive({ type, ...ask, run: 1, request: 1 } as unknown as Parameters<Host['receive']>[0]);
@@ -44,14 +44,14 @@ it.runIf(process.env.FAULTLINE_LONG !== undefined)(
     const lab = await loadLab('load-balancing');
     if (!lab) throw new Error('The load-balancing lab is missing.');
     const { scenario, invariants } = lab;
-    const before = livingBytes();
+    const before = liveHeapBytes();
     const ask = openHost();
     const spec = { scenario, knobs: {}, seed: scenario.seed, invariants, log: createLog() };
     await ask('open', { lab: 'load-balancing', spec, at: null });
     const heldAfter = async (hours: number): Promise<number> => {
       const { position } = await ask('runUntil', { us: hours * HOUR_US });
       expect(position.us).toBe(hours * HOUR_US);
-      return livingBytes() - before;
+      return liveHeapBytes() - before;
     };
     const early = await heldAfter(2);
     const late = await heldAfter(8);

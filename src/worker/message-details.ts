@@ -3,7 +3,7 @@ import { findInFlight, linkName } from '../kernel/network';
 import { entryAt, entryCount } from '../kernel/trace';
 import type { MessageDetails } from '../protocol/messages';
 import type { Session } from '../run/session';
-import { letterOf } from '../run/stepping/letters';
+import { describeMessage } from '../run/stepping/describe-message';
 
 /** The message with this number on a link; null when it is no longer in flight. */
 export function messageDetails(session: Session, linkIndex: number, number: number): MessageDetails | null {
@@ -12,7 +12,7 @@ export function messageDetails(session: Session, linkIndex: number, number: numb
   const found = link ? findInFlight(sim, link, number) : null;
   if (!link || !found) return null;
   const { message, arrivesAtUs } = found;
-  const { title, fields } = letterOf(session.model, message);
+  const { title, fields } = describeMessage(session.model, message);
   const text = session.model.nodes[link.from].kind.steps?.whole?.(message);
   return {
     name: `${linkName(sim, link)}#${number}`,

@@ -68,7 +68,7 @@ describe('the line', () => {
 
   it('comes as soon as its words have been loaded, without holding up the run', async () => {
     vi.resetModules();
-    const { ShownRun } = await import('./shown-run');
+    const { HostedRun: ShownRun } = await import('./hosted-run');
     const { loadAllParts } = await import('../scenario/parts');
     await loadAllParts();
     const show = vi.fn();

@@ -1,15 +1,15 @@
 /** Builds the response to an `open` request. */
 import type { Model } from '../kernel/model';
-import type { Opened } from '../protocol/messages';
+import type { RunDescription } from '../protocol/messages';
 import { offeredActions } from '../run/cards/summaries';
-import { DERIVED } from '../run/metrics/metrics-of';
+import { DERIVED_METRICS } from '../run/metrics/metrics-of';
 import { hasDetail } from '../scenario/parts';
 
 /**
  * The static description of a run: its nodes, links, parameters, invariants and metrics.
  * @param initialStates the initial state of each node's first state machine
  */
-export function openedOf(model: Model, began: readonly string[]): Opened {
+export function describeRun(model: Model, initialStates: readonly string[]): RunDescription {
   const kinds = new Set(model.nodes.map((node) => node.kind));
   return {
     nodes: model.nodes.map(({ id, kind, group, present, params, zone }, index) => ({
@@ -22,7 +22,7 @@ export function openedOf(model: Model, began: readonly string[]): Opened {
       group,
       ...(zone && { zone }),
       present,
-      mode: began[index],
+      mode: initialStates[index],
       actions: offeredActions(kind, params),
       ...(kind.cluster && { cluster: kind.cluster }),
       pictures: kind.pictures?.map(({ name, role }) => ({ name, role })),
@@ -32,7 +32,7 @@ export function openedOf(model: Model, began: readonly string[]): Opened {
     links: model.links.map(({ from, to }) => ({ from, to })),
     params: Object.fromEntries([...kinds].map((kind) => [kind.kind, kind.params])),
     invariants: model.invariants.map(({ id, title, explain }) => ({ id, title, explain })),
-    metrics: [...model.catalog.places, ...Object.entries(DERIVED)].map(
+    metrics: [...model.catalog.places, ...Object.entries(DERIVED_METRICS)].map(
       ([
         name,
         {

@@ -4,7 +4,7 @@ import { INVARIANTS, scenarioOf } from '../exercises/scenario';
 import { rightSolution } from '../exercises/testing/solutions';
 import type { FromWorker } from '../protocol/messages';
 import { loadParts } from '../scenario/parts';
-import { lifeSigns } from './life-signs';
+import { createHeartbeatGuard } from './heartbeats';
 import { chainSpec, rigWithRun } from './testing/rig';
 
 it('a run with programs ends at 60 s, and goes on from an earlier time', async () => {
@@ -24,7 +24,7 @@ it('signs of life come before the first event, now and then, and once the worker
   const posted: FromWorker[] = [];
   const waiting: (() => void)[] = [];
   let nowMs = 0;
-  const guard = lifeSigns({
+  const guard = createHeartbeatGuard({
     post: (one) => posted.push(one),
     clockMs: () => nowMs,
     later: (one) => waiting.push(one),

@@ -66,7 +66,7 @@ describe('simulated time', () => {
 
   it('stops where it is when paused in the middle of catching up', async () => {
     const rig = await rigWithRun();
-    rig.lookMs = 3;
+    rig.msPerClockRead = 3;
     rig.send(100, 1000);
     expect(rig.busy).toBe(true);
     rig.tick(0, 1000);
@@ -104,7 +104,7 @@ describe('frames', () => {
 describe('a run that cannot keep up', () => {
   it('looks at the mail at least every 16 ms', async () => {
     const rig = await rigWithRun();
-    rig.lookMs = 1;
+    rig.msPerClockRead = 1;
     let sinceMs = rig.nowMs;
     rig.send(100, 1000);
     let slices = 0;
@@ -112,14 +112,14 @@ describe('a run that cannot keep up', () => {
       expect(rig.nowMs - sinceMs).toBeLessThanOrEqual(16);
       sinceMs = rig.nowMs;
       slices++;
-      rig.goOn();
+      rig.runNext();
     } while (rig.busy);
     expect(slices).toBeGreaterThan(2);
   });
 
   it('answers a request between two slices, before it is where it should be', async () => {
     const rig = await rigWithRun();
-    rig.lookMs = 3;
+    rig.msPerClockRead = 3;
     rig.send(100, 1000);
     const { untilUs } = await rig.ask('summary', {});
     expect(rig.busy).toBe(true);
@@ -130,7 +130,7 @@ describe('a run that cannot keep up', () => {
 
   it('is shown all the same, some twenty times a second', async () => {
     const rig = await rigWithRun();
-    rig.lookMs = 3;
+    rig.msPerClockRead = 3;
     const sinceMs = rig.nowMs;
     rig.tick(100, 1000);
     expect(rig.nowMs - sinceMs).toBeLessThan(80);
@@ -140,10 +140,10 @@ describe('a run that cannot keep up', () => {
 
   it('lets go what it could not do instead of running after it', async () => {
     const rig = await rigWithRun();
-    rig.lookMs = 3;
+    rig.msPerClockRead = 3;
     rig.tick(100, 1000);
     const { us } = rig.lastFrame.position;
-    rig.lookMs = 0;
+    rig.msPerClockRead = 0;
     rig.tick(10, 1);
     expect(rig.lastFrame.position.us).toBe(us + 10_000);
   });
@@ -168,7 +168,7 @@ describe('the real ratio', () => {
 
   it('is that of simulated time to real time when it cannot', async () => {
     const rig = await rigWithRun();
-    rig.lookMs = 3;
+    rig.msPerClockRead = 3;
     playSlowly(rig, 15, 1000);
     const [from, fromMs] = [rig.lastFrame.position.us, rig.nowMs];
     playSlowly(rig, 30, 1000);
@@ -241,7 +241,7 @@ describe('the trace hash', () => {
         if ('speed' in one) rig.tick(one.elapsedMs, one.speed);
         else if ('pause' in one) rig.tick(0, 1);
         else if ('grain' in one) await rig.ask('step', { ...one, focus: null });
-        else if ('lookMs' in one) rig.lookMs = one.lookMs;
+        else if ('lookMs' in one) rig.msPerClockRead = one.lookMs;
         else await rig.ask('seek', one);
       }
       await rig.ask('seek', { us: END_US });

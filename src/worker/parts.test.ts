@@ -50,7 +50,7 @@ async function openingOf(id: string) {
 }
 
 beforeEach(() => {
-  vi.doUnmock('./looking-back');
+  vi.doUnmock('./trace-queries');
 });
 
 describe('a fresh worker', { timeout: 60_000 }, () => {
@@ -87,7 +87,7 @@ describe('a fresh worker', { timeout: 60_000 }, () => {
   });
 
   it('says so when code cannot be loaded, and goes on', async () => {
-    vi.doMock('./looking-back', () => {
+    vi.doMock('./trace-queries', () => {
       throw new Error('The network is away.');
     });
     const { send, answerTo } = await freshHost();

@@ -2,14 +2,14 @@
  * The worker's lazily loaded modules, and which of them each request needs. Loading on first use lets the page start
  * faster. `RequestQueue` keeps requests in order while they wait for code.
  */
-import type { JobAsk, JobKind, RequestMessage } from '../protocol/messages';
+import type { JobRequest, JobKind, RequestMessage } from '../protocol/messages';
 import { invariantsOf } from '../scenario/outcome';
 import { loadParts, together } from '../scenario/parts';
-import type { Opener } from './jobs';
-import { loading } from './loading';
+import type { JobFactory } from './jobs';
+import { awaitCode } from './loading';
 
 /** A module that is loaded when it is first needed. */
-class Part<T> {
+class LazyModule<T> {
   private readonly fetch: () => Promise<T>;
   private loaded: T | null = null;
 
@@ -19,10 +19,10 @@ class Part<T> {
 
   /** Loads the module. Returns null when it is already loaded. After a failure it can be called again. */
   load(): Promise<void> | null {
-    return this.loaded === null ? this.take() : null;
+    return this.loaded === null ? this.fetchAndCache() : null;
   }
 
-  private async take(): Promise<void> {
+  private async fetchAndCache(): Promise<void> {
     this.loaded = await this.fetch();
   }
 
@@ -33,49 +33,52 @@ class Part<T> {
   }
 }
 
-export const PARTS = {
-  inspecting: new Part(() => import('../run/cards/inspecting')),
-  details: new Part(() => import('./details')),
-  lookingBack: new Part(() => import('./looking-back')),
-  operations: new Part(() => import('./operations')),
-  searches: new Part(() => import('./searches')),
-  breaking: new Part(() => import('./breaking')),
-  sweeps: new Part(() => import('./sweeps')),
-  tasks: new Part(() => import('./tasks')),
-  longTasks: new Part(() => import('./long-tasks')),
-  view: new Part(() => import('../run/metrics/view')),
-  facts: new Part(() => import('../run/grading/facts')),
-  judging: new Part(() => import('./judging')),
-  verdicts: new Part(() => import('./verdicts')),
-  lacks: new Part(() => import('../run/narration/warnings')),
-  failing: new Part(() => import('../run/why/without-fault/index')),
-  readFile: new Part(() => import('./reading')),
-  typedAct: new Part(() => import('../run/steering/typed-act')),
-  stills: new Part(() => import('./stills')),
-  steps: new Part(() => import('./steps')),
-  lesson: new Part(() => import('./lesson')),
-  telling: new Part(() => import('./narrator')),
+export const MODULES = {
+  inspecting: new LazyModule(() => import('../run/cards/inspecting')),
+  details: new LazyModule(() => import('./details')),
+  traceQueries: new LazyModule(() => import('./trace-queries')),
+  operations: new LazyModule(() => import('./operations')),
+  searches: new LazyModule(() => import('./searches')),
+  resilience: new LazyModule(() => import('./resilience')),
+  sweeps: new LazyModule(() => import('./sweeps')),
+  tasks: new LazyModule(() => import('./tasks')),
+  longTasks: new LazyModule(() => import('./long-tasks')),
+  view: new LazyModule(() => import('../run/metrics/view')),
+  facts: new LazyModule(() => import('../run/grading/facts')),
+  judging: new LazyModule(() => import('./judging')),
+  verdicts: new LazyModule(() => import('./verdicts')),
+  lacks: new LazyModule(() => import('../run/narration/warnings')),
+  failing: new LazyModule(() => import('../run/why/without-fault/index')),
+  readFile: new LazyModule(() => import('./reading')),
+  typedAct: new LazyModule(() => import('../run/steering/typed-action')),
+  stills: new LazyModule(() => import('./stills')),
+  steps: new LazyModule(() => import('./steps')),
+  lesson: new LazyModule(() => import('./lesson')),
+  narrator: new LazyModule(() => import('./narrator')),
 };
 
 /** Each of these modules exports a function with the name of the job. */
-export const JOB_PARTS: { [K in JobKind]: Part<Record<K, Opener<K>>> } = {
-  search: PARTS.searches,
-  shrink: PARTS.searches,
-  sweep: PARTS.sweeps,
-  report: PARTS.breaking,
+export const JOB_MODULES: { [K in JobKind]: LazyModule<Record<K, JobFactory<K>>> } = {
+  search: MODULES.searches,
+  shrink: MODULES.searches,
+  sweep: MODULES.sweeps,
+  report: MODULES.resilience,
   // Not in `MODULES`, which a presentation preloads, because no lab needs it.
-  check: new Part(() => import('./checks')),
-  admit: PARTS.verdicts,
-  trySeed: PARTS.verdicts,
-  rights: PARTS.judging,
-  tryGoal: PARTS.judging,
-  questions: PARTS.judging,
+  check: new LazyModule(() => import('./checks')),
+  admit: MODULES.verdicts,
+  trySeed: MODULES.verdicts,
+  rights: MODULES.judging,
+  tryGoal: MODULES.judging,
+  questions: MODULES.judging,
 };
 
 /** Loads all code that a request needs, at the same time. Returns null when it is already loaded. */
-export function loadFor(message: RequestMessage, say: (loading: boolean) => void): Promise<unknown> | null {
+export function loadForRequest(
+  message: RequestMessage,
+  onLoading: (loading: boolean) => void,
+): Promise<unknown> | null {
   const load = startLoading(message);
-  return load && loading(load, say);
+  return load && awaitCode(load, onLoading);
 }
 
 function startLoading(message: RequestMessage): Promise<unknown> | null {
@@ -83,7 +86,7 @@ function startLoading(message: RequestMessage): Promise<unknown> | null {
     case 'open':
       return loadParts(message.spec.scenario, message.spec.invariants);
     case 'job':
-      return together(JOB_PARTS[message.kind].load(), loadScenario(message));
+      return together(JOB_MODULES[message.kind].load(), loadScenario(message));
     case 'ghost':
       return together(loadCode(message), 'spec' in message ? loadParts(message.spec.scenario, []) : null);
     default:
@@ -91,7 +94,7 @@ function startLoading(message: RequestMessage): Promise<unknown> | null {
   }
 }
 
-function loadScenario({ kind, plan, job }: JobAsk): Promise<unknown> | null {
+function loadScenario({ kind, plan, job }: JobRequest): Promise<unknown> | null {
   // The scenario of an exercise is known only to the job's own module, which loads its kinds.
   if (kind === 'check') return null;
   if (kind === 'search' || kind === 'shrink') return loadParts(plan.scenario, invariantsOf(plan.outcome));
@@ -106,38 +109,38 @@ function loadScenario({ kind, plan, job }: JobAsk): Promise<unknown> | null {
 function loadCode(message: RequestMessage): Promise<unknown> | null {
   switch (message.type) {
     case 'task':
-      return PARTS.tasks.load();
+      return MODULES.tasks.load();
     case 'step':
-      return message.grain === 'meaningful' && !message.back ? PARTS.longTasks.load() : null;
+      return message.grain === 'meaningful' && !message.back ? MODULES.longTasks.load() : null;
     case 'protocolStep':
     case 'narrateStep':
     case 'meddle':
-      return PARTS.steps.load();
+      return MODULES.steps.load();
     case 'runTo':
     case 'switchBranch':
     case 'editLog':
     case 'setLog':
     case 'diverge':
     case 'divergeFrom':
-      return PARTS.longTasks.load();
+      return MODULES.longTasks.load();
     case 'prepare':
-      return Promise.all(Object.values(PARTS).flatMap((part) => part.load() ?? []));
+      return Promise.all(Object.values(MODULES).flatMap((part) => part.load() ?? []));
     case 'lessonStep':
     case 'ghost':
-      return together(PARTS.lesson.load(), PARTS.longTasks.load(), PARTS.telling.load());
+      return together(MODULES.lesson.load(), MODULES.longTasks.load(), MODULES.narrator.load());
     case 'lacks':
     case 'failing':
     case 'readFile':
     case 'typedAct':
-      return PARTS[message.type].load();
+      return MODULES[message.type].load();
     case 'still':
-      return PARTS.stills.load();
+      return MODULES.stills.load();
     case 'details':
-      return PARTS.details.load();
+      return MODULES.details.load();
     case 'inspect':
-      return PARTS.inspecting.load();
+      return MODULES.inspecting.load();
     case 'operations':
-      return PARTS.operations.load();
+      return MODULES.operations.load();
     case 'message':
     case 'trace':
     case 'why':
@@ -145,13 +148,18 @@ function loadCode(message: RequestMessage): Promise<unknown> | null {
     case 'journeys':
     case 'spaceTime':
     case 'shiviz':
-      return PARTS.lookingBack.load();
+      return MODULES.traceQueries.load();
     case 'holds':
       // A guide loads all that it needs at its first stop, so that it can continue offline.
-      return together(PARTS.facts.load(), PARTS.longTasks.load(), PARTS.telling.load(), PARTS.steps.load());
+      return together(
+        MODULES.facts.load(),
+        MODULES.longTasks.load(),
+        MODULES.narrator.load(),
+        MODULES.steps.load(),
+      );
     case 'summary':
     case 'judge':
-      return PARTS.view.load();
+      return MODULES.view.load();
     default:
       return null;
   }
@@ -160,17 +168,17 @@ function loadCode(message: RequestMessage): Promise<unknown> | null {
 /**
  * Requests are handled in the order of their arrival. A request that waits for its code also delays the later ones.
  */
-export class Line {
+export class RequestQueue {
   private last: Promise<unknown> | null = null;
 
   /** The promise that a request must await before it is handled; null when it can be handled at once. */
-  turn(needed: Promise<unknown> | null): Promise<unknown> | null {
+  enqueue(needed: Promise<unknown> | null): Promise<unknown> | null {
     if (needed === null && this.last === null) return null;
     const turn = Promise.allSettled([needed, this.last]).then(() => needed);
-    const over = turn.catch(() => undefined);
-    this.last = over;
-    void over.then(() => {
-      if (this.last === over) this.last = null;
+    const settled = turn.catch(() => undefined);
+    this.last = settled;
+    void settled.then(() => {
+      if (this.last === settled) this.last = null;
     });
     return turn;
   }

@@ -2,11 +2,11 @@
  * Sets up what a worker needs only to run user code: the watchdog's heartbeats, and the explanation of its failures.
  */
 import { guardGuests } from '../nodes/own-code/guest/watchdog';
-import { explainCases } from '../run/cases';
+import { installFailureHelpers } from '../run/failure-helpers';
 import type { HostOptions } from './host-options';
-import { lifeSigns } from './life-signs';
+import { createHeartbeatGuard } from './heartbeats';
 
 export function hostPrograms(options: HostOptions): void {
-  guardGuests(lifeSigns(options));
-  explainCases();
+  guardGuests(createHeartbeatGuard(options));
+  installFailureHelpers();
 }

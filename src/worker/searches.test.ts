@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Outcome } from '../scenario/outcome';
-import { Searcher, type Hit, type SearchPlan } from '../run/search/search';
+import { Searcher, type SearchHit, type SearchPlan } from '../run/search/search';
 import { shardOf } from '../run/search/seeds';
-import { shrunk } from '../run/search/shrink';
+import { shrinkFully } from '../run/search/shrink';
 import { chain } from '../run/testing/sessions';
 import { builtIn } from '../scenario/parts';
 import { Rig } from './testing/rig';
@@ -31,19 +31,19 @@ describe('a search in a worker', () => {
     const searched = await rig.job('search', plan, seeds);
     const searcher = new Searcher(builtIn, plan);
     expect(searched).toEqual(searcher.search(seeds));
-    const hit = searched.hit as Hit;
-    expect(await rig.job('shrink', plan, hit)).toEqual(shrunk(searcher, hit));
+    const hit = searched.hit as SearchHit;
+    expect(await rig.job('shrink', plan, hit)).toEqual(shrinkFully(searcher, hit));
   });
 
   it('goes on in slices, and follows a change of the plan', async () => {
     const rig = new Rig();
-    const hit = (await rig.job('search', plan, seeds)).hit as Hit;
+    const hit = (await rig.job('search', plan, seeds)).hit as SearchHit;
     // Every read of the clock takes 60 ms, so a slice has time for two runs.
-    rig.lookMs = 60;
+    rig.msPerClockRead = 60;
     const fromHit = { ...seeds, from: hit.seed };
     expect(await rig.job('search', { ...plan, maxFaults: 0 }, fromHit)).toEqual({ tried: 2, hit: null });
-    expect(await rig.job('shrink', plan, hit)).toEqual(shrunk(new Searcher(builtIn, plan), hit));
-    expect(rig.signs).toBeGreaterThan(2);
+    expect(await rig.job('shrink', plan, hit)).toEqual(shrinkFully(new Searcher(builtIn, plan), hit));
+    expect(rig.heartbeats).toBeGreaterThan(2);
   });
 
   it('that makes no sense is refused in a sentence, and breaks nothing', async () => {

@@ -3,13 +3,13 @@
  * can cancel.
  */
 import { Searcher } from '../run/search/search';
-import { shrink as shrinking } from '../run/search/shrink';
+import { shrink as shrinkHit } from '../run/search/shrink';
 import { builtIn } from '../scenario/parts';
-import { inSlices } from './in-slices';
-import type { Opener } from './jobs';
+import { runInSlices } from './in-slices';
+import type { JobFactory } from './jobs';
 import { LONG_SLICE_MS } from './slices';
 
-export const search: Opener<'search'> = (plan, { clockMs }) => {
+export const search: JobFactory<'search'> = (plan, { clockMs }) => {
   const searcher = new Searcher(builtIn, plan);
   return (seeds) => {
     const untilMs = clockMs() + LONG_SLICE_MS;
@@ -17,5 +17,5 @@ export const search: Opener<'search'> = (plan, { clockMs }) => {
   };
 };
 
-export const shrink: Opener<'shrink'> = (plan, options) => (hit) =>
-  inSlices(shrinking(new Searcher(builtIn, plan), hit), options, LONG_SLICE_MS);
+export const shrink: JobFactory<'shrink'> = (plan, options) => (hit) =>
+  runInSlices(shrinkHit(new Searcher(builtIn, plan), hit), options, LONG_SLICE_MS);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { FromWorker, Moved, TraceRow } from '../protocol/messages';
+import type { FromWorker, MoveResult, TraceRow } from '../protocol/messages';
 import { createLog } from '../run/history/log';
 import { chain } from '../run/testing/sessions';
 import { Host } from './host';
@@ -34,7 +34,7 @@ it('goes to the very event that a row of the log tells of', async () => {
   await ask({ type: 'seek', us: 1_000_000 });
   const rows = (await ask({ type: 'trace', before: null, limit: 200, kinds: ['deliver'] })) as TraceRow[];
   const row = rows[150];
-  const { position } = (await ask({ type: 'seek', us: row.atUs, events: row.event })) as Moved;
+  const { position } = (await ask({ type: 'seek', us: row.atUs, events: row.event })) as MoveResult;
   expect(position).toEqual({ branch: 'b0', us: row.atUs, events: row.event });
   const [newest] = (await ask({ type: 'trace', before: null, limit: 1, kinds: ['deliver'] })) as TraceRow[];
   expect({ ...newest, entry: 0 }).toEqual({ ...row, entry: 0 });

@@ -93,7 +93,7 @@ describe('a run that is taken up far from its beginning', () => {
 
   it('gives signs of life on its way, and answers when it is there', async () => {
     const rig = new Rig();
-    rig.lookMs = 100;
+    rig.msPerClockRead = 100;
     await rig.ask('open', { lab: 'none', spec: chainSpec(), at: far });
     expect(rig.posted.filter(({ type }) => type === 'busy').length).toBeGreaterThan(2);
     expect(rig.frames).toEqual([]);
@@ -102,12 +102,12 @@ describe('a run that is taken up far from its beginning', () => {
 
   it('can be given up', async () => {
     const rig = new Rig();
-    rig.lookMs = 10;
+    rig.msPerClockRead = 10;
     rig.host.receive({ type: 'open', request: 900, run: 1, lab: 'none', spec: chainSpec(), at: far });
-    rig.goOn();
+    rig.runNext();
     expect(await rig.answerTo(900)).toBeUndefined();
     await rig.ask('close', {});
-    rig.goOn();
+    rig.runNext();
     expect(await rig.answerTo(900)).toMatchObject({
       ok: false,
       problem: 'it was stopped on its way.',

@@ -2,15 +2,15 @@
 import type { MomentFacts } from '../protocol/messages';
 import { applyKnobs, type KnobValues } from '../scenario/build';
 import type { Scenario } from '../scenario/types';
-import type { ShownRun } from './shown-run';
+import type { HostedRun } from './hosted-run';
 
 /** Log, position and trace hash of the same moment. */
-export function momentFacts({ session, position }: ShownRun): MomentFacts {
+export function momentFacts({ session, position }: HostedRun): MomentFacts {
   return { log: session.log, position, hash: session.sim.hashHex() };
 }
 
 /** The scenario of a run with other knobs and the run's seed. @throws ScenarioProblem when a knob does not fit */
-export function scenarioWith({ session }: ShownRun, knobs: KnobValues): Scenario {
+export function scenarioWith({ session }: HostedRun, knobs: KnobValues): Scenario {
   const { scenario, seed } = session.spec;
   return { ...applyKnobs(session.catalogue, scenario, knobs), seed };
 }

@@ -6,16 +6,16 @@ import { sessionOf } from '../labs/testing/runs';
 import type { SummaryView } from '../run/cards/summaries';
 import { signalsNow } from '../run/metrics/signals';
 import { errorRateOf, gridAt, type StepGrid } from '../scenario/signals';
-import { ShownRun } from './shown-run';
+import { HostedRun } from './hosted-run';
 
 const END_US = 5_350_000;
 const SHORT: StepGrid = { windowUs: 200_000, originUs: 1_100_000, untilUs: 10 * US_PER_S };
 
 /** The summaries that a page has once the run stands at the end. */
-function summariesOf(run: ShownRun): Record<string, SummaryView> {
+function summariesOf(run: HostedRun): Record<string, SummaryView> {
   const summaries: Record<string, SummaryView> = {};
   run.follow({ type: 'follow', run: run.id, us: END_US, speed: 0 });
-  do if (run.slice()) for (const summary of run.frame().summaries) summaries[summary.id] = summary;
+  do if (run.runSlice()) for (const summary of run.frame().summaries) summaries[summary.id] = summary;
   while (run.behind);
   return summaries;
 }
@@ -30,7 +30,7 @@ describe.each(await labsForLaws())('$id', ({ lab }) => {
       // On a slow machine a run that catches up sends frames on its way.
       const [fast, slow] = [0, 10].map((tickMs) => {
         let nowMs = 0;
-        const run = new ShownRun(
+        const run = new HostedRun(
           1,
           spec,
           () => (nowMs += tickMs),

@@ -19,16 +19,16 @@ import {
   type SpaceTimeData,
   type SpaceTimeQuery,
 } from '../protocol/space-time';
-import { entryInRing, replayTime } from '../run/history/past';
+import { entryInRing, replayTimeRange } from '../run/history/past';
 import type { Session } from '../run/session';
 import { rowOf } from '../run/trace/rows';
-import { aboutMessage } from '../run/words';
-import { lookOf } from './frame';
+import { messagePhrase } from '../run/describe-trace';
+import { messageStyleOf } from './frame';
 
 /** Messages that cross the whole window are found if they were sent or ended within this time before or after it. */
-const AROUND_US = 2 * US_PER_S;
+const MARGIN_US = 2 * US_PER_S;
 /** The most events that are replayed for one answer. */
-const MOST_EVENTS = 200_000;
+const MAX_EVENTS = 200_000;
 
 /** Maps the code of a trace entry to its `POINT_KIND`; −1 for entries that are not drawn as points. */
 const KIND_OF_CODE: readonly number[] = ENTRY_KINDS.map((kind) => {
@@ -60,7 +60,7 @@ class Packer {
   private readonly model: Model;
   private readonly fromUs: number;
   private readonly toUs: number;
-  private readonly places = new Map<string, number>();
+  private readonly textIndexes = new Map<string, number>();
   /** The offset of each message's row in `flights`, by `keyOf`. */
   private readonly rows = new Map<number, number>();
 
@@ -74,7 +74,7 @@ class Packer {
     return this.flights.length / FLIGHT_STRIDE + this.points.length / POINT_STRIDE;
   }
 
-  take(recorder: Recorder, at: number): void {
+  addEntry(recorder: Recorder, at: number): void {
     const code = recorder.kinds[at];
     const atUs = recorder.times[at];
     const event = recorder.events[at];
@@ -85,7 +85,7 @@ class Packer {
       const { message, why } = subject as LostMessage;
       this.lose(message, why, event, atUs);
     } else if (KIND_OF_CODE[code] >= 0 && atUs >= this.fromUs && atUs <= this.toUs) {
-      this.point(recorder, at, KIND_OF_CODE[code]);
+      this.addPoint(recorder, at, KIND_OF_CODE[code]);
     }
   }
 
@@ -120,7 +120,7 @@ class Packer {
   }
 
   /** Adds a message in flight; most of them have a row already. */
-  flying(message: Message, sentBy: number, arrivesAtUs: number): void {
+  addInFlight(message: Message, sentBy: number, arrivesAtUs: number): void {
     if (message.sentAtUs > this.toUs) return;
     let row = this.rows.get(keyOf(message));
     if (row === undefined || this.flights[row + FLIGHT.fate] !== FATE.inFlight)
@@ -132,29 +132,29 @@ class Packer {
     const { model, flights } = this;
     const from = model.nodeIndex.get(message.from) ?? -1;
     const to = model.nodeIndex.get(message.to) ?? -1;
-    const type = this.placeOf(message.type);
-    const about = this.placeOf(aboutMessage({ ...message, request: 0 }));
+    const type = this.internText(message.type);
+    const about = this.internText(messagePhrase({ ...message, request: 0 }));
     const { sentAtUs, request, link, number } = message;
-    const [look, open] = [lookOf(model, message), Infinity];
-    flights.push(sentAtUs, open, from, to, look, FATE.inFlight, type, about, request, sentBy, -1);
+    const [style, open] = [messageStyleOf(model, message), Infinity];
+    flights.push(sentAtUs, open, from, to, style, FATE.inFlight, type, about, request, sentBy, -1);
     flights.push(link, number, 1);
     return flights.length - FLIGHT_STRIDE;
   }
 
-  private point(recorder: Recorder, at: number, kind: number): void {
+  private addPoint(recorder: Recorder, at: number, kind: number): void {
     const entry = entryInRing(recorder, at);
     const row = rowOf(this.model, entry);
     if (row === null || row.kind === 'refusal') return;
     const node = row.node === null ? -1 : (this.model.nodeIndex.get(row.node) ?? -1);
     const tone = TONES.indexOf(row.tone);
     const later = laterInEvent(recorder, at);
-    this.points.push(entry.atUs, node, kind, this.placeOf(row.text), entry.event, tone, later);
+    this.points.push(entry.atUs, node, kind, this.internText(row.text), entry.event, tone, later);
   }
 
-  private placeOf(text: string): number {
-    const known = this.places.get(text);
+  private internText(text: string): number {
+    const known = this.textIndexes.get(text);
     if (known !== undefined) return known;
-    this.places.set(text, this.texts.length);
+    this.textIndexes.set(text, this.texts.length);
     return this.texts.push(text) - 1;
   }
 }
@@ -164,7 +164,7 @@ function keyOf({ link, number }: Message): number {
 }
 
 /** The rows, sorted by the field at offset `by`. */
-function sorted(rows: readonly number[], stride: number, by: number): Float64Array {
+function sortRows(rows: readonly number[], stride: number, by: number): Float64Array {
   const order = Array.from({ length: rows.length / stride }, (_, i) => i * stride);
   order.sort((a, b) => rows[a + by] - rows[b + by]);
   const packed = new Float64Array(rows.length);
@@ -186,7 +186,7 @@ function firstEntryAt(recorder: Recorder, us: number): number {
 }
 
 /** The time from which the ring buffer has all entries; Infinity when it is empty. */
-function keptFromUs({ first, written, times, events, size }: Recorder): number {
+function bufferedFromUs({ first, written, times, events, size }: Recorder): number {
   if (written === first) return Infinity;
   if (events[first % size] === 0) return 0;
   return times[first % size] + 1;
@@ -198,19 +198,19 @@ export function packSpaceTime(session: Session, query: SpaceTimeQuery): SpaceTim
   const fromUs = Math.max(0, query.fromUs);
   const toUs = Math.min(query.toUs, playheadUs);
   const packer = new Packer(model, fromUs, toUs);
-  const keptUs = recorder === null ? Infinity : keptFromUs(recorder);
-  const rebuilds = keptUs > fromUs && query.rebuild;
+  const bufferedUs = recorder === null ? Infinity : bufferedFromUs(recorder);
+  const rebuilds = bufferedUs > fromUs && query.rebuild;
   const covered = rebuilds
-    ? takeReplay(session, packer, fromUs, toUs, query.limit)
-    : takeKept(recorder, packer, Math.max(fromUs, Math.min(keptUs, toUs)), toUs, query.limit);
-  if (covered.toUs === toUs && toUs === playheadUs) takeFlying(sim, packer);
+    ? packFromReplay(session, packer, fromUs, toUs, query.limit)
+    : packFromBuffer(recorder, packer, Math.max(fromUs, Math.min(bufferedUs, toUs)), toUs, query.limit);
+  if (covered.toUs === toUs && toUs === playheadUs) packInFlight(sim, packer);
   return {
     ...covered,
     nowUs: playheadUs,
     events: sim.world.events,
     texts: packer.texts,
-    flights: sorted(ended(packer.flights, covered.fromUs), FLIGHT_STRIDE, FLIGHT.sentUs),
-    points: sorted(packer.points, POINT_STRIDE, 0),
+    flights: sortRows(dropEndedBefore(packer.flights, covered.fromUs), FLIGHT_STRIDE, FLIGHT.sentUs),
+    points: sortRows(packer.points, POINT_STRIDE, 0),
     source: rebuilds ? 'rebuilt' : 'kept',
     missing: covered.fromUs > fromUs || covered.toUs < toUs ? (covered.full ? 'limit' : 'old') : null,
   };
@@ -219,7 +219,7 @@ export function packSpaceTime(session: Session, query: SpaceTimeQuery): SpaceTim
 type Covered = { fromUs: number; toUs: number; full: boolean };
 
 /** Reads from the ring buffer. If there are too many entries, it takes the newest ones. */
-function takeKept(
+function packFromBuffer(
   recorder: Recorder | null,
   packer: Packer,
   fromUs: number,
@@ -227,37 +227,43 @@ function takeKept(
   limit: number,
 ): Covered {
   if (recorder === null) return { fromUs, toUs, full: false };
-  const last = firstEntryAt(recorder, toUs + AROUND_US + 1);
-  const wanted = firstEntryAt(recorder, fromUs - AROUND_US);
+  const last = firstEntryAt(recorder, toUs + MARGIN_US + 1);
+  const wanted = firstEntryAt(recorder, fromUs - MARGIN_US);
   const first = Math.max(wanted, last - limit);
-  for (let i = first; i < last; i++) packer.take(recorder, i % recorder.size);
+  for (let i = first; i < last; i++) packer.addEntry(recorder, i % recorder.size);
   const full = first > wanted && recorder.times[first % recorder.size] > fromUs;
   return { fromUs: full ? recorder.times[first % recorder.size] : fromUs, toUs, full };
 }
 
 /** Reads by replay. If there are too many entries, it takes the oldest ones. */
-function takeReplay(session: Session, packer: Packer, fromUs: number, toUs: number, limit: number): Covered {
+function packFromReplay(
+  session: Session,
+  packer: Packer,
+  fromUs: number,
+  toUs: number,
+  limit: number,
+): Covered {
   const { events } = session.sim.world;
-  const endUs = Math.min(toUs + AROUND_US, session.playheadUs);
+  const endUs = Math.min(toUs + MARGIN_US, session.playheadUs);
   let stoppedUs = -1;
-  const whole = replayTime(session, fromUs - AROUND_US, endUs, MOST_EVENTS, (recorder, at) => {
+  const whole = replayTimeRange(session, fromUs - MARGIN_US, endUs, MAX_EVENTS, (recorder, at) => {
     if (packer.count >= limit || recorder.events[at] > events) return;
-    packer.take(recorder, at);
+    packer.addEntry(recorder, at);
     stoppedUs = recorder.times[at];
   });
   const full = !whole || packer.count >= limit;
   return { fromUs, toUs: full ? Math.min(toUs, Math.max(fromUs, stoppedUs)) : toUs, full };
 }
 
-function takeFlying(sim: Simulation, packer: Packer): void {
+function packInFlight(sim: Simulation, packer: Packer): void {
   const { records } = sim.world.queue;
   forEachInFlight(sim, (message, arrivesAtUs, slot) => {
-    packer.flying(message, records[slot * STRIDE + CAUSE], arrivesAtUs);
+    packer.addInFlight(message, records[slot * STRIDE + CAUSE], arrivesAtUs);
   });
 }
 
 /** Removes messages that ended before the window. */
-function ended(flights: readonly number[], fromUs: number): readonly number[] {
+function dropEndedBefore(flights: readonly number[], fromUs: number): readonly number[] {
   const kept: number[] = [];
   for (let row = 0; row < flights.length; row += FLIGHT_STRIDE) {
     if (flights[row + FLIGHT.endUs] < fromUs) continue;

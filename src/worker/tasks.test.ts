@@ -14,7 +14,7 @@ describe('a race in a worker', () => {
   it('is opened, run in slices, and looked at', async () => {
     const rig = new Rig();
     // Every read of the clock takes 10 ms, so a slice has time for one part of the race.
-    rig.lookMs = 10;
+    rig.msPerClockRead = 10;
     const from = Array.from({ length: 5000 }, (_, i) => String((i * i) % 7)).join('\n');
     expect(await rig.ask('task', stepOf('open', { from, rules }))).toEqual({
       reads: 5000,

@@ -1,6 +1,6 @@
 /** Which inputs the charts mark, and their names. */
 import type { Clip } from '../../protocol/messages';
-import type { Opened, OpenedNode } from '../../protocol/opened';
+import type { RunDescription, NodeDescription } from '../../protocol/opened';
 import { valueText } from '../../ui/value-text';
 import { isMoment } from './slider/range';
 
@@ -12,8 +12,8 @@ export function bandsFor(clips: readonly Clip[]): readonly Clip[] {
   );
 }
 
-type Titles = Pick<Opened, 'params'> & {
-  nodes: readonly Pick<OpenedNode, 'id' | 'group' | 'kind' | 'actions'>[];
+type Titles = Pick<RunDescription, 'params'> & {
+  nodes: readonly Pick<NodeDescription, 'id' | 'group' | 'kind' | 'actions'>[];
 };
 
 /** The words of a clip, with the title of an action's button or of a setting in place of its name. */

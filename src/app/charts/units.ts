@@ -1,4 +1,4 @@
-import type { Figure } from '../../run/sweep/figures';
+import type { SweepFigure } from '../../run/sweep/figures';
 import type { ChartSpec } from '../../scenario/types';
 
 /** The unit in which a chart shows its values: shares as percentages. */
@@ -7,7 +7,10 @@ export function shownUnit(spec: ChartSpec): string {
 }
 
 /** The same for a figure of the whole run, and the factor that leads to it. */
-export function unitOfFigure(figure: Figure, charts: readonly ChartSpec[]): { unit: string; factor: number } {
+export function unitOfFigure(
+  figure: SweepFigure,
+  charts: readonly ChartSpec[],
+): { unit: string; factor: number } {
   const chart = 'series' in figure ? charts.find(({ title }) => title === figure.chart) : undefined;
   const isPercent = chart ? isShare(chart) : 'signal' in figure && figure.unit === '';
   return isPercent ? { unit: '%', factor: 100 } : { unit: figure.unit, factor: 1 };

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { formOf, pathOf, withForm } from './address';
+import { displayModeOf, pathOf, withDisplayMode } from './address';
 
 it.each([
   ['#/raft', [], '/raft'],
@@ -8,10 +8,10 @@ it.each([
   ['#%2Fraft%2Fembed', ['embed'], '/raft'],
   ['#/raft/embedded', [], '/raft/embedded'],
 ])('%s has a form and a path', (fragment, form, path) => {
-  expect([formOf(fragment), pathOf(fragment)]).toEqual([form, path]);
+  expect([displayModeOf(fragment), pathOf(fragment)]).toEqual([form, path]);
 });
 
 it('replaces the form of an address, and keeps its moment', () => {
-  expect(withForm('/a/#/raft/m/1.x', ['embed', 'dark'])).toBe('/a/#/raft/embed/dark/m/1.x');
-  expect(withForm('/a/#/raft/embed/dark/m/1.x', [])).toBe('/a/#/raft/m/1.x');
+  expect(withDisplayMode('/a/#/raft/m/1.x', ['embed', 'dark'])).toBe('/a/#/raft/embed/dark/m/1.x');
+  expect(withDisplayMode('/a/#/raft/embed/dark/m/1.x', [])).toBe('/a/#/raft/m/1.x');
 });

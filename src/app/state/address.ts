@@ -4,57 +4,59 @@
  */
 
 /** An address may be escaped several times: `%252F`. */
-const ESCAPED_TIMES = 5;
+const MAX_ESCAPE_DEPTH = 5;
 
 /**
  * Invisible characters, and characters that Markdown and mail put into long words: a backslash, an equals sign at the
  * end of a line.
  */
-const UNSEEN = /[\s\p{C}\p{Z}\p{Default_Ignorable_Code_Point}\u2800\\=]/gu;
+const IGNORED_CHARS = /[\s\p{C}\p{Z}\p{Default_Ignorable_Code_Point}\u2800\\=]/gu;
 
 /** Characters that programs replace by their HTML names: invisible ones, and the `&` with which the names begin. */
-const NAMED = new Map([
+const HTML_ENTITIES = new Map([
   ['amp', '&'],
   ...['nbsp', 'shy', 'zwj', 'zwnj', 'ZeroWidthSpace'].map((name) => [name, ''] as const),
 ]);
 
 /** The path segments after the lab that choose a display mode and its options: `/embed/dark/paused`. */
-const FORM = /^\/(?:stage|interview|embed(?:\/(?:dark|light|paused|locked|beats|speed-[\d.]+))*)(?![\w-])/;
+const DISPLAY_MODE =
+  /^\/(?:stage|interview|embed(?:\/(?:dark|light|paused|locked|beats|speed-[\d.]+))*)(?![\w-])/;
 
 /** The path in the fragment of an address, such as `/raft/m/1.abc`. Other text of a sentence may follow it. */
 export function pathOf(fragment: string): string {
-  const [lab, rest] = partsOf(fragment);
-  return `/${lab}${rest.replace(FORM, '')}`;
+  const [lab, rest] = splitFragment(fragment);
+  return `/${lab}${rest.replace(DISPLAY_MODE, '')}`;
 }
 
 /** The display mode with its options, such as `embed`, `dark`; empty for the normal page. */
-export function formOf(fragment: string): string[] {
-  return FORM.exec(partsOf(fragment)[1])?.[0].slice(1).split('/') ?? [];
+export function displayModeOf(fragment: string): string[] {
+  return DISPLAY_MODE.exec(splitFragment(fragment)[1])?.[0].slice(1).split('/') ?? [];
 }
 
 /** The same URL with another display mode. */
-export function withForm(address: string, form: readonly string[]): string {
+export function withDisplayMode(address: string, mode: readonly string[]): string {
   const at = address.indexOf('#');
-  const [lab, rest] = partsOf(address.slice(at));
-  return `${address.slice(0, at)}#/${[lab, ...form].join('/')}${rest.replace(FORM, '')}`;
+  const [lab, rest] = splitFragment(address.slice(at));
+  return `${address.slice(0, at)}#/${[lab, ...mode].join('/')}${rest.replace(DISPLAY_MODE, '')}`;
 }
 
-function partsOf(fragment: string): [lab: string, rest: string] {
-  const [, lab = '', rest = ''] = /^#?\/*((?:(?:code|outages)\/)?[\w-]*)(\/.*)?/s.exec(plain(fragment)) ?? [];
+function splitFragment(fragment: string): [lab: string, rest: string] {
+  const [, lab = '', rest = ''] =
+    /^#?\/*((?:(?:code|outages)\/)?[\w-]*)(\/.*)?/s.exec(normalize(fragment)) ?? [];
   return [lab, rest];
 }
 
-function plain(text: string): string {
-  let before = text.replace(UNSEEN, '');
-  for (let times = 0; times < ESCAPED_TIMES; times++) {
-    const after = unescaped(before).replace(UNSEEN, '');
+function normalize(text: string): string {
+  let before = text.replace(IGNORED_CHARS, '');
+  for (let times = 0; times < MAX_ESCAPE_DEPTH; times++) {
+    const after = decodeOnce(before).replace(IGNORED_CHARS, '');
     if (after === before) break;
     before = after;
   }
   return before;
 }
 
-function unescaped(text: string): string {
+function decodeOnce(text: string): string {
   return text
     .replace(/(?:%[0-9a-f]{2})+/gi, (bytes) => {
       const codes = bytes.slice(1).split('%');
@@ -64,5 +66,5 @@ function unescaped(text: string): string {
       const code = decimal === undefined ? parseInt(hex as string, 16) : Number(decimal);
       return code <= 0x10ffff ? String.fromCodePoint(code) : '';
     })
-    .replace(/&(\w+);/g, (one, name: string) => NAMED.get(name) ?? one);
+    .replace(/&(\w+);/g, (one, name: string) => HTML_ENTITIES.get(name) ?? one);
 }

@@ -39,35 +39,35 @@ export function openHelp(): void {
 }
 
 /** Opens the dialog for the sides of a partition. The run pauses, and continues afterwards if it ran before. */
-export function openSides(): void {
+export function openPartitionDialog(): void {
   const resume = useLab.getState().life === 'running';
   controller.pause();
   useDialogs.setState({ open: 'sides', resume });
 }
 
 /** Opens *Find a failure*. The run pauses. It continues afterwards if it ran before and nothing was found. */
-export function openTrouble(outcome: string | null = null): void {
+export function openFailureSearch(outcome: string | null = null): void {
   const resume = useLab.getState().life === 'running';
   controller.pause();
   useDialogs.setState({ open: 'trouble', resume, outcome });
 }
 
 /** Opens the list of saved runs. The run pauses, and resumes afterwards if it was playing and no other was opened. */
-export function openKeptRuns(): void {
+export function openSavedRuns(): void {
   const resume = useLab.getState().life === 'running';
   controller.pause();
   useDialogs.setState({ open: 'kept', resume });
 }
 
 /** Opens the resilience report, or the search for actions that would have saved the run. The run pauses meanwhile. */
-export function openBreaking(open: 'report' | 'rescue'): void {
+export function openResilienceDialog(open: 'report' | 'rescue'): void {
   const resume = useLab.getState().life === 'running';
   controller.pause();
   useDialogs.setState({ open, resume });
 }
 
 /** Opens the video export. The run pauses, so that its end stays where it is. */
-export function openFilm(): void {
+export function openVideoExport(): void {
   controller.pause();
   useDialogs.setState({ open: 'film', resume: false });
 }

@@ -6,6 +6,6 @@ export const KILL_HELP =
   'Kill the process, as kill -9 does. Connections close, and calls are refused at once.';
 
 /** The state of a node that is down. */
-export function downWord(summary: Pick<SummaryView, 'killed'> | undefined): 'killed' | 'crashed' {
+export function downLabel(summary: Pick<SummaryView, 'killed'> | undefined): 'killed' | 'crashed' {
   return summary?.killed ? 'killed' : 'crashed';
 }

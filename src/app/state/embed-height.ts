@@ -7,14 +7,14 @@ export const GOOD_HEIGHT = 400;
 export const USABLE_HEIGHT = 330;
 
 /** The size is 0 until the diagram has been laid out. */
-export const useNeeded = create<{ width: number; height: number }>(() => ({ width: 0, height: 0 }));
+export const useEmbedSize = create<{ width: number; height: number }>(() => ({ width: 0, height: 0 }));
 
 /** The height is rounded up to this step, so that the host page's text does not shift with every small change. */
-const STEP = 20;
+const HEIGHT_STEP = 20;
 
 /** At a given width the height only grows, so that it does not change with each narration. */
-export function need(width: number, exact: number): void {
-  const height = Math.ceil(exact / STEP) * STEP;
-  const known = useNeeded.getState();
-  if (width !== known.width || height > known.height) useNeeded.setState({ width, height });
+export function requestEmbedHeight(width: number, exact: number): void {
+  const height = Math.ceil(exact / HEIGHT_STEP) * HEIGHT_STEP;
+  const known = useEmbedSize.getState();
+  if (width !== known.width || height > known.height) useEmbedSize.setState({ width, height });
 }

@@ -18,13 +18,13 @@ export interface Check {
 
 export type Finding = Omit<Failure, 'kind' | 'hash'> & Partial<Pick<Failure, 'kind'>>;
 
-export interface Watched {
+export interface WatchedRun {
   program: Program;
   trial: Trial;
   failure: Finding | null;
 }
 
-interface Code {
+interface ExerciseState {
   exercise: Exercise | null;
   /** Counts the source texts that were opened, so that undo in the editor does not lead from one to another. */
   visit: number;
@@ -32,12 +32,12 @@ interface Code {
   /** Set when the code is from a link, not the user's draft. `name` is the person who submitted it, or empty. */
   linked: { name: string } | null;
   check: Check | null;
-  watched: Watched | null;
+  watched: WatchedRun | null;
   /** What a narrow screen shows. */
   tab: 'code' | 'run';
 }
 
-export const useCode = create<Code>(() => ({
+export const useExercise = create<ExerciseState>(() => ({
   exercise: null,
   visit: 0,
   program: { language: 'js', source: '' },

@@ -43,7 +43,7 @@ export interface GuideState extends Work {
   showsResult: boolean;
 }
 
-export const NO_WORK = {
+export const NO_PROGRESS = {
   guesses: {},
   right: {},
   done: [],
@@ -59,7 +59,7 @@ export const NO_GUIDE: GuideState = {
   index: 0,
   phase: 'standing',
   run: null,
-  ...NO_WORK,
+  ...NO_PROGRESS,
   attempt: null,
   act: null,
   sender: null,
@@ -69,17 +69,17 @@ export const NO_GUIDE: GuideState = {
 export const useGuide = create<GuideState>(() => NO_GUIDE);
 
 /** What the guide points at now. */
-export function lookOf({ guide, index, phase }: GuideState): Stop['look'] {
+export function guideFocusOf({ guide, index, phase }: GuideState): Stop['look'] {
   return phase === 'astray' ? undefined : guide?.stops[index]?.look;
 }
 
 /** Tells whether the guide's card replaces the narration and the charts. */
-export function isLed({ guide, phase }: GuideState): boolean {
+export function isGuideLeading({ guide, phase }: GuideState): boolean {
   return guide !== null && phase !== 'astray';
 }
 
 /** Tells whether this stop or the next asks for a prediction. Showing an invariant violation could give it away. */
-export function awaitsGuess({ guide, index, phase }: GuideState): boolean {
+export function awaitsPrediction({ guide, index, phase }: GuideState): boolean {
   return phase !== 'astray' && guide?.stops[phase === 'playing' ? index + 1 : index]?.question !== undefined;
 }
 

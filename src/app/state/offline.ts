@@ -4,68 +4,69 @@
  */
 import { create } from 'zustand';
 import type { FromServiceWorker, ToServiceWorker } from '../../offline/messages';
-import { findCause } from './loading/cause';
+import { diagnoseLoadFailure } from './loading/cause';
 import { reloadPage } from './loading/reload';
 import { notify } from './run/store';
 
-const LOCAL = ['localhost', '127.0.0.1', '[::1]'];
+const LOCAL_HOSTS = ['localhost', '127.0.0.1', '[::1]'];
 /** The first check for a new version waits this long, so that the page and its lab load first. */
-const QUIET_AFTER_MS = 10_000;
+const FIRST_CHECK_MS = 10_000;
 /**
  * A browser looks for a new version only when a page is opened, and not always then. So the page looks this often.
  */
-const LOOK_EVERY_MS = 3_600_000;
+const CHECK_EVERY_MS = 3_600_000;
 
 /** The update that is waiting, if there is one: `takeOver` activates it. */
 export const useNewVersion = create<{ takeOver: (() => void) | null }>(() => ({ takeOver: null }));
 
-export function workOffline(): void {
-  if (!import.meta.env.PROD || !('serviceWorker' in navigator) || LOCAL.includes(location.hostname)) return;
+export function registerServiceWorker(): void {
+  if (!import.meta.env.PROD || !('serviceWorker' in navigator) || LOCAL_HOSTS.includes(location.hostname))
+    return;
   window.addEventListener('load', () => {
     // Without a service worker the page still works, but not offline.
-    navigator.serviceWorker.register('./service-worker.js').then(follow, () => undefined);
+    navigator.serviceWorker.register('./service-worker.js').then(watchRegistration, () => undefined);
   });
 }
 
-function say(worker: ServiceWorker | null, words: ToServiceWorker): void {
+function post(worker: ServiceWorker | null, words: ToServiceWorker): void {
   worker?.postMessage(words);
 }
 
-function follow(registration: ServiceWorkerRegistration): void {
-  if (registration.waiting && registration.active) void offer(registration.waiting);
+function watchRegistration(registration: ServiceWorkerRegistration): void {
+  if (registration.waiting && registration.active) void offerUpdate(registration.waiting);
   registration.addEventListener('updatefound', () => {
     const { installing } = registration;
     installing?.addEventListener('statechange', () => {
-      if (installing.state === 'installed' && registration.active) void offer(installing);
+      if (installing.state === 'installed' && registration.active) void offerUpdate(installing);
     });
   });
   navigator.serviceWorker.addEventListener('message', ({ data }: MessageEvent<unknown>) => {
-    const isOwnPage = window.parent === window;
-    if (isOwnPage && data === ('all kept' satisfies FromServiceWorker))
+    const isTopLevel = window.parent === window;
+    if (isTopLevel && data === ('all kept' satisfies FromServiceWorker))
       notify('Faultline now works without a network.');
   });
-  const look = (): Promise<unknown> => registration.update().catch(() => undefined);
-  setInterval(() => void look(), LOOK_EVERY_MS);
+  const checkForUpdate = (): Promise<unknown> => registration.update().catch(() => undefined);
+  setInterval(() => void checkForUpdate(), CHECK_EVERY_MS);
   // The update check comes first, because caching all files uses all connections.
   setTimeout(() => {
-    void look().then(() => {
-      say(registration.active, 'keep all');
+    void checkForUpdate().then(() => {
+      post(registration.active, 'keep all');
     });
-  }, QUIET_AFTER_MS);
+  }, FIRST_CHECK_MS);
 }
 
 /** Offers the new version. The current run is kept. */
-async function offer(worker: ServiceWorker): Promise<void> {
+async function offerUpdate(worker: ServiceWorker): Promise<void> {
   // A service worker with an incomplete cache has fetched the page from the server, so this is the new version already.
-  if ((await findCause()) === 'missing') {
-    say(worker, 'take over');
+  if ((await diagnoseLoadFailure()) === 'missing') {
+    post(worker, 'take over');
     return;
   }
   const takeOver = (): void => {
     // Another tab may have accepted it meanwhile.
     if (worker.state !== 'installed') void reloadPage();
     navigator.serviceWorker.addEventListener('controllerchange', () => void reloadPage());
-    say(worker, 'take over');
+    post(worker, 'take over');
   };
   useNewVersion.setState({ takeOver });
 }

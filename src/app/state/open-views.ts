@@ -3,10 +3,10 @@ import { create } from 'zustand';
 import { usePrefs } from './storage/prefs';
 import { NONE, useLab } from './run/store';
 import { showCanvas } from './sheet';
-import { COMPARING, TOPOLOGY } from './view-choice';
+import { COMPARISON_VIEWS, TOPOLOGY } from './view-choice';
 
 /** From this width on, two views fit side by side. */
-export const ROOMY = '(min-width: 1180px)';
+export const FITS_TWO_VIEWS = '(min-width: 1180px)';
 
 /** The views that were last set in this visit. For other labs the preferences count. */
 export const useOpenViews = create<{ labId: string; open: readonly string[] }>(() => ({
@@ -31,12 +31,12 @@ export function setOpenViews(labId: string, open: readonly string[]): void {
 /** Sets the views of a lab, also for the next visit. A comparison ends with the visit, so its views are not stored. */
 export function chooseViews(labId: string, open: readonly string[]): void {
   setOpenViews(labId, open);
-  if (open.some((id) => COMPARING.includes(id))) return;
+  if (open.some((id) => COMPARISON_VIEWS.includes(id))) return;
   usePrefs.setState(({ views }) => ({ views: { ...views, [labId]: open } }));
 }
 
 /** Opens a view beside the topology. If there is space for only one, it replaces the topology. */
 export function showBeside(id: string): void {
-  chooseViews(useLab.getState().labId, matchMedia(ROOMY).matches ? [TOPOLOGY, id] : [id]);
+  chooseViews(useLab.getState().labId, matchMedia(FITS_TWO_VIEWS).matches ? [TOPOLOGY, id] : [id]);
   showCanvas();
 }

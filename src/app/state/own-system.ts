@@ -5,22 +5,22 @@ import type { Limits } from '../../builder/limits';
 import type { InputLog, RunSpec } from '../../protocol/messages';
 import type { Moment } from '../../scenario/moment';
 import { emptyScenario, OWN_LAB, type Scenario } from '../../scenario/types';
-import { askToKeep } from './storage/persistence';
+import { requestPersistence } from './storage/persistence';
 import { controller } from './run/controller';
-import { notify, type RunPlace } from './run/store';
-import { formOf } from './address';
-import { freshId } from './storage/drafts';
+import { notify, type ResumePoint } from './run/store';
+import { displayModeOf } from './address';
+import { randomId } from './storage/drafts';
 import {
-  keepSystem,
-  keptLike,
-  keptSystem,
-  keptSystems,
+  saveSystem,
+  findSavedCopy,
+  loadSystem,
+  savedSystems,
   removeSystem,
   type OwnSystem,
 } from './storage/systems';
 
 /** How a run starts. The defaults are those of a lab: the scenario's seed, some seconds in, playing. */
-export interface RunFrom {
+export interface RunOptions {
   /** A scenario to run in place of the user's design, which stays unchanged. */
   scenario?: Scenario;
   seed?: number;
@@ -40,25 +40,25 @@ export interface RunFrom {
   onOpen?: () => void;
 }
 
-interface Own {
+interface OwnSystemState {
   system: OwnSystem;
   /** Counters of the systems opened so far, and of the runs started. */
   opened: number;
   runs: number;
   isEditing: boolean;
-  from: RunFrom;
+  from: RunOptions;
   /** The run that the user left to edit the system. */
-  left: RunPlace | null;
+  left: ResumePoint | null;
 }
 
-interface Opening {
+interface OpenOptions {
   isEditing?: boolean;
-  from?: RunFrom;
+  from?: RunOptions;
   /** The URL is a link to this system, and must not be replaced. */
   isLinked?: boolean;
 }
 
-export const useOwn = create<Own>(() => ({
+export const useOwnSystem = create<OwnSystemState>(() => ({
   system: { id: '', scenario: emptyScenario() },
   opened: 0,
   runs: 0,
@@ -68,20 +68,24 @@ export const useOwn = create<Own>(() => ({
 }));
 
 /** Opens a scenario as a system, and saves it unless one with the same content is saved already. */
-export function openSystem(scenario: Scenario, opening: Opening = {}): void {
-  const fresh = { id: freshId(), scenario };
+export function openSystem(scenario: Scenario, options: OpenOptions = {}): void {
+  const fresh = { id: randomId(), scenario };
   // What an embedded page shows is not the user's own work.
-  const isKept = scenario.nodes.length > 0 && !opening.from?.back && formOf(location.hash)[0] !== 'embed';
-  openKept(isKept ? (keptLike(scenario) ?? keepSystem(fresh)) : fresh, {
+  const shouldSave =
+    scenario.nodes.length > 0 && !options.from?.back && displayModeOf(location.hash)[0] !== 'embed';
+  openSavedSystem(shouldSave ? (findSavedCopy(scenario) ?? saveSystem(fresh)) : fresh, {
     isEditing: false,
-    ...opening,
+    ...options,
   });
 }
 
 /** Opens a saved system, by default for editing. */
-export function openKept(system: OwnSystem, { isEditing = true, from = {}, isLinked }: Opening = {}): void {
-  if (!isLinked) goHome();
-  useOwn.setState(({ opened, runs }) => ({
+export function openSavedSystem(
+  system: OwnSystem,
+  { isEditing = true, from = {}, isLinked }: OpenOptions = {},
+): void {
+  if (!isLinked) resetUrl();
+  useOwnSystem.setState(({ opened, runs }) => ({
     system,
     opened: opened + 1,
     runs: runs + 1,
@@ -92,45 +96,45 @@ export function openKept(system: OwnSystem, { isEditing = true, from = {}, isLin
 }
 
 /** Opens the newest system, or else an empty one. */
-export function openNewest(opening: Opening = {}): void {
-  const newest = keptSystems().at(0);
-  if (newest) openKept(newest, opening);
-  else openSystem(emptyScenario(), opening);
+export function openNewest(options: OpenOptions = {}): void {
+  const newest = savedSystems().at(0);
+  if (newest) openSavedSystem(newest, options);
+  else openSystem(emptyScenario(), options);
 }
 
 /** Resets the URL. If it still held a shared link, a reload would open that link again. */
-function goHome(): void {
+function resetUrl(): void {
   const home = `#/${OWN_LAB}`;
   if (location.hash !== home) navigate(`/${OWN_LAB}`, { replace: location.hash.startsWith(home) });
 }
 
 /** Replaces the design, and saves it. */
 export function changeScenario(scenario: Scenario): void {
-  const before = useOwn.getState().system;
-  const system = keepSystem({ ...before, scenario });
-  askToKeep();
-  goHome();
-  useOwn.setState({ system });
+  const before = useOwnSystem.getState().system;
+  const system = saveSystem({ ...before, scenario });
+  requestPersistence();
+  resetUrl();
+  useOwnSystem.setState({ system });
   if (system.id !== before.id)
     notify('Another tab has changed this system. Both versions are kept: see the menu at the title.', 'warn');
 }
 
-export function runSystem(from: RunFrom = {}): void {
-  goHome();
-  useOwn.setState(({ runs }) => ({ isEditing: false, from, runs: runs + 1 }));
+export function runSystem(from: RunOptions = {}): void {
+  resetUrl();
+  useOwnSystem.setState(({ runs }) => ({ isEditing: false, from, runs: runs + 1 }));
 }
 
 export function editSystem(): void {
-  goHome();
-  useOwn.setState({ isEditing: true, left: controller.place() });
+  resetUrl();
+  useOwnSystem.setState({ isEditing: true, left: controller.resumePoint() });
 }
 
 /** Deletes the open system, unless another tab has changed it since. @returns a function that brings it back */
 export function deleteSystem(): () => void {
-  const { system } = useOwn.getState();
-  if (keptSystem(system.id)?.stamp === system.stamp) removeSystem(system.id);
+  const { system } = useOwnSystem.getState();
+  if (loadSystem(system.id)?.stamp === system.stamp) removeSystem(system.id);
   openNewest();
   return () => {
-    openKept(keepSystem(system));
+    openSavedSystem(saveSystem(system));
   };
 }

@@ -2,18 +2,18 @@
 import { create } from 'zustand';
 import type { Moment } from '../../scenario/moment';
 import type { LabPart } from '../../scenario/types';
-import type { Draft, Kept } from './storage/drafts';
-import type { Home } from './run/start';
+import type { Draft, StoredDraft } from './storage/drafts';
+import type { OriginalLab } from './run/start';
 
 /** The banner about a run that was opened from a link or file. It disappears when the run continues. */
-export interface Arrival {
+export interface OpenedRunBanner {
   line: string;
   /** The reason why the run may differ from the shared one. */
   warning: string | null;
 }
 
 /** A moment that is being shared. */
-export interface Shared {
+export interface SharedMoment {
   moment: Moment;
   /** The link; null when the moment can only be shared as a file, for the reason given. */
   link: string | null;
@@ -22,17 +22,17 @@ export interface Shared {
   copied: boolean;
 }
 
-interface Share {
+interface ShareState {
   /** The current lab with its own scenario, even while the user has opened a file or a moment in it. */
-  home: Home | null;
+  home: OriginalLab | null;
   /** Everything that the URL asks for is open. */
   hasArrived: boolean;
   /** The URL names a guide that is not open yet. The run on screen is not the guide's, so it is hidden. */
   awaitsGuide: boolean;
-  arrival: Arrival | null;
+  arrival: OpenedRunBanner | null;
   /** The banner that offers to restore an autosaved run. */
-  offer: (Draft & { kept: Kept; line: string }) | null;
-  shared: Shared | null;
+  offer: (Draft & { kept: StoredDraft; line: string }) | null;
+  shared: SharedMoment | null;
   /** While one component of a larger system is open as its own lab: that system, as the user left it. */
   whole: { title: string; part: string; moment: Moment } | null;
   /** Opens a component of the system as its own lab. The lab page provides this function. */
@@ -41,7 +41,7 @@ interface Share {
   replayingUs: number | null;
 }
 
-export const useShare = create<Share>(() => ({
+export const useShare = create<ShareState>(() => ({
   home: null,
   hasArrived: false,
   awaitsGuide: false,

@@ -9,17 +9,17 @@ export type SheetId = ToolId | 'labs' | 'charts';
 export const useSheet = create<{ open: SheetId | null }>(() => ({ open: null }));
 
 /** From this width on, everything has its own place beside the canvas. */
-export const WIDE = '(min-width: 900px)';
+export const WIDE_SCREEN = '(min-width: 900px)';
 
 /** In a window of this size the whole page fits, and nothing scrolls. */
-export const ROOMY = `${WIDE} and (min-height: 700px)`;
+export const LARGE_SCREEN = `${WIDE_SCREEN} and (min-height: 700px)`;
 
 /** On small or touch screens the action bar has a fixed place within reach, and does not follow the selection. */
-export const THUMB = '(max-width: 599px), (pointer: coarse)';
+export const TOUCH_SCREEN = '(max-width: 599px), (pointer: coarse)';
 
 /** Shows a tool, all charts, or the list of labs. */
 export function showPanel(id: SheetId): void {
-  if (id === 'labs' || !matchMedia(WIDE).matches) useSheet.setState({ open: id });
+  if (id === 'labs' || !matchMedia(WIDE_SCREEN).matches) useSheet.setState({ open: id });
   else if (id === 'charts') usePrefs.setState({ moreCharts: true });
   else openTool(id);
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { firstViews, knownViews, otherViews, toggled } from './view-choice';
+import { defaultViews, knownViews, otherViews, toggleView } from './view-choice';
 
 const ALONE = { view: { id: 'ring', share: 1 } };
 const BESIDE = { view: { id: 'ring', share: 0.3 } };
@@ -7,7 +7,7 @@ const ALL = ['topology', 'ring', 'log'];
 
 describe('the first picture', () => {
   it('is the cards, a view, or both', () => {
-    expect([{}, ALONE, BESIDE].map(firstViews)).toEqual([['topology'], ['ring'], ['topology', 'ring']]);
+    expect([{}, ALONE, BESIDE].map(defaultViews)).toEqual([['topology'], ['ring'], ['topology', 'ring']]);
   });
 
   it('offers the topology only when it lacks cards', () => {
@@ -24,22 +24,22 @@ describe('the first picture', () => {
   });
 
   it('keeps its larger part beside another view', () => {
-    expect(toggled([], 'log', ALONE, true)).toEqual(['ring', 'log']);
-    expect(toggled([], 'log', BESIDE, true)).toEqual(['topology', 'log']);
-    expect(toggled([], 'log', BESIDE, false)).toEqual(['log']);
+    expect(toggleView([], 'log', ALONE, true)).toEqual(['ring', 'log']);
+    expect(toggleView([], 'log', BESIDE, true)).toEqual(['topology', 'log']);
+    expect(toggleView([], 'log', BESIDE, false)).toEqual(['log']);
   });
 
   it('comes back when the other view is closed', () => {
     for (const opening of [{}, ALONE, BESIDE])
       for (const isRoomy of [true, false])
         for (const id of otherViews(ALL, opening))
-          expect(toggled(toggled([], id, opening, isRoomy), id, opening, isRoomy)).toEqual([]);
+          expect(toggleView(toggleView([], id, opening, isRoomy), id, opening, isRoomy)).toEqual([]);
   });
 });
 
 it('a second view takes the place of the cards, and gives way to a chosen one', () => {
   const opening = { view: { id: 'ring', share: 0.45, isLeft: true }, beside: 'log' };
-  expect(firstViews(opening)).toEqual(['ring', 'log']);
-  expect(toggled([], 'chart', opening, true)).toEqual(['ring', 'chart']);
-  expect(toggled(['ring', 'chart'], 'chart', opening, true)).toEqual([]);
+  expect(defaultViews(opening)).toEqual(['ring', 'log']);
+  expect(toggleView([], 'chart', opening, true)).toEqual(['ring', 'chart']);
+  expect(toggleView(['ring', 'chart'], 'chart', opening, true)).toEqual([]);
 });

@@ -4,10 +4,10 @@ import type { Opening } from '../../scenario/types';
 export const TOPOLOGY = 'topology';
 
 /** The views that compare runs. Every lab has them as soon as the user needs them. */
-export const COMPARING: readonly string[] = ['twin', 'comparison', 'sweep'];
+export const COMPARISON_VIEWS: readonly string[] = ['twin', 'comparison', 'sweep'];
 
 /** The views of the default layout, from left to right. */
-export function firstViews({ view, beside = TOPOLOGY }: Opening): string[] {
+export function defaultViews({ view, beside = TOPOLOGY }: Opening): string[] {
   if (!view) return [TOPOLOGY];
   if (view.share === 1) return [view.id];
   return view.isLeft ? [view.id, beside] : [beside, view.id];
@@ -15,7 +15,7 @@ export function firstViews({ view, beside = TOPOLOGY }: Opening): string[] {
 
 /** The views that show something that the default layout lacks. */
 export function otherViews(all: readonly string[], opening: Opening): string[] {
-  const first = firstViews(opening);
+  const first = defaultViews(opening);
   return all.filter((id) => !first.includes(id) || (id === TOPOLOGY && opening.cards !== undefined));
 }
 
@@ -32,14 +32,19 @@ export function knownViews(chosen: readonly string[], all: readonly string[]): s
  * The chosen views after a click on the name of one. An empty list means the default layout.
  * @param fitsTwo two views fit side by side
  */
-export function toggled(chosen: readonly string[], id: string, opening: Opening, isRoomy: boolean): string[] {
+export function toggleView(
+  chosen: readonly string[],
+  id: string,
+  opening: Opening,
+  fitsTwo: boolean,
+): string[] {
   const { view, beside } = opening;
   const main = view && (view.share > 0.5 || beside !== undefined) ? view.id : TOPOLOGY;
   if (chosen.includes(id)) {
     const rest = chosen.filter((one) => one !== id);
     return rest[0] === main ? [] : rest;
   }
-  if (!isRoomy && id === TOPOLOGY && !opening.view && !opening.cards) return [];
-  if (!isRoomy || (chosen.length === 0 && id === TOPOLOGY)) return [id];
+  if (!fitsTwo && id === TOPOLOGY && !opening.view && !opening.cards) return [];
+  if (!fitsTwo || (chosen.length === 0 && id === TOPOLOGY)) return [id];
   return [chosen[0] ?? (id === 'twin' ? TOPOLOGY : main), id];
 }

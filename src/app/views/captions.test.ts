@@ -4,10 +4,10 @@ import { loadLesson } from '../../labs/lessons';
 import { openLab } from '../../labs/testing/open-lab';
 import type { Transactions } from '../../nodes/commit/view';
 import type { Board, BoardRow } from '../../nodes/serving/view';
-import { play } from '../../run/lesson/play';
-import { glanceAt } from '../../run/cards/summaries';
+import { playLessonRun } from '../../run/lesson/play';
+import { snapshotNode } from '../../run/cards/summaries';
 import { viewOfDetails } from '../../run/cards/details';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import type { Session } from '../../run/session';
 import { lessonStepsOf } from '../../scenario/lesson';
 import { builtIn, loadDetails } from '../../scenario/parts';
@@ -18,11 +18,11 @@ const PRESSES = [10.39, 11.72, 12.7, 14.05, 16.31].map((atSec, i) => ({ seed: 5 
 /** What `look` sees at even steps of a lesson step, and at its end, for each press. */
 async function seenIn<T>(id: string, lessonStep: number, look: (session: Session) => T, everyUs = 100_000) {
   const [{ lab }, lesson] = await Promise.all([openLab(id), loadLesson(id)]);
-  if (!lesson) throw new Error(`${id} has no beats.`);
+  if (!lesson) throw new Error(`${id} has no lesson.`);
   await loadDetails(lab.scenario.nodes.map(({ kind }) => kind));
   const runs = PRESSES.map((press) => {
     const seen: T[] = [];
-    play(builtIn, lab, lessonStepsOf(lesson)[lessonStep].now, press, {
+    playLessonRun(builtIn, lab, lessonStepsOf(lesson)[lessonStep].now, press, {
       watch: (session, us) => {
         if (us !== null && us % everyUs === 0) seen.push(look(session));
       },
@@ -32,13 +32,15 @@ async function seenIn<T>(id: string, lessonStep: number, look: (session: Session
   return { all: runs.flat(), ends: runs.flatMap((seen) => seen.slice(-1)) };
 }
 
-const marksOf = (session: Session) => viewOf(session).picture<Board>('board');
+const marksOf = (session: Session) => runViewOf(session).picture<Board>('board');
 const countOf = ({ marks }: BoardRow, letters: RegExp): number => marks.at(-1)?.match(letters)?.length ?? 0;
 
 describe('two-phase commit', () => {
   const tripsOf = ({ sim }: Session) =>
     boardOf(
-      sim.world.nodes.map((node) => glanceAt<Transactions>(sim, node, { name: 'transactions', ask: null })),
+      sim.world.nodes.map((node) =>
+        snapshotNode<Transactions>(sim, node, { name: 'transactions', ask: null }),
+      ),
     );
 
   it('a trip that the databases ended among themselves is told as they ended it', async () => {

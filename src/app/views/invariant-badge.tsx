@@ -1,9 +1,9 @@
 import { CircleAlert } from 'lucide-react';
 import { formatSince } from '../../ui/format';
-import { alarmsOf } from '../state/lesson/alarms';
-import { lessonStepOn, lessonFor } from '../state/lesson/store';
-import { awaitsGuess, useGuide } from '../state/guide';
-import { pointing } from '../state/pointed';
+import { violationsToShow } from '../state/lesson/violations';
+import { currentLessonStep, lessonFor } from '../state/lesson/store';
+import { awaitsPrediction, useGuide } from '../state/guide';
+import { hoverHandlers } from '../state/pointed';
 import { MenuButton } from '../state/loading/menus';
 import { controller } from '../state/run/controller';
 import { NONE, notify, useLab } from '../state/run/store';
@@ -31,12 +31,12 @@ export function InvariantBadge() {
   const known = useLab((state) => state.opened?.invariants) ?? NONE;
   const lesson = useLab(lessonFor);
   const step = useLab((state) => {
-    const staged = lessonStepOn(state);
+    const staged = currentLessonStep(state);
     return staged && state.position.us <= staged.toldUs ? staged.index : null;
   });
   const standings = useLab((state) => state.invariants);
-  const broken = alarmsOf(standings, lesson, step);
-  const isSecret = useGuide(awaitsGuess);
+  const broken = violationsToShow(standings, lesson, step);
+  const isSecret = useGuide(awaitsPrediction);
   const main = broken.at(0);
   if (!main || isSecret) return null;
   const titleOf = (id: string): string => known.find((one) => one.id === id)?.title ?? id;
@@ -49,7 +49,7 @@ export function InvariantBadge() {
         className={styles.badge}
         title={`${titleOf(main.id)}: ${main.says} Click to see how it broke.`}
         onClick={() => void showBreak(main)}
-        {...pointing({ event: main.brokenAtEvent })}
+        {...hoverHandlers({ event: main.brokenAtEvent })}
       >
         {mark}{' '}
         <span>

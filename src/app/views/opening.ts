@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import type { Opening } from '../../scenario/types';
 import { useLesson } from '../state/lesson/store';
 import { useGuide } from '../state/guide';
-import { openFaults } from '../state/run/open-clips';
+import { activeFaults } from '../state/run/active-faults';
 import { useLab } from '../state/run/store';
 import { useShownCards } from '../state/open-views';
 
@@ -18,7 +18,7 @@ export function useOpeningCards(opening: Opening | null): readonly string[] | nu
   const isOutside = useLab((state) => {
     const { selection, opened } = state;
     if (!cards || opening?.view) return false;
-    const hit = isLed || isGuided ? [] : openFaults(state).map(({ input }) => input.target);
+    const hit = isLed || isGuided ? [] : activeFaults(state).map(({ input }) => input.target);
     const ids = selection?.kind === 'node' ? [selection.id, ...hit] : hit;
     return (opened?.nodes ?? []).some(
       ({ id, group }) => ids.includes(id) && !cards.includes(id) && !cards.includes(group),

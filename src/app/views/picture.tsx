@@ -6,7 +6,7 @@ import { Separator } from '../../ui/panels';
 import type { Size } from '../../ui/use-size';
 import { Canvas } from '../diagram/canvas/canvas';
 import { GOOD_HEIGHT } from '../state/embed-height';
-import { Guard } from '../state/loading/guard';
+import { ErrorGuard } from '../state/loading/guard';
 import { useLab } from '../state/run/store';
 import { TOPOLOGY } from '../state/view-choice';
 import styles from './picture.module.css';
@@ -62,9 +62,9 @@ export function Picture({ open, opening, cards, width, isResizable, className, c
               style={{ flex: isStacked ? 'none' : `${shareOf(id, opening)} 1 0px`, maxWidth }}
             >
               {id === TOPOLOGY && (
-                <Guard what="The topology">
+                <ErrorGuard what="The topology">
                   <Canvas cards={cards} opens={{ opening }} onPlaced={onPlaced} {...canvas} />
-                </Guard>
+                </ErrorGuard>
               )}
               {View && isOpen && <View />}
             </div>

@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import type { Transactions } from '../../nodes/commit/view';
 import type { Board, Clash } from '../../nodes/serving/view';
-import { glanceAt } from '../../run/cards/summaries';
-import { viewOf } from '../../run/metrics/view';
+import { snapshotNode } from '../../run/cards/summaries';
+import { runViewOf } from '../../run/metrics/view';
 import type { Session } from '../../run/session';
 import { pausedStep, pressesOf } from '../diagram/widgets/testing/steps';
 import { feedMarks } from './board/feed';
@@ -14,7 +14,9 @@ import { answerOf, roundsOf, tripOf } from './transactions/trip';
 const PRESSES = pressesOf(7);
 
 const clashesOf = ({ sim }: Session) =>
-  sim.world.nodes.flatMap((node) => glanceAt<Clash>(sim, node, { name: 'clash', ask: null }).picture ?? []);
+  sim.world.nodes.flatMap(
+    (node) => snapshotNode<Clash>(sim, node, { name: 'clash', ask: null }).picture ?? [],
+  );
 
 it.each([...PRESSES, { seed: 7, atSec: 0.8 }])(
   'Raft: two clients are told different writes for one place, %o',
@@ -29,7 +31,7 @@ it.each([...PRESSES, { seed: 7, atSec: 0.8 }])(
 it.each(PRESSES)('Zab: the follower has as many wrong entries as the chart counts, %o', async (press) => {
   const { session } = await pausedStep('zab', 2, press);
   const [{ skipped }] = clashesOf(session);
-  expect(skipped?.count).toBe(viewOf(session).count('conflicts'));
+  expect(skipped?.count).toBe(runViewOf(session).count('conflicts'));
   expect(skipped?.early).not.toBe(skipped?.late);
 });
 
@@ -40,7 +42,7 @@ it.each(PRESSES)(
       [0, 1, 2].map(async (index) => {
         const { sim } = (await pausedStep('two-phase-commit', index, press)).session;
         const ask = { name: 'transactions', ask: null } as const;
-        const board = boardOf(sim.world.nodes.map((node) => glanceAt<Transactions>(sim, node, ask)));
+        const board = boardOf(sim.world.nodes.map((node) => snapshotNode<Transactions>(sim, node, ask)));
         const trip = board && tripOf(board);
         if (!board || !trip) throw new Error('No trip is shown.');
         const rounds = roundsOf(board, trip);
@@ -72,7 +74,7 @@ it.each(PRESSES)(
       [0, 1],
       [2, 2],
     ]) {
-      const { rows } = viewOf((await pausedStep('pbft', index, press)).session).picture<Board>('board');
+      const { rows } = runViewOf((await pausedStep('pbft', index, press)).session).picture<Board>('board');
       const committed = rows.filter(({ edge }) => edge?.text === 'committed');
       expect(committed.filter(({ remark }) => remark === 'rival')).toHaveLength(winners);
       for (const { marks, needs } of committed.flatMap(({ rounds = [] }) => rounds))
@@ -85,7 +87,7 @@ it.each(PRESSES)(
   'Paxos: an arrow leads from the answers to the new leader into its proposal, %o',
   async (press) => {
     for (const index of [0, 2]) {
-      const { frame, rows } = viewOf((await pausedStep('paxos', index, press)).session).picture<Board>(
+      const { frame, rows } = runViewOf((await pausedStep('paxos', index, press)).session).picture<Board>(
         'board',
       );
       if (!frame) throw new Error('The board has no frame.');

@@ -1,14 +1,21 @@
 /** The views that a lab has, and those that are visible now: the choice of the user, else the lab's first picture. */
 import { useEffect } from 'react';
 import type { Opening } from '../../scenario/types';
-import { useLessonStepOpening } from '../state/lesson/picture';
+import { useLessonLayout } from '../state/lesson/layout';
 import { isStepped, useGuide } from '../state/guide';
 import { OpenedDetail, Wires } from '../diagram/detail/parts';
 import { usePrefs } from '../state/storage/prefs';
 import { NONE, useLab } from '../state/run/store';
 import { useMedia } from '../../ui/use-media';
-import { COMPARING, firstViews, knownViews, otherViews, toggled, TOPOLOGY } from '../state/view-choice';
-import { chooseViews, ROOMY, useOpenViews } from '../state/open-views';
+import {
+  COMPARISON_VIEWS,
+  defaultViews,
+  knownViews,
+  otherViews,
+  toggleView,
+  TOPOLOGY,
+} from '../state/view-choice';
+import { chooseViews, FITS_TWO_VIEWS, useOpenViews } from '../state/open-views';
 import { VIEWS } from './views';
 
 export interface OpenViews {
@@ -27,25 +34,25 @@ export function useShownViews(): OpenViews {
   const lab = useLab((state) => state.lab);
   const labId = useLab((state) => state.labId);
   const pinned = useLab((state) => state.baseline !== null);
-  const roomy = useMedia(ROOMY);
+  const roomy = useMedia(FITS_TWO_VIEWS);
   const chosen = useOpenViews();
   const stored = usePrefs((prefs) => prefs.views[labId]);
   const wanted = chosen.labId === labId ? chosen.open : (stored ?? NONE);
   const all = [
     TOPOLOGY,
     ...(lab?.views ?? []).filter((id) => VIEWS[id]),
-    ...COMPARING.filter((id) => wanted.includes(id) || (pinned && id !== 'sweep')),
+    ...COMPARISON_VIEWS.filter((id) => wanted.includes(id) || (pinned && id !== 'sweep')),
   ];
   const mine = knownViews(wanted, all).slice(0, roomy ? 2 : 1);
   const hasStep = useLab((state) => state.step !== null);
   const isStepping = useGuide(isStepped) || hasStep;
-  const [ofLesson, isGuided] = [useLessonStepOpening(), useGuide(({ guide }) => guide !== null)];
+  const [ofLesson, isGuided] = [useLessonLayout(), useGuide(({ guide }) => guide !== null)];
   const ofStop = useGuide(({ guide, index }) => guide?.stops[index]?.look?.picture);
   const own = (isGuided ? ofStop : ofLesson) ?? lab?.opening;
   const first = (isStepping ? lab?.stepping : undefined) ?? own ?? {};
   const isFirst = mine.length === 0;
   // The code of the first picture loads while the run opens.
-  const firstIds = firstViews(first).join(' ');
+  const firstIds = defaultViews(first).join(' ');
   const hasOpened = first.opened !== undefined;
   useEffect(() => {
     for (const id of firstIds.split(' ')) void VIEWS[id]?.preload();
@@ -54,10 +61,10 @@ export function useShownViews(): OpenViews {
   return {
     all,
     others: otherViews(all, first),
-    open: isFirst ? firstViews(first) : mine,
+    open: isFirst ? defaultViews(first) : mine,
     opening: isFirst ? first : null,
     toggle: (id) => {
-      const next = toggled(mine, id, first, roomy);
+      const next = toggleView(mine, id, first, roomy);
       chooseViews(
         labId,
         all.filter((one) => next.includes(one)),

@@ -5,12 +5,12 @@ import { ChosenMessage } from '../diagram/canvas/letter';
 import { Legend } from '../diagram/canvas/legend';
 import { QuietButtons } from '../diagram/canvas/quiet-buttons';
 import { Upcoming } from '../diagram/canvas/upcoming';
-import { Missing } from '../state/loading/missing';
-import { part } from '../state/loading/part';
+import { LoadError } from '../state/loading/missing';
+import { lazyComponent } from '../state/loading/lazy-component';
 import { useLab } from '../state/run/store';
 import { useSize } from '../../ui/use-size';
 import { useShare } from '../state/share';
-import { WIDE } from '../state/sheet';
+import { WIDE_SCREEN } from '../state/sheet';
 import { useMedia } from '../../ui/use-media';
 import { useOpeningCards } from './opening';
 import { Picture } from './picture';
@@ -19,9 +19,13 @@ import { ViewButtons } from './view-buttons';
 import { useShownViews } from './use-shown-views';
 import styles from './view-area.module.css';
 
-const RunCaption = part('The name of the run', async () => (await import('./twin/run-caption')).RunCaption, {
-  waiting: null,
-});
+const RunCaption = lazyComponent(
+  'The name of the run',
+  async () => (await import('./twin/run-caption')).RunCaption,
+  {
+    waiting: null,
+  },
+);
 
 interface ViewAreaProps {
   tools: ReactNode;
@@ -33,7 +37,7 @@ interface ViewAreaProps {
 export function ViewArea({ tools, Settings }: ViewAreaProps) {
   const missing = useLab((state) => state.missing);
   const awaitsGuide = useShare((share) => share.awaitsGuide);
-  const wide = useMedia(WIDE);
+  const wide = useMedia(WIDE_SCREEN);
   const bar = useRef<HTMLDivElement>(null);
   const barSize = useSize(bar);
   const views = useShownViews();
@@ -42,7 +46,7 @@ export function ViewArea({ tools, Settings }: ViewAreaProps) {
   if (missing) {
     return (
       <main className={styles.missing}>
-        <Missing {...missing} />
+        <LoadError {...missing} />
       </main>
     );
   }

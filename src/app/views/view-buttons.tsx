@@ -1,7 +1,7 @@
 import { ArrowLeft, ChevronDown } from 'lucide-react';
 import type { MenuItem } from '../../ui/menu';
 import { MenuButton } from '../state/loading/menus';
-import { COMPARING } from '../state/view-choice';
+import { COMPARISON_VIEWS } from '../state/view-choice';
 import type { OpenViews } from './use-shown-views';
 import { viewTitle } from './views';
 import styles from './view-area.module.css';
@@ -11,7 +11,7 @@ const MOST_NAMES = 2;
 
 /** The other views of the lab, and the way back to its first picture. */
 export function ViewButtons({ all, others, open, opening, toggle, showFirst }: OpenViews) {
-  const isOwn = (id: string): boolean => !COMPARING.includes(id);
+  const isOwn = (id: string): boolean => !COMPARISON_VIEWS.includes(id);
   const offered = opening ? others : all;
   const folded = others.filter(isOwn).length > MOST_NAMES ? offered.filter(isOwn) : [];
   const itemOf = (id: string): MenuItem => ({

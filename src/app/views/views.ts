@@ -3,7 +3,7 @@
  * exports `View`, and is loaded when it is opened.
  */
 import type { ComponentType } from 'react';
-import { part, type Part } from '../state/loading/part';
+import { lazyComponent, type LazyComponent } from '../state/loading/lazy-component';
 
 const modules = import.meta.glob<ComponentType<object>>('./*/index.tsx', { import: 'View' });
 
@@ -20,9 +20,9 @@ export function viewTitle(id: string): string {
 }
 
 /** The components of views by id; undefined when a view does not exist. */
-export const VIEWS: Readonly<Record<string, Part<object> | undefined>> = Object.fromEntries(
+export const VIEWS: Readonly<Record<string, LazyComponent<object> | undefined>> = Object.fromEntries(
   Object.entries(modules).map(([path, load]) => {
     const id = path.split('/')[1] ?? path;
-    return [id, part(`The view “${viewTitle(id)}”`, load)];
+    return [id, lazyComponent(`The view “${viewTitle(id)}”`, load)];
   }),
 );

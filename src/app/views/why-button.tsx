@@ -1,4 +1,4 @@
-import type { WhyAsk } from '../../protocol/messages';
+import type { WhyQuery } from '../../protocol/messages';
 import { Button } from '../../ui/button';
 import { replayRequest } from '../state/why/ask-why';
 import { showChain } from '../state/why/store';
@@ -11,7 +11,7 @@ export function WhyButton({
   tabIndex,
   refusal,
 }: {
-  ask: WhyAsk;
+  ask: WhyQuery;
   /** The subject of the question, for screen readers. */
   about: string;
   className?: string;

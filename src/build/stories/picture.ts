@@ -1,8 +1,8 @@
 /** The picture of a run at its playhead, drawn without a browser. */
 import { drawMarks, type Tokens } from '../../app/diagram/widgets/paint';
 import { stillOf, type Moment, type Still } from '../../app/features/export/still';
-import { standings } from '../../kernel/invariant';
-import { givesPicture, glanceAt, viewOfSummary } from '../../run/cards/summaries';
+import { invariantStatuses } from '../../kernel/invariant';
+import { providesView, snapshotNode, viewOfSummary } from '../../run/cards/summaries';
 import { clipsOf } from '../../run/history/log';
 import type { Session } from '../../run/session';
 import type { StepGrid } from '../../scenario/signals';
@@ -10,7 +10,7 @@ import type { Lab } from '../../scenario/types';
 import type { Pen } from '../../ui/pen';
 import { packLinks, packMessages } from '../../worker/frame';
 import { detailsOf } from '../../worker/details';
-import { openedOf } from '../../worker/opened';
+import { describeRun } from '../../worker/opened';
 
 export const ROOMS = {
   wide: { width: 880, height: 420, isPhone: false },
@@ -28,16 +28,17 @@ function momentOf(lab: Lab, session: Session, step?: StepGrid): Moment {
   return {
     lab,
     position,
-    opened: openedOf(model, []),
+    opened: describeRun(model, []),
     detailsOf: (cards) => detailsOf(session, { cards, names: lab.names ?? {} }, () => undefined),
     summaries: sim.world.nodes.map((node) => viewOfSummary(sim, node, nowUs, step)),
     clips: clipsOf(session.branch.inputs, session.marks),
     traffic: { position, links: packLinks(sim), ...packMessages(sim, nowUs, 0) },
     pictures: (name, ask) =>
       sim.world.nodes
-        .filter((node) => givesPicture(sim.kindOf(node), name))
-        .map((node) => glanceAt(sim, node, { name, ask })),
-    invariantView: (name) => standings(sim).find(({ shows }) => shows?.name === name)?.shows?.picture ?? null,
+        .filter((node) => providesView(sim.kindOf(node), name))
+        .map((node) => snapshotNode(sim, node, { name, ask })),
+    invariantView: (name) =>
+      invariantStatuses(sim).find(({ shows }) => shows?.name === name)?.shows?.picture ?? null,
   };
 }
 

@@ -14,9 +14,9 @@ import { drawMarks } from '../../app/diagram/widgets/paint';
 import { marksOf } from '../../app/features/outage/marks';
 import { viewOfSummary } from '../../run/cards/summaries';
 import { clipsOf } from '../../run/history/log';
-import { rowData } from '../../run/metrics/row';
-import { ghostOf } from '../../worker/lesson';
-import { openedOf } from '../../worker/opened';
+import { chartRowData } from '../../run/metrics/row';
+import { comparisonRunOf } from '../../worker/lesson';
+import { describeRun } from '../../worker/opened';
 import type { StepRun } from './steps-runs';
 import type { Drawing } from './steps-svg';
 
@@ -32,7 +32,7 @@ const LESSON_WEIGHT = 1.55;
 
 export function rowOfStep({ lab, session, of }: StepRun): Row {
   const { playheadUs, model, branch, marks, sim } = session;
-  const opened = openedOf(model, []);
+  const opened = describeRun(model, []);
   const isStop = 'guide' in of;
   const subject = isStop ? subjectOf(lab, null, null) : subjectOf(lab, of.lesson, of.staged);
   const charts = isStop ? { id: of.guide.stops[of.index].look?.chart ?? '' } : 'row';
@@ -44,14 +44,14 @@ export function rowOfStep({ lab, session, of }: StepRun): Row {
   const { step } = subject;
   const other = step?.firstRun && {
     name: step.firstRun.names.before,
-    data: rowData(
-      ghostOf(session, step.firstRun.ask, () => undefined),
+    data: chartRowData(
+      comparisonRunOf(session, step.firstRun.ask, () => undefined),
       firstRunAsk(ask, step),
     ),
     isFirstRun: true,
   };
   return rowOf({
-    ...{ ...setting, range, marks, data: rowData(session, ask), other: other ?? undefined },
+    ...{ ...setting, range, marks, data: chartRowData(session, ask), other: other ?? undefined },
     clips: isStop ? namedClips(clips, marksOf(of.guide, branch.inputs, false)) : titledClips(clips, opened),
     absent: new Set(summaries.flatMap(({ id, life }) => (life === 'absent' ? id : []))),
   });

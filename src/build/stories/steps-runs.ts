@@ -1,13 +1,13 @@
 /** The steps of a lab or an outage as runs, each with the sentence that the page says there and a link to it. */
 import { withKeyNames } from '../../app/features/narration/key-names';
-import { lessonStepSentence } from '../../app/state/lesson/line';
+import { lessonStepSentence } from '../../app/state/lesson/narration';
 import type { Input } from '../../kernel/input';
 import { US_PER_S } from '../../kernel/time';
 import { loadLesson } from '../../labs/lessons';
 import { loadGuide } from '../../labs/guides';
 import { labEntries, loadLab } from '../../labs/index';
-import { runsOf, stageLessonStep, type StagedLessonStep } from '../../run/lesson/stage';
-import { holds } from '../../run/grading/facts';
+import { createStepRunner, stageLessonStep, type StagedLessonStep } from '../../run/lesson/stage';
+import { factHolds } from '../../run/grading/facts';
 import { createLog } from '../../run/history/log';
 import { textOf } from '../../run/narration/parts';
 import { Session, type RunSpec } from '../../run/session';
@@ -58,7 +58,7 @@ export async function* runsOfLesson(id: string, lab: Lab, lesson: Lesson | null)
   const pastWith = (knobs: KnobValues): Session => {
     const key = JSON.stringify(knobs);
     const past = pasts.get(key) ?? runTo({ ...setup, knobs }, [], pressUs);
-    if (!pasts.has(key)) past.remember();
+    if (!pasts.has(key)) past.saveCheckpoint();
     pasts.set(key, past);
     return past;
   };
@@ -78,7 +78,7 @@ export async function* runsOfLesson(id: string, lab: Lab, lesson: Lesson | null)
   if (!lesson) return;
   for (const [index, lessonStep] of lessonStepsOf(lesson).entries()) {
     const [ask, past] = [{ lesson, index, press }, pastWith(lessonStep.now.knobs)];
-    runsOf(pastWith(lessonStep.before.knobs), ask, () => undefined)('before');
+    createStepRunner(pastWith(lessonStep.before.knobs), ask, () => undefined)('before');
     const staged = stageLessonStep(past, ask, () => undefined);
     const line = lessonStepSentence(lesson, staged, staged.toldUs);
     if (!staged.held || !line)
@@ -114,13 +114,13 @@ export async function* runsOfStops(id: string, lab: Lab, guide: Guide): AsyncGen
   for (const [index, stop] of guide.stops.entries()) {
     const { inputs, ...setup } = stopSetup(lab, guide, index);
     const session = runTo(setup, inputs, stopUs(stop));
-    if (!(stop.shows ?? []).every((fact) => holds(session, fact)))
+    if (!(stop.shows ?? []).every((fact) => factHolds(session, fact)))
       throw new Error(`The run does not bear out stop ${index + 1} of src/labs/${id}/guide.ts.`);
     const asked = index > 0 ? guide.stops[index - 1].question : undefined;
     yield {
       title: stop.clock ?? '',
       says: stop.caption,
-      answer: asked?.answers.find(({ when }) => when.every((fact) => holds(session, fact)))?.text,
+      answer: asked?.answers.find(({ when }) => when.every((fact) => factHolds(session, fact)))?.text,
       href: await linkTo(id, session),
       lab: { ...lab, opening: stop.look?.picture ?? lab.opening },
       session,

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { US_PER_S } from '../../kernel/time';
 import { part, runSystem, systemOf, team } from '../../labs/testing/own-system';
 import { createLog } from '../../run/history/log';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import { Session } from '../../run/session';
 import { builtIn } from '../../scenario/parts';
 import { checkScenario } from '../../scenario/schema';
@@ -36,7 +36,7 @@ function arrivals(scenario: Scenario): (node: string) => number {
     { clockMs: () => 0 },
   );
   session.advance(3 * US_PER_S);
-  return (node) => viewOf(session).count(`${node}.requests.completed`);
+  return (node) => runViewOf(session).count(`${node}.requests.completed`);
 }
 
 const SHOP = `graph TD

@@ -1,5 +1,5 @@
 import type { Edit } from '../../builder/settle';
-import { finish } from '../../run/grading/walk';
+import { runToCompletion } from '../../run/grading/run-guide';
 import { builtIn } from '../../scenario/parts';
 import type { Scenario } from '../../scenario/types';
 import { admit } from '../admit';
@@ -30,6 +30,8 @@ export async function judged(
 ): Promise<ChallengeVerdict> {
   const admitted = admit(builtIn, challenge, design);
   const jury = new Jury(challenge, admitted, seeds);
-  await jury.work((seed) => Promise.resolve(finish(trierOf(builtIn, { challenge, ...admitted })(seed))));
+  await jury.work((seed) =>
+    Promise.resolve(runToCompletion(trierOf(builtIn, { challenge, ...admitted })(seed))),
+  );
   return jury.verdict();
 }

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { costOf } from '../../builder/cost';
 import { breachOf } from '../../builder/limits';
 import { finished, pick } from '../../builder/testing/random';
-import { finish } from '../../run/grading/walk';
+import { runToCompletion } from '../../run/grading/run-guide';
 import { builtIn as kinds } from '../../scenario/parts';
 import type { Scenario } from '../../scenario/types';
 import { admit } from '../admit';
@@ -29,7 +29,9 @@ export interface Played {
 }
 
 function play(challenge: Challenge, design: Scenario): Played {
-  const runs = finish(trierOf(kinds, { challenge, scenario: design }, (run) => !holdsIn(challenge, run))(1));
+  const runs = runToCompletion(
+    trierOf(kinds, { challenge, scenario: design }, (run) => !holdsIn(challenge, run))(1),
+  );
   const gaps = runs
     .flatMap(({ figures }) => figures)
     .map(({ target, value, miss }) => {

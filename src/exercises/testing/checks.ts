@@ -1,5 +1,5 @@
 /** Checks in the thread of a test. */
-import { explainCases } from '../../run/cases';
+import { installFailureHelpers } from '../../run/failure-helpers';
 import { builtIn, loadParts } from '../../scenario/parts';
 import type { Program } from '../../scenario/types';
 import { check } from '../check';
@@ -8,7 +8,7 @@ import { runnerOf } from '../runner';
 import { INVARIANTS, scenarioOf } from '../scenario';
 import type { Checking, CheckOptions } from '../types';
 
-explainCases();
+installFailureHelpers();
 
 export function exerciseNamed(id: string): Exercise {
   const exercise = exerciseOf(id);

@@ -4,7 +4,7 @@ import type { Input } from '../input';
 import type { CallEnd, Message, Status } from '../message';
 import { definePolicy, PASS, type AnyPolicyKind, type PolicyKind, type PolicyStage } from '../policy';
 import type { Simulation } from '../simulation';
-import { MS, plannedKind, tinyKind, tinyLink, tinyRun, type Moment } from './tiny';
+import { MS, plannedKind, tinyKind, tinyLink, tinyRun, type PlannedAction } from './tiny';
 
 /** What the callee does: it works for `tookMs`, then responds with the status `ends`. */
 export interface Task {
@@ -15,7 +15,11 @@ export interface Task {
 }
 
 /** A policy that logs every call of its `before` and `after` to `notes`. */
-export function scripted(id: PolicyStage, notes: string[], parts: Partial<PolicyKind> = {}): AnyPolicyKind {
+export function scriptedPolicy(
+  id: PolicyStage,
+  notes: string[],
+  parts: Partial<PolicyKind> = {},
+): AnyPolicyKind {
   return definePolicy({
     title: id,
     params: {},
@@ -35,7 +39,7 @@ export function scripted(id: PolicyStage, notes: string[], parts: Partial<Policy
 }
 
 /** The result of a run, as lines of text: the calls' outcomes, what the callee received, and the policies' log. */
-export interface Calling {
+export interface CallsResult {
   sim: Simulation;
   outcomes: string[];
   received: string[];
@@ -68,27 +72,27 @@ export function call(ctx: Context, task: Task): number {
   return ctx.call('b', 'request', { ...task }, { policies: 'key', data: task.ends });
 }
 
-const words = (ctx: Context, end: CallEnd): string => {
+const describeOutcome = (ctx: Context, end: CallEnd): string => {
   const by = end.by === '' ? '' : ` by ${end.by}`;
   return `${ctx.nowUs / MS} ${end.status}${by} after ${end.attempts} in ${(ctx.nowUs - end.startedAtUs) / MS}`;
 };
 
 /** Runs a plan on the caller `a`. Each direction of its link to the callee `b` takes 1 ms. */
 export function runCalls(
-  plan: readonly Moment[],
-  make: (notes: string[]) => readonly AnyPolicyKind[] = () => [],
-  more: {
+  plan: readonly PlannedAction[],
+  makePolicies: (notes: string[]) => readonly AnyPolicyKind[] = () => [],
+  options: {
     inputs?: readonly Input[];
     untilMs?: number;
     uses?: readonly PolicyStage[];
     onOutcome?: (ctx: Context, end: CallEnd) => void;
   } = {},
-): Calling {
+): CallsResult {
   const outcomes: string[] = [];
   const received: string[] = [];
   const notes: string[] = [];
-  const policies = make(notes);
-  const ids = more.uses ?? policies.map(({ id }) => id);
+  const policies = makePolicies(notes);
+  const ids = options.uses ?? policies.map(({ id }) => id);
   const caller = plannedKind(plan, {
     boot: (ctx) => {
       ctx.usePolicies(
@@ -98,12 +102,12 @@ export function runCalls(
       return {};
     },
     onOutcome: (ctx, _state, end) => {
-      outcomes.push(words(ctx, end));
-      more.onOutcome?.(ctx, end);
+      outcomes.push(describeOutcome(ctx, end));
+      options.onOutcome?.(ctx, end);
     },
   });
   const links = [tinyLink('a', 'b', { latencyMs: 1 }), tinyLink('b', 'a', { latencyMs: 1 })];
   const parts = { nodes: { a: caller, b: callee(received) }, links, policies };
-  const { sim } = tinyRun(parts, more.inputs ?? [], more.untilMs ?? 1_000);
+  const { sim } = tinyRun(parts, options.inputs ?? [], options.untilMs ?? 1_000);
   return { sim, outcomes, received, notes };
 }

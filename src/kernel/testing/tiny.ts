@@ -28,11 +28,11 @@ export function tinyKind<P extends ParamSpecs, S>(parts: Partial<NodeKind<P, S>>
 }
 
 /** An action of a node at a time after its start, in milliseconds of its own clock. */
-export type Moment<S = unknown> = readonly [atMs: number, act: (ctx: Context, state: S) => void];
+export type PlannedAction<S = unknown> = readonly [atMs: number, act: (ctx: Context, state: S) => void];
 
 /** A node kind that follows a plan. Timers with other names go to the kind's own `onTimer`. */
 export function plannedKind<S>(
-  plan: readonly Moment<S>[],
+  plan: readonly PlannedAction<S>[],
   parts: Partial<NodeKind<ParamSpecs, S>> = {},
 ): AnyNodeKind {
   const boot = parts.boot ?? (() => ({}) as S);
@@ -53,7 +53,7 @@ export function plannedKind<S>(
 export function tinyLink(
   from: string,
   to: string,
-  { latencyMs = 0, ...nature }: Partial<ModelLink> & { latencyMs?: number } = {},
+  { latencyMs = 0, ...overrides }: Partial<ModelLink> & { latencyMs?: number } = {},
 ): ModelLink {
   return {
     from,
@@ -65,13 +65,13 @@ export function tinyLink(
     reorderWindowUs: 0,
     bytesPerSec: Infinity,
     ordered: true,
-    ...nature,
+    ...overrides,
   };
 }
 
 /** Links both ways between all of these nodes. */
-export function mesh(ids: readonly string[], nature: Parameters<typeof tinyLink>[2] = {}): ModelLink[] {
-  return ids.flatMap((from) => ids.filter((to) => to !== from).map((to) => tinyLink(from, to, nature)));
+export function mesh(ids: readonly string[], overrides: Parameters<typeof tinyLink>[2] = {}): ModelLink[] {
+  return ids.flatMap((from) => ids.filter((to) => to !== from).map((to) => tinyLink(from, to, overrides)));
 }
 
 export interface TinyParts {

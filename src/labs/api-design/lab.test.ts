@@ -11,9 +11,9 @@ import type { Exchanges, Matrix } from '../../nodes/serving/view';
 import { peek } from '../../patterns/cache/index';
 import type { HttpResponse } from '../../patterns/edge/index';
 import { contentOf } from '../../patterns/http-api/index';
-import { glanceAt } from '../../run/cards/summaries';
+import { snapshotNode } from '../../run/cards/summaries';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
@@ -60,7 +60,7 @@ describe('pages', () => {
   /** One walk of ten pages, with some requests after its third page. */
   function walkWith(requests: readonly string[], knobs: KnobValues): Walks['picture'] {
     const inputs = requests.map((text, i) => `${700 + 10 * i}ms do supplier send ${text}`);
-    return viewOf(runFor(lab, 3.5, { knobs: { ...ONLY_EXPORTER, ...knobs }, inputs })).picture<Walks>(
+    return runViewOf(runFor(lab, 3.5, { knobs: { ...ONLY_EXPORTER, ...knobs }, inputs })).picture<Walks>(
       'walks',
     );
   }
@@ -111,7 +111,7 @@ describe('a failure', () => {
     ['problem', true],
   ])('in the form %s is seen by breaker, retries, cache and error chart: %s', (errors, isSeen) => {
     const setup = { knobs: { 'api.errors': errors }, inputs: ['3s crash db'] };
-    const run = viewOf(runFor(lab, 9, setup));
+    const run = runViewOf(runFor(lab, 9, setup));
     const changes = changesOf(traced(lab, 9, setup.knobs, setup.inputs), 'api/circuit-breaker');
     expect(run.count('api.failuresAs200') + run.count('api.failuresAs503')).toBeGreaterThan(30);
     expect({
@@ -124,10 +124,13 @@ describe('a failure', () => {
 
   it('as 200 stays in the cache after db is back, and the table shows it', () => {
     const session = runFor(lab, 9, { knobs: { 'api.maxAgeSec': 10 }, inputs: ['0s..3s crash db'] });
-    expect(viewOf(session).count('api.failuresAs200', 4)).toBe(0);
-    expect(viewOf(session).count('shoppers.failuresFromCache', 4)).toBeGreaterThan(10);
-    const { picture } = glanceAt<Matrix>(session.sim, nodeIn(session, 'api'), { name: 'matrix', ask: null });
-    const text = String(viewOf(session).count('shoppers.hiddenFailures'));
+    expect(runViewOf(session).count('api.failuresAs200', 4)).toBe(0);
+    expect(runViewOf(session).count('shoppers.failuresFromCache', 4)).toBeGreaterThan(10);
+    const { picture } = snapshotNode<Matrix>(session.sim, nodeIn(session, 'api'), {
+      name: 'matrix',
+      ask: null,
+    });
+    const text = String(runViewOf(session).count('shoppers.hiddenFailures'));
     expect(picture?.rows[0].cells.slice(3)).toEqual([null, { text, tone: 'bad', detail: 'no data' }]);
   });
 });
@@ -166,7 +169,9 @@ describe('tags', () => {
       const { knobs, beside: other } = experimentOf(lab, 'lost-update');
       const setup = { knobs: { ...knobs, ...(beside && other?.knobs) }, inputs: ['12s spike clerks 0x 5s'] };
       const session = runFor(lab, 15, setup);
-      return viewOf(session).count('clerks.updates') - Number(shopOf(session).products.get(1)?.fields.stock);
+      return (
+        runViewOf(session).count('clerks.updates') - Number(shopOf(session).products.get(1)?.fields.stock)
+      );
     });
     expect(guarded).toBe(0);
     expect(without).toBeGreaterThan(0);
@@ -205,7 +210,7 @@ describe('versions', () => {
     const knobs = Object.fromEntries<string | number>(
       ids.flatMap((id) => [[`${id}.version`, 1] as const, [`${id}.versionIn`, versionIn] as const]),
     );
-    const run = viewOf(runFor(lab, 6, { knobs }));
+    const run = runViewOf(runFor(lab, 6, { knobs }));
     expect(run.count('errorsPerSec')).toBe(0);
     for (const id of ids) expect(run.count(`${id}.requests.completed`), id).toBeGreaterThan(5);
   });
@@ -213,10 +218,10 @@ describe('versions', () => {
 
 it('all clients that follow links survive a move of the addresses', () => {
   const session = sharedRun(lab, experimentOf(lab, 'moved'), true);
-  const run = viewOf(session);
+  const run = runViewOf(session);
   expect(run.count('errorsPerSec')).toBe(0);
   expect(run.held('pages-complete')).toBe(true);
-  const { picture } = glanceAt<Exchanges>(session.sim, nodeIn(session, 'shoppers'), {
+  const { picture } = snapshotNode<Exchanges>(session.sim, nodeIn(session, 'shoppers'), {
     name: 'exchange',
     ask: null,
   });

@@ -6,8 +6,8 @@ import { claimedUserOf, ownerOf } from '../../nodes/edge/site';
 import { answersIn, between, statusesOf, type Answer } from '../../nodes/edge/testing/answers';
 import type { Matrix } from '../../nodes/serving/view';
 import { ORDERS, type Order } from '../../patterns/edge/index';
-import { glanceAt } from '../../run/cards/summaries';
-import { viewOf } from '../../run/metrics/view';
+import { snapshotNode } from '../../run/cards/summaries';
+import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
@@ -62,7 +62,7 @@ describe('wrong requests', BUSY, () => {
 
   it('stand in the table of routes and statuses', () => {
     const { sim } = sharedRun(lab, experimentOf(lab, 'wrong-requests'));
-    const { picture } = glanceAt<Matrix>(sim, sim.node('gateway'), { name: 'matrix', ask: null });
+    const { picture } = snapshotNode<Matrix>(sim, sim.node('gateway'), { name: 'matrix', ask: null });
     const rows = picture?.rows.map(({ title, cells }) => [
       title,
       ...cells.slice(1).map((cell) => cell?.text ?? '-'),
@@ -141,7 +141,7 @@ describe('services that fail', BUSY, () => {
 describe('a flood of forged tokens', BUSY, () => {
   it('meets an auth service for 100 checks a second with 20 places', () => {
     const session = sharedRun(lab, experimentOf(lab, 'flood'), true);
-    const run = viewOf(session);
+    const run = runViewOf(session);
     expect(run.rate('auth.checks', 6, 20) / 100).toBeCloseTo(1, 1);
     expect(run.rate('bot.requests.arrived', 6, 20) / 500).toBeCloseTo(1, 1);
     expect(session.sim.node('users').params.ratePerSec).toBe(30);

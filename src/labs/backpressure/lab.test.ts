@@ -1,9 +1,9 @@
 /** Results that this lab must show, with exact numbers. The tests of every lab come first. */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import { US_PER_S } from '../../kernel/time';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import { buildModel } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
 import type { Experiment } from '../../scenario/types';
@@ -20,7 +20,7 @@ const BUSY = { timeout: 60_000 };
 
 /** The time at which an invariant broke, in seconds, or −1. */
 function brokenSec({ sim }: Session, id: string): number {
-  const { brokenAtUs } = standings(sim)[lab.invariants.indexOf(id)];
+  const { brokenAtUs } = invariantStatuses(sim)[lab.invariants.indexOf(id)];
   return brokenAtUs < 0 ? -1 : brokenAtUs / US_PER_S;
 }
 
@@ -28,14 +28,14 @@ const experiment = (id: string): Experiment => experimentOf(lab, id);
 
 describe('the lab at rest', BUSY, () => {
   it('can be watched: some items a second at 1:1', () => {
-    const run = viewOf(runFor(lab, 20));
+    const run = runViewOf(runFor(lab, 20));
     expect(lab.scenario.pace).toBe(1);
     expect(run.rate('writer.finished', 2, 20)).toBeGreaterThan(10);
     expect(run.rate('writer.finished', 2, 20)).toBeLessThan(20);
   });
 
   it.each([7, 8, 9])('finishes all that comes, within a second, with seed %i', (seed) => {
-    const run = viewOf(runFor(lab, 60, { seed }));
+    const run = runViewOf(runFor(lab, 60, { seed }));
     expect(run.count('errorsPerSec')).toBe(0);
     expect(run.quantile('writer.ageMs', 0.99)).toBeLessThan(1000);
     for (const id of lab.invariants) expect(run.held(id)).toBe(true);
@@ -60,13 +60,13 @@ describe('a bounded buffer never exceeds its bound, and nothing is sent unasked'
     const session = runFor(lab, 40, { seed, knobs: { 'inner.policy': policy }, inputs: trouble });
     expect(lab.invariants.map((id) => brokenSec(session, id))).toEqual([-1, -1]);
     expect(problemsOf(session)).toEqual([]);
-    expect(viewOf(session).rate('writer.finished', 30, 40)).toBeGreaterThan(10);
+    expect(runViewOf(session).rate('writer.finished', 30, 40)).toBeGreaterThan(10);
   });
 });
 
 describe('out of memory', BUSY, () => {
   it('grows old at a steady pace before it dies: age is a third of the time', () => {
-    const run = viewOf(sharedRun(lab, experiment('without-bound')));
+    const run = runViewOf(sharedRun(lab, experiment('without-bound')));
     for (const sec of [6, 12, 18, 24]) {
       expect(Math.abs(run.mean('writer.ageMs', sec, sec + 1) / 1000 - (sec + 0.5) / 3)).toBeLessThan(0.4);
     }
@@ -80,7 +80,7 @@ describe('out of memory', BUSY, () => {
     const { knobs } = experiment('out-of-memory');
     const session = runFor(lab, 30, { knobs: { ...knobs, 'writer.memoryMb': memoryMb } });
     const backSec = [...Array(300).keys()].findIndex(
-      (tenth) => viewOf(session).count('writer.restarts', 0, tenth / 10) >= 1,
+      (tenth) => runViewOf(session).count('writer.restarts', 0, tenth / 10) >= 1,
     );
     // The restart takes two seconds, and the first item arrives a quarter of a second later.
     expect(Math.abs(backSec / 10 - (sec + 2 + 0.25))).toBeLessThan(0.5);

@@ -1,11 +1,11 @@
 /** Results that this lab must show, with exact numbers. The tests of every lab come first. */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import type { ShadowState } from '../../nodes/caching/shadow-caches/state';
 import { drawKeyList } from '../../nodes/caching/key-lists/key-list';
 import { KeyRace } from '../../nodes/caching/key-lists/key-race';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
 import { testLab } from '../testing/every-lab';
 import { problemsOf, runFor } from '../testing/runs';
@@ -23,7 +23,7 @@ function shadowsOf({ sim }: Session): ShadowState {
 
 /** Ids of the broken invariants, each with the second in which it broke. */
 function broken({ sim }: Session): string[] {
-  return standings(sim)
+  return invariantStatuses(sim)
     .filter(({ brokenAtUs }) => brokenAtUs >= 0)
     .map(({ id, brokenAtUs }) => `${id} ${(brokenAtUs / 1e6).toFixed(1)} s`);
 }
@@ -38,7 +38,7 @@ describe('the race of the run', BUSY, () => {
     ];
     for (const knobs of settings) {
       const session = runFor(lab, 40, { knobs });
-      const { says } = standings(session.sim)[lab.invariants.indexOf('optimum-unbeaten')];
+      const { says } = invariantStatuses(session.sim)[lab.invariants.indexOf('optimum-unbeaten')];
       const { race } = shadowsOf(session);
       const hits = race?.runners.at(-1)?.hits ?? 0;
       expect(says).toBe(`Of ${String(race?.reads)} reads ${hits} could have hit; the best had ${hits}.`);
@@ -69,15 +69,15 @@ describe('the race of the run', BUSY, () => {
 
   it('GT C-4h: a loop that is one key too long never hits LRU; one that fits misses each key once', () => {
     const knobs = { 'readers.keyOrder': 'loop', 'readers.keys': 9 };
-    const long = viewOf(runFor(lab, 20, { knobs }));
+    const long = runViewOf(runFor(lab, 20, { knobs }));
     expect(long.count('shadows.lruHits')).toBe(0);
-    const fits = viewOf(runFor(lab, 20, { knobs: { ...knobs, 'readers.keys': 8 } }));
+    const fits = runViewOf(runFor(lab, 20, { knobs: { ...knobs, 'readers.keys': 8 } }));
     expect(fits.count('shadows.lruHits')).toBe(fits.count('shadows.reads') - 8);
   });
 
   it('the optimum recovers when the future it was told does not come', () => {
     const inputs = ['10s set readers.keyOrder shifting', '10s set readers.keySkew 1.2'];
-    const run = viewOf(runFor(lab, 60, { inputs }));
+    const run = runViewOf(runFor(lab, 60, { inputs }));
     const hits = (policy: string): number => run.count(`shadows.${policy}Hits`, 15, 60);
     expect(hits('optimum')).toBeGreaterThan(Math.max(hits('sieve'), hits('tinyLfu')) * 1.1);
   });

@@ -1,10 +1,10 @@
 /** Results that this lab must show, with exact numbers. The tests of every lab come first. */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import { US_PER_S } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
 import type { CacheLevelState } from '../../nodes/caching/cache-level/index';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import type { Experiment } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
@@ -26,7 +26,7 @@ describe('figures of the story', BUSY, () => {
     ['copies deleted', sharedRun(lab, experiment('update'), true)],
     ['[new value sent along](#experiment:update)', sharedRun(lab, experiment('update'))],
   ])('%s', (row, session) => {
-    const run = viewOf(session);
+    const run = runViewOf(session);
     const stale = (100 * run.count('staleReads')) / run.count('reads');
     const share = stale > 0 && stale < 10 ? stale.toFixed(1) : stale.toFixed(0);
     expect(story).toContain(`| ${row} | ${share} % | ${run.rate('db.reads', 5, 40).toFixed(1)} |`);
@@ -37,7 +37,7 @@ describe('figures of the story', BUSY, () => {
     ['late-fill', 'no-stale-read', '*No stale read*'],
   ])('%s breaks its invariant when the story says', (id, invariantId, title) => {
     const { sim } = sharedRun(lab, experiment(id));
-    const { brokenAtUs } = standings(sim)[lab.invariants.indexOf(invariantId)];
+    const { brokenAtUs } = invariantStatuses(sim)[lab.invariants.indexOf(invariantId)];
     expect(story).toContain(`${title} after ${(brokenAtUs / US_PER_S).toFixed(1)} s`);
   });
 });

@@ -1,8 +1,8 @@
 /** Results that this lab must show, with exact numbers. The tests of every lab come first. */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import type { CacheNodeState } from '../../nodes/caching/cache/index';
 import { dirtyCount, STRATEGIES, type CachingStrategy } from '../../patterns/caching-strategies/index';
 import type { Experiment, RunView } from '../../scenario/types';
@@ -30,7 +30,7 @@ function runOf(id: string, seed = lab.scenario.seed, beside = false): Session {
 
 /** The result of an invariant: the time at which it broke, in seconds, or −1, and its explanation. */
 function verdict({ sim }: Session, id: string): { brokenAtSec: number; says: string } {
-  const { brokenAtUs, says } = standings(sim)[lab.invariants.indexOf(id)];
+  const { brokenAtUs, says } = invariantStatuses(sim)[lab.invariants.indexOf(id)];
   return { brokenAtSec: brokenAtUs < 0 ? -1 : brokenAtUs / 1e6, says };
 }
 
@@ -42,7 +42,7 @@ function atRest(strategy: CachingStrategy): RunView {
   if (!view) {
     const session = runFor(lab, 60, { knobs: { 'app.strategy': strategy } });
     expect(problemsOf(session)).toEqual([]);
-    view = viewOf(session);
+    view = runViewOf(session);
     rest.set(strategy, view);
   }
   return view;
@@ -52,7 +52,7 @@ const hitRatio = (run: RunView): number => run.count('cache.hits') / run.count('
 
 describe('the lab at rest', BUSY, () => {
   it('can be watched: some requests a second at 1:1, mostly reads', () => {
-    const run = viewOf(runFor(lab, 20));
+    const run = runViewOf(runFor(lab, 20));
     const rate = run.rate('requests.arrived', 0, 20);
     expect(lab.scenario.pace).toBe(1);
     expect(rate).toBeGreaterThan(20);
@@ -61,7 +61,7 @@ describe('the lab at rest', BUSY, () => {
   });
 
   it('warms up before one’s eyes', () => {
-    const { count } = viewOf(runFor(lab, 10));
+    const { count } = runViewOf(runFor(lab, 10));
     const ratio = (fromSec: number): number =>
       count('cache.hits', fromSec, fromSec + 2) / count('cache.lookups', fromSec, fromSec + 2);
     expect(ratio(0)).toBeLessThan(0.45);
@@ -70,7 +70,7 @@ describe('the lab at rest', BUSY, () => {
 
   it('a database without its cache is busier by half its workers, and bears it', () => {
     const inputs = ['6s crash cache'];
-    const run = viewOf(runFor(lab, 30, { inputs, knobs: { 'app.strategy': 'cacheAside' } }));
+    const run = runViewOf(runFor(lab, 30, { inputs, knobs: { 'app.strategy': 'cacheAside' } }));
     expect(run.mean('db.busyWorkers', 2, 6)).toBeLessThan(0.8);
     expect(run.mean('db.busyWorkers', 8, 30)).toBeGreaterThan(1.3);
     expect(run.mean('db.busyWorkers', 8, 30)).toBeLessThan(1.7);
@@ -79,7 +79,7 @@ describe('the lab at rest', BUSY, () => {
 });
 
 describe('strategies side by side', BUSY, () => {
-  const aroundByCache = viewOf(runFor(lab, 60, { knobs: { 'app.strategy': 'writeAround', ...BY_CACHE } }));
+  const aroundByCache = runViewOf(runFor(lab, 60, { knobs: { 'app.strategy': 'writeAround', ...BY_CACHE } }));
   const restingUpToDate = (strategy: CachingStrategy) =>
     strategy === 'writeAround' ? aroundByCache : atRest(strategy);
 
@@ -158,7 +158,7 @@ describe('what a crash of the cache loses', BUSY, () => {
       const { brokenAtSec, says } = verdict(after, id);
       expect(brokenAtSec).toBe(9.9);
       expect(says).toMatch(new RegExp(`^The last acknowledged write of ${unflushed} keys is gone`));
-      const { count, mean } = viewOf(after);
+      const { count, mean } = runViewOf(after);
       const metric = (name: string): number => count(`cache.${name}`);
       expect(mean('cache.dirtyWrites', 12, 16)).toBe(0);
       expect(metric('writesBuffered') - metric('writesCoalesced') - metric('writesFlushed')).toBe(unflushed);
@@ -179,7 +179,7 @@ describe('what a crash of the cache loses', BUSY, () => {
 describe('failed flushes', BUSY, () => {
   it.each(SEEDS)('lose nothing: every write arrives (seed %d)', (seed) => {
     const session = runOf('failed-flush', seed);
-    const { count, held } = viewOf(session);
+    const { count, held } = runViewOf(session);
     expect(count('cache.flushesFailed')).toBeGreaterThan(0);
     expect(count('cache.writesBuffered')).toBe(count('writesAcknowledged'));
     expect(count('cache.writesFlushed')).toBe(count('cache.writesBuffered') - count('cache.writesCoalesced'));
@@ -189,7 +189,7 @@ describe('failed flushes', BUSY, () => {
 
 describe('races, and their fixes', BUSY, () => {
   const stale = (id: string, seed: number, beside = false): number =>
-    viewOf(runOf(id, seed, beside)).count('staleReads');
+    runViewOf(runOf(id, seed, beside)).count('staleReads');
 
   it.each(['race', 'versions-and-deletes', 'update-order'])(
     '%s: stale with every seed, and never fixed ones',
@@ -204,14 +204,14 @@ describe('races, and their fixes', BUSY, () => {
   it('without overtaking there is no race', () => {
     const { knobs, untilSec } = experiment('race');
     for (const seed of SEEDS)
-      expect(viewOf(runFor(lab, untilSec, { knobs, seed })).count('staleReads')).toBe(0);
+      expect(runViewOf(runFor(lab, untilSec, { knobs, seed })).count('staleReads')).toBe(0);
   });
 
   it('no strategy reads anything stale when messages overtake, except where the mistake is made', () => {
     const { knobs, inputs, untilSec } = experiment('race');
     for (const strategy of all) {
       const changed = { ...knobs, 'app.strategy': strategy, 'app.fillRule': 'lease', ...BY_CACHE };
-      expect(viewOf(runFor(lab, untilSec, { knobs: changed, inputs })).count('staleReads')).toBe(0);
+      expect(runViewOf(runFor(lab, untilSec, { knobs: changed, inputs })).count('staleReads')).toBe(0);
     }
   });
 
@@ -232,7 +232,7 @@ describe('races, and their fixes', BUSY, () => {
 describe('presets', BUSY, () => {
   it('GT C-4f: nine hits in ten make 3 ms', () => {
     const [{ knobs }] = lab.presets ?? [];
-    const [warm, whole] = [200, 1000].map((seconds) => viewOf(runFor(lab, seconds, { knobs })));
+    const [warm, whole] = [200, 1000].map((seconds) => runViewOf(runFor(lab, seconds, { knobs })));
     const counted = (metric: string): number => whole.count(metric) - warm.count(metric);
     const hits = counted('cache.hits') / counted('cache.lookups');
     expect(Math.abs(hits - 0.9)).toBeLessThan(4 * Math.sqrt(0.09 / 32_000));

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import { judgeExperiment } from '../../run/grading/experiment';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import { builtIn } from '../../scenario/parts';
 import type { Experiment } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
@@ -23,7 +23,7 @@ function preset(id: string) {
 
 describe('the lab at rest', BUSY, () => {
   it('can be watched, and its hot key expires before one’s eyes without a herd', () => {
-    const run = viewOf(runFor(lab, 20));
+    const run = runViewOf(runFor(lab, 20));
     expect(lab.scenario.pace).toBe(1);
     expect(run.rate('requests.arrived', 0, 20)).toBeGreaterThan(40);
     expect(run.rate('requests.arrived', 0, 20)).toBeLessThan(60);
@@ -34,7 +34,7 @@ describe('the lab at rest', BUSY, () => {
 
 describe('presets', BUSY, () => {
   it('GT C-4b: one key, 100 reads a second, a load of 100 ms: eleven loads each time', () => {
-    const run = viewOf(runFor(lab, 200, { knobs: preset('eleven-loads') }));
+    const run = runViewOf(runFor(lab, 200, { knobs: preset('eleven-loads') }));
     expect(run.count('cache.fills')).toBeGreaterThan(170);
     const each = run.count('db.reads') / run.count('cache.fills');
     // Followers are Poisson: the standard error of their mean is √(10 / 180).
@@ -43,7 +43,7 @@ describe('presets', BUSY, () => {
 
   it('with all defences nobody waits once the cache is warm, and the database reads no more than it must', () => {
     const [all, none] = ['all-defences', 'no-defence'].map((id) =>
-      viewOf(runFor(lab, 40, { knobs: preset(id) })),
+      runViewOf(runFor(lab, 40, { knobs: preset(id) })),
     );
     expect(all.quantile('responseTimeMs', 0.99, 5, 40)).toBeLessThan(200);
     expect(none.quantile('responseTimeMs', 0.99, 5, 40)).toBeGreaterThan(500);
@@ -70,7 +70,7 @@ describe('rules that can be broken', BUSY, () => {
     const { knobs, inputs, untilSec } = experiment(id);
     const session = runFor(lab, untilSec, { knobs, inputs });
     expect(problemsOf(session)).toEqual([]);
-    const all = standings(session.sim);
+    const all = invariantStatuses(session.sim);
     for (const { id: other, brokenAtUs } of all) expect(brokenAtUs >= 0, other).toBe(other === invariantId);
     const broken = all.find((one) => one.id === invariantId);
     const [, sentence = ''] = new RegExp(`\\(#experiment:${id}\\) (breaks [^.]+\\.\\d s)`).exec(story) ?? [];

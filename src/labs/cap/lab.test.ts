@@ -6,7 +6,7 @@ import { nodeOf } from '../../kernel/world';
 import type { QuorumNodeState } from '../../nodes/quorum/quorum-node/index';
 import type { StoreScore } from '../../nodes/quorum/view';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import type { Lab } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
@@ -39,7 +39,7 @@ function askedBy(session: Session, client: string): string[] {
 }
 
 function score(session: Session, store: (typeof STORES)[number]): StoreScore {
-  return scoreOf(viewOf(session), store);
+  return scoreOf(runViewOf(session), store);
 }
 
 /** Operations asked and answered on a side of a store while it was split. */
@@ -48,7 +48,7 @@ function split(
   side: (typeof SIDES)[number],
   store: (typeof STORES)[number],
 ): [asked: number, answered: number] {
-  const { askedSplit, answeredSplit } = sideOf(viewOf(session), side, store);
+  const { askedSplit, answeredSplit } = sideOf(runViewOf(session), side, store);
   return [askedSplit, answeredSplit];
 }
 
@@ -76,7 +76,7 @@ describe('one cut through all three', BUSY, () => {
     const session = runFor(lab, 22, { inputs: [CUT], seed, knobs });
     expect([score(session, 'cp').anomalies, score(session, 'ca').anomalies]).toEqual([0, 0]);
     expect(score(session, 'ap').anomalies).toBeGreaterThan(0);
-    expect(viewOf(session).held('no-write-replaced-unseen')).toBe(true);
+    expect(runViewOf(session).held('no-write-replaced-unseen')).toBe(true);
   });
 
   it.each(SEEDS)(
@@ -85,8 +85,8 @@ describe('one cut through all three', BUSY, () => {
       const session = runFor(lab, 22, { inputs: [CUT], seed });
       expect(score(session, 'cp').anomalies).toBe(0);
       expect(score(session, 'ca').anomalies).toBe(0);
-      expect(viewOf(session).held(RIGHT)).toBe(true);
-      expect(viewOf(session).held('no-write-replaced-unseen')).toBe(true);
+      expect(runViewOf(session).held(RIGHT)).toBe(true);
+      expect(runViewOf(session).held('no-write-replaced-unseen')).toBe(true);
       const [[cpNorth, refused], [cpSouth, served]] = SIDES.map((side) => split(session, side, 'cp'));
       expect(refused).toBeLessThan(0.1 * cpNorth);
       expect(served).toBe(cpSouth);
@@ -118,7 +118,7 @@ describe('one cut through all three', BUSY, () => {
     const session = runFor(lab, 16, { inputs: [CUT] });
     for (const store of STORES)
       for (const side of SIDES) {
-        const view = viewOf(session);
+        const view = runViewOf(session);
         expect(sideOf(view, side, store).answered).toBe(view.count(`${side}-${store}.answered`));
       }
   });
@@ -126,7 +126,9 @@ describe('one cut through all three', BUSY, () => {
 
 describe('a clock that is wrong', BUSY, () => {
   it.each(['1s', '-1s'])('by %s makes CP err without any partition, as the story says', (by) => {
-    const [right, wrong] = [[], [`7s skew cp2 ${by}`]].map((inputs) => viewOf(runFor(lab, 20, { inputs })));
+    const [right, wrong] = [[], [`7s skew cp2 ${by}`]].map((inputs) =>
+      runViewOf(runFor(lab, 20, { inputs })),
+    );
     expect([right.held(RIGHT), wrong.held(RIGHT)]).toEqual([true, false]);
   });
 });
@@ -134,9 +136,9 @@ describe('a clock that is wrong', BUSY, () => {
 describe('a minority that reads', BUSY, () => {
   it.each(SEEDS)('marks its answers; no other errs: seed %i', (seed) => {
     const session = runFor(lab, 18, { inputs: [CUT], seed, knobs: { 'cp.whenSplit': 'readOnly' } });
-    const marked = viewOf(session).count('north-cp.markedReads');
+    const marked = runViewOf(session).count('north-cp.markedReads');
     expect(marked).toBeGreaterThan(5);
-    expect(viewOf(session).count('south-cp.markedReads')).toBe(0);
+    expect(runViewOf(session).count('south-cp.markedReads')).toBe(0);
     expect(score(session, 'cp').marked).toBe(marked);
     expect(score(session, 'cp').markedOld).toBeGreaterThan(0);
     expect(score(session, 'cp').anomalies).toBe(0);
@@ -167,12 +169,12 @@ describe('an even split', BUSY, () => {
       knobs: { 'cp.whenSplit': whenSplit },
     });
     for (const side of SIDES) {
-      const count = (metric: string): number => viewOf(session).count(`${side}-cp.${metric}`, 7, 16);
+      const count = (metric: string): number => runViewOf(session).count(`${side}-cp.${metric}`, 7, 16);
       expect(count('answered')).toBe(count('markedReads'));
       expect(count('markedReads') > 5).toBe(reads);
       expect(count('failed')).toBeGreaterThan(5);
     }
-    expect(viewOf(session).held(RIGHT)).toBe(true);
+    expect(runViewOf(session).held(RIGHT)).toBe(true);
   });
 });
 
@@ -188,7 +190,7 @@ describe('claims without a comparison can fail', BUSY, () => {
         'ca.readLevel': 'quorum',
         'ca.writeLevel': 'quorum',
       };
-      const view = viewOf(runFor(lab, one.untilSec, { inputs: one.inputs, knobs: alike }));
+      const view = runViewOf(runFor(lab, one.untilSec, { inputs: one.inputs, knobs: alike }));
       expect(claims[one.id](view, view).held).toBe(false);
     },
   );

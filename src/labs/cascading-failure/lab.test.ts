@@ -1,11 +1,11 @@
 /** Results that this lab must show, with exact numbers. The tests of every lab come first. */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import { US_PER_S } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
 import { viewOfSummary, type SummaryView } from '../../run/cards/summaries';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
 import type { Experiment } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
@@ -23,7 +23,7 @@ const experiment = (id: string): Experiment => experimentOf(lab, id);
 
 describe('the lab at rest', BUSY, () => {
   it.each([7, 8, 9])('can be watched, and answers everybody, with seed %i', (seed) => {
-    const run = viewOf(runFor(lab, 30, { seed }));
+    const run = runViewOf(runFor(lab, 30, { seed }));
     expect(lab.scenario.pace).toBe(1);
     expect(run.rate('requests.arrived')).toBeGreaterThan(25);
     expect(run.rate('requests.arrived')).toBeLessThan(35);
@@ -32,7 +32,7 @@ describe('the lab at rest', BUSY, () => {
 
   it.each([7, 8, 9])('is as well with all defences, with seed %i', (seed) => {
     const knobs = lab.presets?.find(({ id }) => id === 'defended')?.knobs;
-    const run = viewOf(runFor(lab, 30, { seed, knobs }));
+    const run = runViewOf(runFor(lab, 30, { seed, knobs }));
     expect(run.count('errorsPerSec')).toBe(0);
     // Ten permits are nearly always enough.
     expect(run.count('requests.degraded') / run.count('requests.completed')).toBeLessThan(0.01);
@@ -46,7 +46,7 @@ describe('a slow dependency: its rate × the time a call holds a thread is ten t
 
   /** The goodput of buyers as a share of their requests. */
   const left = (seed: number, knobs: KnobValues): number => {
-    const run = viewOf(runFor(lab, 45, { seed, inputs, knobs: { ...rates, ...knobs } }));
+    const run = runViewOf(runFor(lab, 45, { seed, inputs, knobs: { ...rates, ...knobs } }));
     return run.rate('buyers.requests.completed', 20, 45) / run.rate('buyers.requests.arrived', 20, 45);
   };
 
@@ -95,7 +95,7 @@ describe('what has run out', BUSY, () => {
     while (summaryOf(session, 'shop').life === 'up') session.stepEvent();
     expect(summaryOf(session, 'shop')).toMatchObject({ life: 'down', died: 'out of memory' });
     // 512 MB hold 128 requests of 4 MB.
-    expect(viewOf(session).count('shop.requests.lost')).toBe(129);
+    expect(runViewOf(session).count('shop.requests.lost')).toBe(129);
     session.advance(session.playheadUs + 3 * US_PER_S);
     expect(summaryOf(session, 'shop')).toMatchObject({ life: 'up', died: '' });
   });
@@ -119,7 +119,7 @@ describe('a fallback says what it stands for', BUSY, () => {
     ['5s do shop forceOpen', { 'shop.breaker': true, 'shop.fallback': true }, 'reviews forced open'],
   ])('%s', (input, knobs, chip) => {
     const session = runFor(lab, 12, { inputs: [input], knobs });
-    const run = viewOf(session);
+    const run = runViewOf(session);
     expect(summaryOf(session, 'shop').chip?.text).toBe(chip);
     expect(run.count('errorsPerSec')).toBe(0);
     // From half a second later on, readers get only fallback answers. Buyers never get one.
@@ -135,7 +135,7 @@ describe('twice the load', BUSY, () => {
   it.each([1, 2])(
     'loses less than one in a hundred of the important requests, two in five of all, with seed %i',
     (seed) => {
-      const run = viewOf(sharedRun(lab, { ...experiment('shedding'), seed, untilSec: 40 }));
+      const run = runViewOf(sharedRun(lab, { ...experiment('shedding'), seed, untilSec: 40 }));
       const [buyers, readers] = ['buyers', 'readers'].map((who) => run.count(`${who}.requests.arrived`));
       expect(buyers / (buyers + readers)).toBeLessThan(0.41);
       const bad = ['rejected', 'timedOut', 'failed', 'dropped'].map((end) => `buyers.requests.${end}`);
@@ -155,7 +155,7 @@ describe('figures of the story', BUSY, () => {
   ])('%s breaks its invariant when the story says, and the run beside keeps it', (id, invariant, title) => {
     const [own, other] = [false, true].map((beside) => {
       const { sim } = sharedRun(lab, experiment(id), beside);
-      return standings(sim)[lab.invariants.indexOf(invariant)].brokenAtUs;
+      return invariantStatuses(sim)[lab.invariants.indexOf(invariant)].brokenAtUs;
     });
     expect(lab.scenario.seed).toBe(7);
     expect(other).toBe(-1);

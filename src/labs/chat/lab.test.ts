@@ -1,13 +1,13 @@
 /** Results that this lab must show, with exact numbers. The tests of every lab come first. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import { diskOf } from '../../kernel/kinds';
 import { CHAT_DEVICES, CHAT_HISTORY } from '../../nodes/chat/kinds';
 import type { Session } from '../../run/session';
 import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import type { RunView } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
@@ -22,7 +22,7 @@ const BUSY = { timeout: 60_000 };
 
 /** All devices show the end of the history of their room, which has no gap and no message twice. */
 function expectAgreement({ sim }: Session): void {
-  expect(standings(sim).filter(({ brokenAtUs }) => brokenAtUs >= 0)).toEqual([]);
+  expect(invariantStatuses(sim).filter(({ brokenAtUs }) => brokenAtUs >= 0)).toEqual([]);
   const { nodes } = sim.world;
   const [logs] = nodes.flatMap((node) => diskOf(node, CHAT_HISTORY) ?? []);
   const devices = nodes.flatMap((node) => diskOf(node, CHAT_DEVICES) ?? []);
@@ -58,7 +58,7 @@ describe('while gateways and room servers are killed', BUSY, () => {
         knobs: { 'crowds.clients': 200, 'writers.ratePerSec': 15 },
       });
       expectAgreement(session);
-      const view = viewOf(session);
+      const view = runViewOf(session);
       expect(view.count('requests.completed')).toBeGreaterThan(0);
       expect(view.count('history.stored')).toBeGreaterThanOrEqual(view.count('requests.completed'));
     };
@@ -73,7 +73,7 @@ describe('the reconnect herd', BUSY, () => {
   const herd = experimentOf(lab, 'herd');
 
   it('without jitter 9,000 of 10,000 first attempts are refused, and all are back after 20 s', () => {
-    const view = viewOf(sharedRun(lab, herd, false));
+    const view = runViewOf(sharedRun(lab, herd, false));
     expect([view.count('firstAttempts'), view.count('firstAttemptsRefused')]).toEqual([10_000, 9000]);
     expect(offlineAt(view, 22)).toBeGreaterThan(0);
     expect(offlineAt(view, 24)).toBe(0);
@@ -82,7 +82,9 @@ describe('the reconnect herd', BUSY, () => {
   it.each([1, 2])(
     'with full jitter over 30 s none is refused, and all are back after 30 s: seed %i',
     (seed) => {
-      const view = viewOf(runFor(lab, 35, { inputs: herd.inputs, seed, knobs: { 'crowds.jitterSec': 30 } }));
+      const view = runViewOf(
+        runFor(lab, 35, { inputs: herd.inputs, seed, knobs: { 'crowds.jitterSec': 30 } }),
+      );
       expect([view.count('firstAttempts'), view.count('gateway2.refused')]).toEqual([10_000, 0]);
       expect(offlineAt(view, 32)).toBeGreaterThan(0);
       expect(offlineAt(view, 34)).toBe(0);
@@ -90,7 +92,7 @@ describe('the reconnect herd', BUSY, () => {
   );
 
   it('a gateway that is cut off is noticed over 30 s, so the herd spreads by itself', () => {
-    const view = viewOf(sharedRun(lab, experimentOf(lab, 'cut-off'), false));
+    const view = runViewOf(sharedRun(lab, experimentOf(lab, 'cut-off'), false));
     const perSec = Array.from({ length: 38 }, (_, sec) => view.count('gateway2.arrivals', sec, sec + 1));
     expect(Math.max(...perSec)).toBeLessThan(500);
     expect(offlineAt(view, 37)).toBe(0);
@@ -99,7 +101,7 @@ describe('the reconnect herd', BUSY, () => {
   it('a full login reads 50 rows for each client, and resuming reads one', () => {
     const rows = (loginRows: number): number => {
       const knobs = { 'gateways.loginRows': loginRows, 'crowds.clients': 400 };
-      return viewOf(runFor(lab, 9, { inputs: herd.inputs, knobs })).count('rowsRead', 3);
+      return runViewOf(runFor(lab, 9, { inputs: herd.inputs, knobs })).count('rowsRead', 3);
     };
     // 1,000 idle clients and four writers.
     expect([rows(50), rows(1)]).toEqual([50 * 1004, 1004]);
@@ -108,13 +110,13 @@ describe('the reconnect herd', BUSY, () => {
 
 it.each([10, 100])('%i clients who come back to one room make N(N−1) notices', BUSY, (clients) => {
   const knobs = { 'crowds.clients': clients, 'gateways.gathersPresence': false };
-  const view = viewOf(runFor(lab, 4, { inputs: ['1s..2s crash crowd1'], knobs }));
+  const view = runViewOf(runFor(lab, 4, { inputs: ['1s..2s crash crowd1'], knobs }));
   expect(view.count('presenceNotices')).toBe(clients * (clients - 1));
 });
 
 describe('a consumer of v1 events', BUSY, () => {
   const after = (schema: string) =>
-    viewOf(runFor(lab, 9, { inputs: [`3s set servers.schema ${schema}`, '8s set writers.ratePerSec 0'] }));
+    runViewOf(runFor(lab, 9, { inputs: [`3s set servers.schema ${schema}`, '8s set writers.ratePerSec 0'] }));
 
   it('survives v2: every message leads to a notification', () => {
     const view = after('v2');

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import type { StateChange } from '../../kernel/contract';
 import type { Message } from '../../kernel/message';
 import { entryAt, entryCount, type TraceEntry } from '../../kernel/trace';
@@ -16,7 +16,7 @@ import {
 } from '../../patterns/circuit-breaker/index';
 import { inspectNode } from '../../run/cards/inspecting';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import { traceRows } from '../../run/trace/rows';
 import { buildModel, type KnobValues } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
@@ -136,7 +136,7 @@ function opensAt(knobs: KnobValues, failedAt: (call: number) => boolean, most = 
   const breaker = breakerOf(session);
   const endUs = most * CALL_MS * US_PER_MS;
   while (breaker.mode === 'closed' && session.playheadUs <= endUs) session.stepEvent();
-  const view = viewOf(session);
+  const view = runViewOf(session);
   const ended = view.count('caller.requests.completed') + view.count('caller.requests.failed');
   const failed = Array.from({ length: ended }, (_, i) => failedAt(i + 1)).filter(Boolean).length;
   expect(view.count('caller.requests.failed')).toBe(failed);
@@ -289,14 +289,14 @@ describe('what is sent', () => {
         if (mode === 'halfOpen') expect(sent).toBeLessThanOrEqual(3);
       }
       expect(breakerOf(session).mode).toBe('closed');
-      const view = viewOf(session);
+      const view = runViewOf(session);
       for (const invariant of lab.invariants) expect(view.held(invariant)).toBe(true);
     }
   });
 
   it('everyone, when half-open lets everyone in: the invariant breaks at the fourth trial call, with seed 7', () => {
     const session = recordedRun('everyone-in', 7);
-    const { brokenAtUs, says } = standings(session.sim)[lab.invariants.indexOf('half-open-permits')];
+    const { brokenAtUs, says } = invariantStatuses(session.sim)[lab.invariants.indexOf('half-open-permits')];
     expect(says).toBe('caller sent dependency trial call number 4, and has 3 permits.');
     const fourth = entriesOf(session)
       .filter(({ kind, atUs }) => kind === 'send' && atUs > 6 * US_PER_S)
@@ -305,7 +305,7 @@ describe('what is sent', () => {
     expect(Math.round(brokenAtUs / US_PER_S)).toBe(9);
     const halfOpen = sentByMode(session).filter(({ mode }) => mode === 'halfOpen');
     expect(Math.max(...halfOpen.map(({ sent }) => sent))).toBeGreaterThan(20);
-    expect(viewOf(session).held('open-sends-nothing')).toBe(true);
+    expect(runViewOf(session).held('open-sends-nothing')).toBe(true);
   });
 
   it('GT 11.3: to a dead dependency, permits calls every open time and timeout', () => {
@@ -324,7 +324,7 @@ describe('a hanging dependency', () => {
   it('costs every caller the timeout without a breaker, and under 10 ms with one', () => {
     for (const seed of [1, 2]) {
       const experiment = { ...experimentOf('hanging'), seed };
-      const [own, other] = [false, true].map((beside) => viewOf(sharedRun(lab, experiment, beside)));
+      const [own, other] = [false, true].map((beside) => runViewOf(sharedRun(lab, experiment, beside)));
       // The time is the caller’s own 5 ms plus the timeout. Histograms are exact to 1 %.
       expect(own.quantile('caller.refusedTimeMs', 1)).toBe(5);
       expect(Math.abs(other.quantile('caller.responseTimeMs', 0.99, 5, 18) - 1005)).toBeLessThan(10.05);
@@ -356,7 +356,7 @@ describe('replies to calls sent before the trip', () => {
   });
 
   it('are answers to the client all the same', () => {
-    const view = viewOf(recordedRun('fail-and-recover'));
+    const view = runViewOf(recordedRun('fail-and-recover'));
     // Ten failures open the breaker. Calls in flight then fail after that, and so may the three trial calls later.
     expect(view.count('requests.failed')).toBeGreaterThan(10);
     expect(view.count('requests.failed')).toBe(view.count('dependency.requests.failed'));
@@ -365,7 +365,7 @@ describe('replies to calls sent before the trip', () => {
 
 describe('fallback answers', () => {
   it('are counted apart from full ones, at the caller and at the client', () => {
-    const view = viewOf(recordedRun('fallback'));
+    const view = runViewOf(recordedRun('fallback'));
     for (const node of ['', 'caller.']) {
       const [completed, degraded] = ['completed', 'degraded'].map((status) =>
         view.count(`${node}requests.${status}`),

@@ -5,7 +5,7 @@ import { US_PER_S } from '../../kernel/time';
 import type { World } from '../../kernel/world';
 import type { BreakerPolicyState } from '../../nodes/serving/policies/circuit-breaker/index';
 import { viewBreaker } from '../../patterns/circuit-breaker/index';
-import { stepThrough } from '../../run/stepping/index';
+import { stepToReaction } from '../../run/stepping/index';
 import {
   ARE_DOWN,
   expectTrueClaims,
@@ -144,7 +144,7 @@ describe('the steps of the breaker', { timeout: 120_000 }, () => {
 
   it.each(SETTINGS)('are at most 25 from a crash to the opening, with the settings of $id', ({ knobs }) => {
     const session = runFor(lab, 10, { inputs: ['10s crash dependency'], knobs });
-    const first = stepThrough(session, 10 * US_PER_S);
+    const first = stepToReaction(session, 10 * US_PER_S);
     const steps = pressNext(session, 24, (step) => saysOf(step).includes('so the breaker opens'), first);
     expect([...(first ? [first] : []), ...steps].map(saysOf).join(' ')).toMatch(
       /^A call .* times out\. 1 of .*so the breaker opens/,

@@ -6,7 +6,7 @@ import type { PeerReplicaState } from '../../nodes/consistency/peer-replica/stat
 import type { RoamingClientState } from '../../nodes/consistency/roaming-client/state';
 import { GUARANTEES, PROMISES, promises, type Guarantee, type Model } from '../../patterns/consistency/index';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, runFor } from '../testing/runs';
@@ -79,8 +79,8 @@ describe('copies', BUSY, () => {
     });
     expect(last).toEqual(first);
     expect(first).toHaveLength(3);
-    expect(viewOf(session).held('copies-become-equal')).toBe(true);
-    expect(viewOf(session).count('s3.served', 7, 9)).toBeGreaterThan(5);
+    expect(runViewOf(session).held('copies-become-equal')).toBe(true);
+    expect(runViewOf(session).count('s3.served', 7, 9)).toBeGreaterThan(5);
   });
 
   it('are not compared while a replica is down that has told its last writes to one of two', () => {
@@ -95,7 +95,7 @@ describe('copies', BUSY, () => {
         return JSON.stringify([...copy.latest].map(([key, { value }]) => [key, value]).sort());
       });
       expect(new Set(held).size).toBe(copies);
-      expect(viewOf(session).held('copies-become-equal')).toBe(true);
+      expect(runViewOf(session).held('copies-become-equal')).toBe(true);
     }
   });
 });

@@ -5,7 +5,7 @@ import { nodeOf } from '../../kernel/world';
 import type { HashRouterState } from '../../nodes/placement/hash-router/index';
 import { countsOf } from '../../patterns/consistent-hashing/index';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
@@ -31,7 +31,7 @@ function published(virtualNodes: number, parts: RunParts = {}): Session {
 
 describe('the lab at rest', BUSY, () => {
   it('can be watched: some requests a second at 1:1', () => {
-    const rate = viewOf(runFor(lab, 20)).rate('requests.arrived', 0, 20);
+    const rate = runViewOf(runFor(lab, 20)).rate('requests.arrived', 0, 20);
     expect(lab.scenario.pace).toBe(1);
     expect(rate).toBeGreaterThan(20);
     expect(rate).toBeLessThan(60);
@@ -48,7 +48,7 @@ describe('GT H-3, on the router of the lab', BUSY, () => {
     const { layout } = routerOf(published(virtualNodes));
     expect([...countsOf(layout.owners, 10)]).toEqual(counts);
     const moved = (input: string): number => {
-      const run = viewOf(published(virtualNodes, { inputs: [input] }));
+      const run = runViewOf(published(virtualNodes, { inputs: [input] }));
       expect(run.count('router.keysMovedNeedlessly')).toBe(0);
       expect(run.held('only-needed-keys-move')).toBe(true);
       return run.count('router.keysMoved');
@@ -94,7 +94,7 @@ describe('a hot key', BUSY, () => {
 
   it('puts 37 % of the load on its owner, as far as the others are even', () => {
     const session = sharedRun(lab, hot, true);
-    const view = viewOf(session);
+    const view = runViewOf(session);
     const { layout } = routerOf(session);
     const owner = layout.owners[0];
     const all = view.count('router.requests.arrived');

@@ -1,6 +1,6 @@
 /** Results that this lab must show, with exact numbers. The tests of every lab come first. */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import { US_PER_S } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
 import type { EventBusState } from '../../nodes/events/event-bus/state';
@@ -9,7 +9,7 @@ import type { ReadModelState } from '../../nodes/events/read-model/state';
 import { fold, inFlight, nothingYet, waiting, type Shows, type Value } from '../../patterns/cqrs/index';
 import { viewOfSummary } from '../../run/cards/summaries';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, problemsOf, runFor } from '../testing/runs';
@@ -29,7 +29,7 @@ function stateOf(session: Session, id: string): unknown {
 
 /** The times at which the invariants of a run broke, in seconds, or −1. */
 function brokenSec({ sim }: Session): number[] {
-  return standings(sim).map(({ brokenAtUs }) => (brokenAtUs < 0 ? -1 : brokenAtUs / US_PER_S));
+  return invariantStatuses(sim).map(({ brokenAtUs }) => (brokenAtUs < 0 ? -1 : brokenAtUs / US_PER_S));
 }
 
 /** The state that results from all events of the store, by account. */
@@ -75,7 +75,7 @@ const TROUBLE = [
 
 describe('the lab at rest', BUSY, () => {
   it('can be watched: some questions and commands a second at 1:1', () => {
-    const rate = viewOf(runFor(lab, 20)).rate('requests.arrived', 0, 20);
+    const rate = runViewOf(runFor(lab, 20)).rate('requests.arrived', 0, 20);
     expect(lab.scenario.pace).toBe(1);
     expect(rate).toBeGreaterThan(20);
     expect(rate).toBeLessThan(60);
@@ -122,7 +122,7 @@ describe('whatever goes wrong', BUSY, () => {
   it('everybody who waits for their version finds their change, or gets no answer', () => {
     for (const seed of [1, 2, 3]) {
       const knobs = { 'users.accounts': 3, 'users.ownReads': 'waitForVersion' };
-      const view = viewOf(runFor(lab, 30, { seed, inputs: TROUBLE, knobs }));
+      const view = runViewOf(runFor(lab, 30, { seed, inputs: TROUBLE, knobs }));
       expect(view.count('users.ownReads')).toBeGreaterThan(50);
       expect(view.count('users.ownMissing')).toBe(0);
     }

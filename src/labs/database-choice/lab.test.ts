@@ -7,11 +7,11 @@ import { candidatesOf } from '../../nodes/stores/measures';
 import type { Adviser } from '../../nodes/stores/view';
 import type { Task } from '../../patterns/access-paths/index';
 import { advise, PATHS, type Advice, type Answers, type Candidate } from '../../patterns/choice/index';
-import { glanceAt } from '../../run/cards/summaries';
+import { snapshotNode } from '../../run/cards/summaries';
 import type { Session } from '../../run/session';
 import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';
 import { runFor } from '../testing/runs';
 import { lostIn } from './claims';
@@ -67,7 +67,7 @@ describe('what a task costs', BUSY, () => {
     const session = runFor(lab, 12, { inputs: ['8s spike app 0x 9s'] });
     const all = diskOf(session.sim.world.nodes[0], TASK_CLIENT)?.measures ?? [];
     const trips = all.map((one) => Object.values(one.sums).reduce((sum, task) => sum + task.trips, 0));
-    expect(trips).toEqual(DATABASES.map((id) => viewOf(session).count(`${id}.requests.arrived`)));
+    expect(trips).toEqual(DATABASES.map((id) => runViewOf(session).count(`${id}.requests.arrived`)));
   });
 
   it('is 2 trips for friends of friends once multi-get is on', () => {
@@ -80,7 +80,7 @@ describe('what a task costs', BUSY, () => {
     const [usual, slow] = [[], ['0s slow shard2 20']].map((inputs) => runFor(lab, 25, { knobs, inputs }));
     expect(costs('orders', 'shards', usual)).toEqual([1, 3, 3, 1]);
     const took = (session: Session, family: string, q: number): number =>
-      viewOf(session).quantile(`app.ordersMs.${family}`, q);
+      runViewOf(session).quantile(`app.ordersMs.${family}`, q);
     // Four messages take 80 ms, and a shard takes 11 ms for 20 rows.
     expect(took(usual, 'document', 0.99)).toBeCloseTo(80 + 11, -1);
     expect(took(slow, 'document', 0.99)).toBeCloseTo(80 + 20 * 11, -1);
@@ -106,8 +106,8 @@ describe('money', BUSY, () => {
     const [relational, document, keyValue, wideColumn] = sums(session);
     expect([relational, document]).toEqual([0, 0]);
     expect(Math.max(keyValue, wideColumn)).toBeLessThan(0);
-    expect(lostIn(viewOf(session))).toEqual([0, 0, -keyValue, -wideColumn]);
-    expect(viewOf(session).held(MONEY)).toBe(false);
+    expect(lostIn(runViewOf(session))).toEqual([0, 0, -keyValue, -wideColumn]);
+    expect(runViewOf(session).held(MONEY)).toBe(false);
   });
 
   it('is booked once in a transaction when messages come twice, late or not at all', () => {
@@ -117,7 +117,7 @@ describe('money', BUSY, () => {
     const knobs = { 'databases.transactions': true, 'databases.multiGet': true, 'app.users': 40 };
     const session = runFor(lab, 14, { inputs: [...faults, STOP], knobs });
     expect(sums(session)).toEqual([0, 0, 0, 0]);
-    expect(viewOf(session).held(MONEY)).toBe(true);
+    expect(runViewOf(session).held(MONEY)).toBe(true);
   });
 
   it('and its cause are in the line four seconds after the first break', () => {
@@ -152,7 +152,7 @@ describe('the adviser', BUSY, () => {
 
   it('follows the run: with multi-get the key-value store gets a better mark for links', () => {
     const markOf = ({ sim }: Session): number => {
-      const advice = glanceAt<Adviser>(sim, sim.world.nodes[0], { name: 'adviser', ask: [] }).picture;
+      const advice = snapshotNode<Adviser>(sim, sim.world.nodes[0], { name: 'adviser', ask: [] }).picture;
       const place = advice?.ranking.findIndex(({ name }) => name === 'key-value') ?? NaN;
       return advice?.criteria[placeOf('friends')].marks[place] ?? NaN;
     };

@@ -3,13 +3,13 @@
  * Source of P-12: scenario published in M. Kleppmann, *How to do distributed locking*, 2016.
  */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import { Simulation } from '../../kernel/simulation';
 import { US_PER_S } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
 import type { FencedStorageState } from '../../nodes/leases/fenced-storage/state';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import { buildModel, type KnobValues } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
 import { testLab } from '../testing/every-lab';
@@ -24,7 +24,7 @@ await testLab('distributed-lock');
 const BUSY = { timeout: 600_000 };
 
 function brokenSec({ sim }: Pick<Session, 'sim'>, id: string): number {
-  const { brokenAtUs } = standings(sim)[lab.invariants.indexOf(id)];
+  const { brokenAtUs } = invariantStatuses(sim)[lab.invariants.indexOf(id)];
   return brokenAtUs < 0 ? -1 : brokenAtUs / US_PER_S;
 }
 
@@ -33,7 +33,7 @@ const counterOf = ({ sim }: Session) =>
 
 describe('the lab at rest', BUSY, () => {
   it('can be watched: some ten requests a second at 1:1, and the lock goes round', () => {
-    const run = viewOf(runFor(lab, 30));
+    const run = runViewOf(runFor(lab, 30));
     const requests = run.rate('l1.requests.arrived', 5, 30) + run.rate('storage.requests.arrived', 5, 30);
     expect(lab.scenario.pace).toBe(1);
     expect(requests).toBeGreaterThan(10);
@@ -48,7 +48,7 @@ describe('GT P-12: c1 pauses for longer than its lock lasts, and c2 writes once 
 
   it.each([1, 2, 3])('the storage refuses the old token, and c1 does its update anew: seed %i', (seed) => {
     const session = runFor(lab, 8, { knobs, inputs, seed });
-    expect(viewOf(session).count('storage.fencedOff')).toBe(1);
+    expect(runViewOf(session).count('storage.fencedOff')).toBe(1);
     expect(counterOf(session)).toMatchObject({ value: 2, version: 2, highest: 3, lost: 0 });
     expect(problemsOf(session)).toEqual([]);
   });
@@ -89,7 +89,7 @@ function brokenIn(seeds: number, knobs: KnobValues): number[] {
     const sim = new Simulation(model, { without: ['windows', 'hash'] });
     sim.setInputs(inputsOf([faults[seed % faults.length]]));
     sim.advance(RUN_SEC * US_PER_S);
-    for (const [i, { brokenAtUs }] of standings(sim).entries()) if (brokenAtUs >= 0) broken[i]++;
+    for (const [i, { brokenAtUs }] of invariantStatuses(sim).entries()) if (brokenAtUs >= 0) broken[i]++;
   }
   return broken;
 }

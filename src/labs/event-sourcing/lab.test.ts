@@ -1,13 +1,13 @@
 /** Results that this lab must show, with exact numbers. The tests of every lab come first. */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import { US_PER_S } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
 import type { EventStoreState } from '../../nodes/events/event-store/index';
 import type { ProjectionState } from '../../nodes/events/projection/state';
 import { createAccount, readStream, replay } from '../../patterns/event-sourcing/index';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import type { Experiment } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
@@ -28,7 +28,7 @@ function stateOf(session: Session, id: string): unknown {
 
 /** The times at which the invariants of a run broke, in seconds, or −1. */
 function brokenSec({ sim }: Session): number[] {
-  return standings(sim).map(({ brokenAtUs }) => (brokenAtUs < 0 ? -1 : brokenAtUs / US_PER_S));
+  return invariantStatuses(sim).map(({ brokenAtUs }) => (brokenAtUs < 0 ? -1 : brokenAtUs / US_PER_S));
 }
 
 const experiment = (id: string): Experiment => experimentOf(lab, id);
@@ -64,7 +64,7 @@ const TROUBLE = [
 
 describe('the lab at rest', BUSY, () => {
   it('can be watched: some questions and commands a second at 1:1', () => {
-    const rate = viewOf(runFor(lab, 20)).rate('requests.arrived', 0, 20);
+    const rate = runViewOf(runFor(lab, 20)).rate('requests.arrived', 0, 20);
     expect(lab.scenario.pace).toBe(1);
     expect(rate).toBeGreaterThan(15);
     expect(rate).toBeLessThan(60);
@@ -73,8 +73,8 @@ describe('the lab at rest', BUSY, () => {
   it.each(SEEDS)('keeps every invariant and has no conflict, with seed %i', (seed) => {
     const session = runFor(lab, 60, { seed });
     expect(brokenSec(session)).toEqual(KEPT);
-    expect(viewOf(session).count('store.conflicts')).toBe(0);
-    expect(viewOf(session).mean('balances.lag', 10, 60)).toBeLessThan(10);
+    expect(runViewOf(session).count('store.conflicts')).toBe(0);
+    expect(runViewOf(session).mean('balances.lag', 10, 60)).toBeLessThan(10);
   });
 });
 
@@ -87,7 +87,7 @@ describe('whatever goes wrong', BUSY, () => {
     (seed) => {
       const session = runFor(lab, 40, { seed, inputs: TROUBLE, knobs: anyService });
       expect(brokenSec(session)).toEqual(KEPT);
-      expect(viewOf(session).count('store.conflicts')).toBeGreaterThan(0);
+      expect(runViewOf(session).count('store.conflicts')).toBeGreaterThan(0);
       const { balances } = (stateOf(session, 'balances') as ProjectionState).durable;
       const held = [...balances.accounts].map(
         ([stream, { balanceCents }]) => [stream, balanceCents] as const,

@@ -4,11 +4,11 @@ import { Simulation } from '../../kernel/simulation';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { tableOf } from '../../app/views/board/layout';
 import type { Board, BoardRow } from '../../nodes/serving/view';
-import { glanceAt } from '../../run/cards/summaries';
+import { snapshotNode } from '../../run/cards/summaries';
 import type { Session } from '../../run/session';
 import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import { buildModel } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
 import { testLab } from '../testing/every-lab';
@@ -33,7 +33,7 @@ const timesTo = (changes: readonly string[], standing: string): number[] =>
 
 /** The rows that the page draws. */
 function rowsOf({ sim }: Session): readonly BoardRow[] {
-  const glances = sim.world.nodes.map((node) => glanceAt<Board>(sim, node, { name: 'board', ask: null }));
+  const glances = sim.world.nodes.map((node) => snapshotNode<Board>(sim, node, { name: 'board', ask: null }));
   return tableOf(glances)?.rows ?? [];
 }
 
@@ -51,7 +51,7 @@ describe('false deaths', BUSY, () => {
     ['a crash', ['2s crash m7'], 0],
   ])('are counted once each: %s', (_name, inputs, deaths) => {
     const knobs = { ...NO_CLIENTS, 'members.present': 10 };
-    expect(viewOf(runFor(lab, 50, { knobs, inputs })).count('falseDeaths')).toBe(deaths);
+    expect(runViewOf(runFor(lab, 50, { knobs, inputs })).count('falseDeaths')).toBe(deaths);
   });
 });
 
@@ -128,7 +128,7 @@ describe('probes in a small group', BUSY, () => {
     [0.2, 3, 0.0741],
   ])('GT GO-3: with loss %d and %d helpers, the share %d of them fails', (loss, helpers, wanted) => {
     const knobs = { ...NO_CLIENTS, 'members.lossRatio': loss, 'members.helpers': helpers };
-    const run = viewOf(runFor(labOf(10), 200, { knobs }));
+    const run = runViewOf(runFor(labOf(10), 200, { knobs }));
     const probes = run.count('probes');
     const error = Math.sqrt((wanted * (1 - wanted)) / probes);
     expect(Math.abs(run.count('failedProbes') / probes - wanted)).toBeLessThan(3 * error);
@@ -167,7 +167,7 @@ describe('the load', BUSY, () => {
     [50, false],
     [10, true],
   ])('each of %d members sends one probe a second', (members, beside) => {
-    const run = viewOf(sharedRun(lab, experimentOf(lab, 'size'), beside));
+    const run = runViewOf(sharedRun(lab, experimentOf(lab, 'size'), beside));
     expect(run.count('probes')).toBe(members * run.untilSec);
   });
 });
@@ -182,7 +182,7 @@ describe('a broken rule', BUSY, () => {
   ])('%s breaks only %s, by %d s; the run beside it breaks nothing', (id, invariantId, bySec) => {
     const [run, other] = [false, true].map((beside) => sharedRun(lab, experimentOf(lab, id), beside));
     const brokenIn = (session: Session): string[] =>
-      lab.invariants.filter((one) => !viewOf(session).held(one));
+      lab.invariants.filter((one) => !runViewOf(session).held(one));
     expect([brokenIn(run), brokenIn(other)]).toEqual([[invariantId], []]);
     expect(run.sim.world.invariants[lab.invariants.indexOf(invariantId)].brokenAtUs).toBeLessThanOrEqual(
       bySec * US_PER_S,

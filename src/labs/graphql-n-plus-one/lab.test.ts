@@ -1,12 +1,12 @@
 /** Results that this lab must show, with exact numbers. The tests of every lab come first. */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import type { Message } from '../../kernel/message';
 import { nodeOf } from '../../kernel/world';
 import type { QueryLog, QueryRounds } from '../../nodes/graphql/view';
-import { glanceAt } from '../../run/cards/summaries';
+import { snapshotNode } from '../../run/cards/summaries';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
@@ -23,7 +23,8 @@ const BATCHING = { 'api.batches': true };
 
 function logOf({ sim }: Session, which: 'last' | 'own' = 'last'): QueryLog {
   const api = nodeOf(sim.world, 'api');
-  const log = api && glanceAt<QueryRounds>(sim, api, { name: 'query-rounds', ask: null }).picture?.[which];
+  const log =
+    api && snapshotNode<QueryRounds>(sim, api, { name: 'query-rounds', ask: null }).picture?.[which];
   if (!log) throw new Error('api shows no query.');
   return log;
 }
@@ -82,7 +83,7 @@ describe.each([1, 5, 10, 20])('%i users with three posts each', (n) => {
 
 it('lets other clients queue behind the feed, while the database has idle workers', () => {
   const settings: KnobValues[] = [{}, BATCHING, { 'feed.ratePerSec': 0 }];
-  const [crowded, batched, quiet] = settings.map((knobs) => viewOf(runFor(lab, 20, { knobs })));
+  const [crowded, batched, quiet] = settings.map((knobs) => runViewOf(runFor(lab, 20, { knobs })));
   expect(quiet.mean('api.smallMs')).toBeCloseTo(22, 0);
   expect(batched.mean('api.smallMs')).toBeCloseTo(22, 0);
   expect(crowded.mean('api.smallMs')).toBeGreaterThan(40);
@@ -108,12 +109,12 @@ describe('the mistakes', () => {
 
   it('a loader that is kept shows one user the draft of another', () => {
     const { sim } = sharedRun(lab, experimentOf(lab, 'shared-loaders'));
-    expect(standings(sim)[0].says).toMatch(/^(\w+) was shown a private draft of (?!\1)\w+\.$/);
+    expect(invariantStatuses(sim)[0].says).toMatch(/^(\w+) was shown a private draft of (?!\1)\w+\.$/);
   });
 
   it('are over when their switch is off again', () => {
     const { knobs } = experimentOf(lab, 'shared-loaders');
-    const run = viewOf(runFor(lab, 10, { knobs, inputs: ['5s set api.keepsLoaders false'] }));
+    const run = runViewOf(runFor(lab, 10, { knobs, inputs: ['5s set api.keepsLoaders false'] }));
     expect(run.count('api.wrongAnswers', 0, 5)).toBeGreaterThan(0);
     expect(run.count('api.wrongAnswers', 6)).toBe(0);
   });
@@ -145,13 +146,13 @@ describe('an own query', () => {
     expect(JSON.parse(lines.join(''))).toEqual({
       data: { me: { name: 'Ada', drafts: [{ title: 'Secret plan of Ada' }] } },
     });
-    expect(viewOf(session).count('db.reads')).toBe(2);
+    expect(runViewOf(session).count('db.reads')).toBe(2);
   });
 
   it('costs nothing when it is over a limit', () => {
     const session = typed('{ users(first: 20) { posts(first: 10) { comments(first: 5) { id } } } }');
     expect(logOf(session, 'own').error).toBe('The query asks for 1220 nodes. The limit is 1000.');
-    expect(viewOf(session).count('db.reads')).toBe(0);
+    expect(runViewOf(session).count('db.reads')).toBe(0);
   });
 
   it('has at most 200 characters', () => {

@@ -1,11 +1,11 @@
 /** Results that this lab must show, with exact numbers. The tests of every lab come first. */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import type { Message } from '../../kernel/message';
 import type { Simulation } from '../../kernel/simulation';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import type { Experiment } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
@@ -22,7 +22,7 @@ const BUSY = { timeout: 60_000 };
 const experiment = (id: string): Experiment => experimentOf(lab, id);
 
 function brokenSec({ sim }: Session, id: string): number {
-  const { brokenAtUs } = standings(sim)[lab.invariants.indexOf(id)];
+  const { brokenAtUs } = invariantStatuses(sim)[lab.invariants.indexOf(id)];
   return brokenAtUs < 0 ? -1 : brokenAtUs / US_PER_S;
 }
 
@@ -47,7 +47,7 @@ describe('the lab at rest', BUSY, () => {
   it('can be watched: some requests a second at 1:1, and both probes once a second', () => {
     const sim = traced(lab, 10);
     expect(lab.scenario.pace).toBe(1);
-    expect(viewOf(runFor(lab, 10)).rate('requests.arrived', 0, 10)).toBeGreaterThan(20);
+    expect(runViewOf(runFor(lab, 10)).rate('requests.arrived', 0, 10)).toBeGreaterThan(20);
     for (const type of ['live', 'ready']) expect(answers(sim, type, 2000, 6000)).toHaveLength(4 * 4);
   });
 });
@@ -114,7 +114,7 @@ describe('deep liveness', BUSY, () => {
     expect(restarted.map(({ node }) => node).sort()).toEqual(['s1', 's2', 's3', 's4']);
     const times = restarted.map(({ atUs }) => atUs);
     expect(Math.max(...times) - Math.min(...times)).toBeLessThan(100 * US_PER_MS);
-    expect(viewOf(shallow).count('ops.restarts')).toBe(0);
+    expect(runViewOf(shallow).count('ops.restarts')).toBe(0);
   });
 });
 
@@ -131,7 +131,7 @@ describe('a gray failure', BUSY, () => {
       );
       expect(ejected?.atUs).toBeLessThan((5 + windowSec + requestTimeoutSec) * US_PER_S);
       // No probe fails.
-      expect(viewOf(session).count('ops.removals')).toBe(0);
+      expect(runViewOf(session).count('ops.removals')).toBe(0);
     },
   );
 });

@@ -1,6 +1,6 @@
 /** Results that this lab must show, with exact numbers. The tests of every lab come first. */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import type { Message } from '../../kernel/message';
 import { counted } from '../../kernel/testing/conservation';
 import { US_PER_S } from '../../kernel/time';
@@ -8,7 +8,7 @@ import { nodeOf } from '../../kernel/world';
 import type { AccountLedgerState } from '../../nodes/payments/account-ledger/state';
 import type { PaymentAnswer } from '../../nodes/payments/messages';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import type { Experiment } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
@@ -23,7 +23,7 @@ await testLab('idempotency');
 const BUSY = { timeout: 60_000 };
 
 function brokenSec({ sim }: Session, id: string): number {
-  const { brokenAtUs } = standings(sim)[lab.invariants.indexOf(id)];
+  const { brokenAtUs } = invariantStatuses(sim)[lab.invariants.indexOf(id)];
   return brokenAtUs < 0 ? -1 : brokenAtUs / US_PER_S;
 }
 
@@ -31,7 +31,7 @@ const experiment = (id: string): Experiment => experimentOf(lab, id);
 
 describe('the lab at rest', BUSY, () => {
   it('can be watched: some orders a second at 1:1, and now and then one that comes again', () => {
-    const run = viewOf(runFor(lab, 20));
+    const run = runViewOf(runFor(lab, 20));
     expect(lab.scenario.pace).toBe(1);
     expect(run.rate('clients.requests.arrived', 0, 20)).toBeGreaterThan(12);
     expect(run.rate('clients.requests.arrived', 0, 20)).toBeLessThan(30);
@@ -41,8 +41,8 @@ describe('the lab at rest', BUSY, () => {
   it.each([1, 2, 3])('charges every order once through loss, crashes and double clicks: seed %i', (seed) => {
     const inputs = ['4s..5s crash pay1', '6s join pay2', '7s..8s crash ledger', '9s..10s crash clients'];
     const session = runFor(lab, 25, { seed, inputs, knobs: { 'clients.doubleRatio': 0.3 } });
-    expect(standings(session.sim).filter(({ brokenAtUs }) => brokenAtUs >= 0)).toEqual([]);
-    expect(viewOf(session).count('ledger.charges')).toBeGreaterThan(150);
+    expect(invariantStatuses(session.sim).filter(({ brokenAtUs }) => brokenAtUs >= 0)).toEqual([]);
+    expect(runViewOf(session).count('ledger.charges')).toBeGreaterThan(150);
   });
 });
 

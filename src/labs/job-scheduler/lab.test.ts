@@ -1,10 +1,10 @@
 /** Results that this lab must show, with exact numbers. The tests of every lab come first. */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import { Simulation } from '../../kernel/simulation';
 import { US_PER_S } from '../../kernel/time';
 import type { Schedule, Totals } from '../../nodes/scheduling/view';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import { buildModel, LATENCY_KNOB, type KnobValues } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
 import type { RunView } from '../../scenario/types';
@@ -20,7 +20,7 @@ const BUSY = { timeout: 600_000 };
 const NO_READERS: KnobValues = { 'users.ratePerSec': 0 };
 
 function run(seconds: number, knobs: KnobValues, inputs: readonly string[] = []): RunView {
-  return viewOf(runFor(lab, seconds, { knobs: { ...NO_READERS, ...knobs }, inputs }));
+  return runViewOf(runFor(lab, seconds, { knobs: { ...NO_READERS, ...knobs }, inputs }));
 }
 
 function totalsOf(view: RunView, name: string): Totals | undefined {
@@ -52,7 +52,7 @@ describe('while schedulers and workers are killed at random', BUSY, () => {
         'schedulers.catchUp': ['none', 'latest', 'all'][seed % 3],
         'schedulers.overlap': ['allow', 'skip', 'replace'][Math.floor(seed / 3) % 3],
       };
-      const view = viewOf(runFor(lab, 64.95, { knobs, inputs, seed }));
+      const view = runViewOf(runFor(lab, 64.95, { knobs, inputs, seed }));
       for (const id of lab.invariants) expect(view.held(id), `${id}, seed ${seed}`).toBe(true);
       // 64 minutes from 01:45: three jobs each minute, 32 of stock, 12 of mail, a backup, and the invoices.
       const fates = ['results.effects', 'results.replaced', 'job-store.skipped', 'job-store.missed'];
@@ -161,10 +161,10 @@ describe('a paused leader', BUSY, () => {
   ])('launches four runs once more; tokens ignored: %s, %i refused, %i double', (ignores, ...counts) => {
     const { inputs } = experimentOf(lab, 'pause');
     const session = runFor(lab, 20, { knobs: { 'results.ignoresTokens': ignores }, inputs });
-    const view = viewOf(session);
+    const view = runViewOf(session);
     expect(view.count('s1.launches', 11, 20)).toBe(4);
     expect([view.count('results.fencedOff'), view.count('results.doubles')]).toEqual(counts);
-    expect(standings(session.sim).map(({ brokenAtUs }) => brokenAtUs >= 0)).toEqual([ignores, false]);
+    expect(invariantStatuses(session.sim).map(({ brokenAtUs }) => brokenAtUs >= 0)).toEqual([ignores, false]);
   });
 });
 
@@ -178,7 +178,7 @@ it('s1 leads first, whatever the seed', BUSY, () => {
 describe('while the queue is down', BUSY, () => {
   it('no launch counts, reads are stale, and each overdue run ends late or as missed', () => {
     const { inputs } = experimentOf(lab, 'queue');
-    const down = viewOf(runFor(lab, 16.4, { inputs }));
+    const down = runViewOf(runFor(lab, 16.4, { inputs }));
     const { rows } = down.picture<Schedule>('schedule');
     // Five minutes: three jobs each minute, stock three times, mail and backup once.
     expect(rows.reduce((sum, { overdue }) => sum + overdue, 0)).toBe(3 * 5 + 3 + 1 + 1);
@@ -187,7 +187,7 @@ describe('while the queue is down', BUSY, () => {
     const reads = down.count('results.requests.completed', 12, 16.4);
     expect(reads).toBeGreaterThan(0);
     expect(down.count('results.staleReads', 12, 16.4)).toBeCloseTo(reads, 6);
-    const after = viewOf(runFor(lab, 24, { inputs }));
+    const after = runViewOf(runFor(lab, 24, { inputs }));
     expect(after.picture<Schedule>('schedule').rows.filter(({ overdue }) => overdue > 0)).toEqual([]);
     expect(after.count('results.staleReads', 19, 24)).toBe(0);
   });
@@ -197,7 +197,7 @@ describe('1,000 hourly jobs', BUSY, () => {
   it('make 1,000 launches in the worst minute; spread by hash, about 27', () => {
     const usual = run(62, {});
     const [burst, spread] = [false, true].map((beside) => {
-      const view = viewOf(sharedRun(lab, experimentOf(lab, 'minute-zero'), beside));
+      const view = runViewOf(sharedRun(lab, experimentOf(lab, 'minute-zero'), beside));
       const more = (sec: number): number =>
         view.count('s1.launches', sec, sec + 1) - usual.count('s1.launches', sec, sec + 1);
       const minutes = Array.from({ length: 60 }, (_, index) => Math.round(more(index + 2)));
@@ -225,7 +225,7 @@ describe('a run of 1.2 minutes, due each minute for 20 minutes', BUSY, () => {
 
 it('[SJ11] forbid starts a due time late when the old run has ended, where skip gives it up', () => {
   const [skip, forbid] = ['skip', 'forbid'].map((overlap) =>
-    viewOf(runFor(lab, 40, { knobs: { 'workers.serviceTimeMs': 2500, 'schedulers.overlap': overlap } })),
+    runViewOf(runFor(lab, 40, { knobs: { 'workers.serviceTimeMs': 2500, 'schedulers.overlap': overlap } })),
   );
   expect(skip.count('job-store.skipped')).toBeGreaterThan(0);
   expect(forbid.count('job-store.skipped')).toBe(0);

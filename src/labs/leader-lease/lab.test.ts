@@ -3,12 +3,12 @@
  * Source of P-13: computed.
  */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import { Simulation } from '../../kernel/simulation';
 import { US_PER_S } from '../../kernel/time';
 import type { World } from '../../kernel/world';
 import { chartData } from '../../run/metrics/charts';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import { buildModel, LATENCY_KNOB, type KnobValues } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
 import { testLab } from '../testing/every-lab';
@@ -40,7 +40,7 @@ describe('the lab at rest', BUSY, () => {
   it('n1 leads, all experiments rest on that', () => {
     const session = runFor(lab, 7);
     expect(leaderOf(session.sim.world)).toBe('n1');
-    expect(viewOf(session).rate('storage.writes', 2, 7)).toBeCloseTo(5, 0);
+    expect(runViewOf(session).rate('storage.writes', 2, 7)).toBeCloseTo(5, 0);
   });
 });
 
@@ -117,7 +117,7 @@ describe('at most one node believes to lead', BUSY, () => {
       const sim = bare(knobs, seed, lab.invariants);
       sim.setInputs(inputsOf([`7s drift n1 ${rate}`, faults[seed % faults.length]]));
       sim.advance(30 * US_PER_S);
-      if (standings(sim)[0].brokenAtUs >= 0) split++;
+      if (invariantStatuses(sim)[0].brokenAtUs >= 0) split++;
     }
     return split;
   }
@@ -150,7 +150,7 @@ describe('a clock that jumps', BUSY, () => {
   it.each(['10s', '-10s', '1h'])(
     'by %s keeps the leader from its jobs no longer than a renewal takes',
     (by) => {
-      const view = viewOf(runFor(lab, 20, { inputs: [`7s skew n1 ${by}`] }));
+      const view = runViewOf(runFor(lab, 20, { inputs: [`7s skew n1 ${by}`] }));
       expect(view.rate('storage.writes', 10, 20)).toBeCloseTo(5, 0);
       expect(view.held('one-lease-holder')).toBe(true);
     },
@@ -185,7 +185,7 @@ describe('figures of the story', BUSY, () => {
   ])('%s breaks %s when it says, with the seed of the lab', (id, invariant, beside, words) => {
     const [atSec, never] = [beside, !beside].map((which) => {
       const { sim } = sharedRun(lab, experimentOf(lab, id), which);
-      return standings(sim)[lab.invariants.indexOf(invariant)].brokenAtUs / US_PER_S;
+      return invariantStatuses(sim)[lab.invariants.indexOf(invariant)].brokenAtUs / US_PER_S;
     });
     expect(story).toContain(`all with seed ${lab.scenario.seed}`);
     expect(story).toContain(`${words} ${atSec.toFixed(1)} s`);

@@ -13,7 +13,7 @@ import { addUp } from '../../patterns/tally/index';
 import { viewOfDetails } from '../../run/cards/details';
 import { loadDetails } from '../../scenario/parts';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, runFor, sessionOf } from '../testing/runs';
@@ -49,7 +49,7 @@ describe('live voting', { timeout: 60_000 }, () => {
   it('in a rush, p99 rises only because a batch waits for the copy of the batch before it', () => {
     const riseWith = (acks: string): number => {
       const knobs = { 'log-controller.partitions': 1, 'intake.acks': acks };
-      const run = viewOf(runFor(lab, 6, { knobs, inputs: ['3s spike voters 100x 3s'] }));
+      const run = runViewOf(runFor(lab, 6, { knobs, inputs: ['3s spike voters 100x 3s'] }));
       return run.quantile('responseTimeMs', 0.99, 4, 6) - run.quantile('responseTimeMs', 0.99, 1, 3);
     };
     expect(riseWith('all')).toBeGreaterThan(10);
@@ -115,18 +115,18 @@ describe('live voting', { timeout: 60_000 }, () => {
       expect(Math.min(...repeats)).toBeGreaterThan(0);
       expect(addUp(tallies.map(({ votes }) => votes))).toEqual(valid);
       expect(shownVotes(displayOf(session))).toEqual(valid);
-      for (const invariantId of lab.invariants) expect(viewOf(session).held(invariantId)).toBe(true);
+      for (const invariantId of lab.invariants) expect(runViewOf(session).held(invariantId)).toBe(true);
     },
   );
 
   it('saved apart, a crash counts exactly the votes since the snapshot twice', () => {
-    const run = viewOf(runOf('saved-apart'));
+    const run = runViewOf(runOf('saved-apart'));
     expect(run.count('tally1.countedTwice')).toBe(run.count('tally1.counted', 5, 9));
   });
 
   it('the stamp of the gateway decides who was in time, not the arrival', () => {
     const acceptedWith = (...faults: string[]): number =>
-      viewOf(runFor(lab, 8, { inputs: [...faults, '5s do intake close'] })).count('intake.accepted');
+      runViewOf(runFor(lab, 8, { inputs: [...faults, '5s do intake close'] })).count('intake.accepted');
     const usual = acceptedWith();
     expect(acceptedWith(...GATEWAYS.map((id) => `1s latency ${id}->intake 400ms`))).toBe(usual);
   });

@@ -1,11 +1,11 @@
 /** Results that this lab must show, with exact numbers. The tests of every lab come first. */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import type { CallTimer } from '../../kernel/events';
 import type { Message } from '../../kernel/message';
 import type { Simulation } from '../../kernel/simulation';
 import { US_PER_MS } from '../../kernel/time';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
 import type { RunView } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
@@ -33,7 +33,7 @@ function timeoutsMs(sim: Simulation): number[] {
 }
 
 function view(seconds: number, parts: RunParts): RunView {
-  return viewOf(runFor(lab, seconds, parts));
+  return runViewOf(runFor(lab, seconds, parts));
 }
 
 /** The share of one server in the requests that arrived at s1 to s4. */
@@ -98,7 +98,7 @@ describe('a server that dies', BUSY, () => {
     const errorsMs = timeoutsMs(sim);
     expect(errorsMs.length).toBeGreaterThan(5);
     expect(Math.max(...errorsMs)).toBeLessThanOrEqual(lastSentMs + clientTimeoutMs);
-    expect(viewOf(runFor(lab, 18, { inputs: [`${atMs}ms crash s2`] })).count('errorsPerSec')).toBe(
+    expect(runViewOf(runFor(lab, 18, { inputs: [`${atMs}ms crash s2`] })).count('errorsPerSec')).toBe(
       errorsMs.length,
     );
   });
@@ -384,7 +384,7 @@ describe('promises', BUSY, () => {
     ];
     for (const knobs of settings) {
       const session = runFor(lab, 40, { knobs: { 'lb.strategy': strategy, ...knobs }, inputs: trouble });
-      const says = standings(session.sim)
+      const says = invariantStatuses(session.sim)
         .filter(({ brokenAtUs }) => brokenAtUs >= 0)
         .map((one) => one.says);
       expect(says).toEqual([]);

@@ -1,8 +1,8 @@
 /** Results that this lab must show, with exact numbers. The tests of every lab come first. */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import { US_PER_S } from '../../kernel/time';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { runFor } from '../testing/runs';
@@ -28,7 +28,7 @@ const LEVELS = [
 ];
 
 describe('a minute at rest', BUSY, () => {
-  const run = viewOf(runFor(lab, 60));
+  const run = runViewOf(runFor(lab, 60));
   const reads = run.count('reads');
   const shares = LEVELS.map(
     ({ nodes }) => nodes.reduce((sum, node) => sum + run.count(`${node}.hits`), 0) / reads,
@@ -58,7 +58,7 @@ describe('the mistake that is built in', BUSY, () => {
     const one = lab.experiments.find(({ id }) => id === 'times-add-up');
     if (!one) throw new Error('The experiment has gone.');
     const { sim } = sharedRun(lab, one);
-    const { brokenAtUs } = standings(sim)[lab.invariants.indexOf('no-copy-too-old')];
+    const { brokenAtUs } = invariantStatuses(sim)[lab.invariants.indexOf('no-copy-too-old')];
     expect(story).toContain(`breaks after ${(brokenAtUs / US_PER_S).toFixed(1)} s with seed 7`);
   });
 });
@@ -67,7 +67,7 @@ it('levels that are off do not repeat what the disk refuses', () => {
   const off = ['browser', 'cdn', 'proxy', 'apps', 'shared', 'buffer'].map(
     (id) => [`${id}.on`, false] as const,
   );
-  const run = viewOf(runFor(lab, 8, { knobs: { ...Object.fromEntries(off), 'clients.ratePerSec': 200 } }));
+  const run = runViewOf(runFor(lab, 8, { knobs: { ...Object.fromEntries(off), 'clients.ratePerSec': 200 } }));
   expect(run.count('disk.requests.rejected')).toBeGreaterThan(100);
   expect(run.count('disk.requests.arrived')).toBeLessThanOrEqual(run.count('requests.arrived'));
 });

@@ -16,7 +16,7 @@ import { termAt } from '../../patterns/replication/index';
 import type { Session } from '../../run/session';
 import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';
 import { runFor } from '../testing/runs';
 import { entriesOf, traced } from '../testing/traces';
@@ -37,7 +37,7 @@ function meanOf(values: readonly number[]): number {
 }
 
 function shown(session: Session): RegionLoss | null {
-  return viewOf(session).picture<Recovery>('recovery').loss;
+  return runViewOf(session).picture<Recovery>('recovery').loss;
 }
 
 describe('recovery time', BUSY, () => {
@@ -105,7 +105,7 @@ describe('recovery point', BUSY, () => {
       expect(acknowledged.length).toBeGreaterThan(100);
       expect(lost.length > 0).toBe(waitsFor === 'none');
       const session = runFor(lab, 40, { knobs, inputs });
-      const view = viewOf(session);
+      const view = runViewOf(session);
       expect([view.count('lostWrites'), shown(session)?.lostWrites]).toEqual([lost.length, lost.length]);
       expect(view.mean('east.waitsForReplicasMs', 0, 10)).toBeCloseTo(waitsFor === 'all' ? 80 : 0, 0);
       expect(shown(session)?.isBack).toBe(true);
@@ -116,7 +116,7 @@ describe('recovery point', BUSY, () => {
 
 it('GT MR-1: of two regions at 60 %, the one that is left gets 120 %', BUSY, () => {
   const knobs = { 'regions.readiness': 'activeActive', 'regions.servers': 5 };
-  const view = viewOf(runFor(lab, 40, { knobs, inputs: ['11s crash east'] }));
+  const view = runViewOf(runFor(lab, 40, { knobs, inputs: ['11s crash east'] }));
   for (const id of ['east', 'west']) expect(view.mean(`${id}.busyServers`, 1, 11) / 5).toBeCloseTo(0.6, 2);
   expect(view.rate('west.load', 30)).toBeCloseTo(120, 0);
   expect(view.mean('west.busyServers', 30)).toBeCloseTo(5, 2);
@@ -145,13 +145,13 @@ it(
     expect(rowsAt(16.2, 'west').size).toBe(0);
     expect([rowsAt(24, 'east'), rowsAt(24, 'west')]).toEqual([backedUp, backedUp]);
     const changed = [...newest].filter(([key, value]) => backedUp.get(key) !== value);
-    expect(viewOf(session).count('east.rowsNotInBackup')).toBe(changed.length);
+    expect(runViewOf(session).count('east.rowsNotInBackup')).toBe(changed.length);
   },
 );
 
 it('a failback that waits for the copy loses no more writes, and users return', BUSY, () => {
   const session = runFor(lab, 60, { inputs: ['5s..22s crash east', '35s do witness failOver'] });
-  const view = viewOf(session);
+  const view = runViewOf(session);
   expect(view.count('dns.switches')).toBe(2);
   expect(view.count('lostWrites', 30)).toBe(0);
   expect(view.count('errorsPerSec', 55)).toBe(0);
@@ -171,7 +171,7 @@ describe('writes in both regions', BUSY, () => {
     expect(valuesIn(session, 'east')).toEqual(valuesIn(session, 'west'));
     expect(valuesIn(session, 'east').size).toBe(east.size + west.size - inBoth);
     expect(inBoth > 0).toBe(writesAt === 'nearest');
-    expect(viewOf(session).picture<Recovery>('recovery').droppedWrites).toBe(inBoth);
+    expect(runViewOf(session).picture<Recovery>('recovery').droppedWrites).toBe(inBoth);
   });
 
   it('go on without a promotion when a region is lost, and its last writes arrive when it is back', () => {
@@ -179,7 +179,7 @@ describe('writes in both regions', BUSY, () => {
     const session = runFor(lab, 27, { knobs: { 'regions.writesAt': 'nearest' }, inputs });
     expect(shown(session)?.stepsSec[1]).toBeCloseTo(0.06, 3);
     expect(shown(session)?.lostWrites).toBeGreaterThan(0);
-    expect(viewOf(session).count('errorsPerSec', 24)).toBe(0);
+    expect(runViewOf(session).count('errorsPerSec', 24)).toBe(0);
     session.advance(32 * US_PER_S);
     expect(valuesIn(session, 'east')).toEqual(valuesIn(session, 'west'));
   });
@@ -199,7 +199,7 @@ describe('GT MR-2: with clocks that are off by ε', BUSY, () => {
       'east-users.ratePerSec': 7,
     };
     const inputs = [`1s skew east +${errorMs}ms`, `1s skew west -${errorMs}ms`];
-    const view = viewOf(runFor(lab, 10, { knobs, inputs }));
+    const view = runViewOf(runFor(lab, 10, { knobs, inputs }));
     return { ...view.picture<WriteOrder>('write-order'), waitMs: view.mean('west.waitsForReplicasMs', 3) };
   }
 

@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import type { ParamValue } from '../../kernel/params';
 import { US_PER_S } from '../../kernel/time';
 import type { Monitoring, Trace, Traces } from '../../nodes/telemetry/view';
-import { glanceAt } from '../../run/cards/summaries';
+import { snapshotNode } from '../../run/cards/summaries';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import type { Lab, ScenarioNode } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
@@ -20,15 +20,15 @@ const BUSY = { timeout: 120_000 };
 const runOf = (id: string, beside = false): Session => sharedRun(lab, experimentOf(lab, id), beside);
 
 function monitoringOf({ sim }: Session): Monitoring['picture'] | null {
-  return glanceAt<Monitoring>(sim, sim.node('metrics'), { name: 'monitoring', ask: null }).picture;
+  return snapshotNode<Monitoring>(sim, sim.node('metrics'), { name: 'monitoring', ask: null }).picture;
 }
 
 /** The last traces of the collector, each with its duration. */
 function tracesOf({ sim }: Session): (Trace['picture'] & { ms: number })[] {
   const collector = sim.node('collector');
-  const heads = glanceAt<Traces>(sim, collector, { name: 'traces', ask: null }).picture ?? [];
+  const heads = snapshotNode<Traces>(sim, collector, { name: 'traces', ask: null }).picture ?? [];
   return heads.flatMap(({ number, fromUs, toUs }) => {
-    const trace = glanceAt<Trace>(sim, collector, { name: 'trace', ask: number }).picture;
+    const trace = snapshotNode<Trace>(sim, collector, { name: 'trace', ask: number }).picture;
     return trace ? [{ ...trace, ms: (toUs - fromUs) / 1000 }] : [];
   });
 }
@@ -106,7 +106,7 @@ describe('sampling', BUSY, () => {
       'clients.ratePerSec': 100,
     };
     const session = runFor(lab, 40, { knobs });
-    const run = viewOf(session);
+    const run = runViewOf(session);
     // Three standard errors of 2,000 errors.
     expect(Math.abs(run.count('collector.errorsKept') / run.count('errorsPerSec') - 0.1)).toBeLessThan(0.02);
     expect(Math.abs(run.count('collector.kept') / run.count('requests.arrived') - 0.1)).toBeLessThan(0.02);
@@ -114,7 +114,7 @@ describe('sampling', BUSY, () => {
   });
 
   it('at the tail keeps all errors, if it waits longer than the trace lasts', () => {
-    const [early, patient] = [false, true].map((beside) => viewOf(runOf('decides-early', beside)));
+    const [early, patient] = [false, true].map((beside) => runViewOf(runOf('decides-early', beside)));
     expect(patient.count('errorsPerSec')).toBeGreaterThan(50);
     expect(patient.count('collector.errorsKept')).toBe(patient.count('errorsPerSec'));
     expect([early, patient].map((run) => run.held('errors-are-kept'))).toEqual([false, true]);
@@ -132,28 +132,28 @@ describe('an alert on the burn rate', BUSY, () => {
       const inputs = ['60s set pay.failureRatio 1', '80s set pay.failureRatio 0'];
       const session = runFor(bareLab([200 * (1 - ratio), 200 * ratio]), 60, { inputs });
       const until = (metric: string): number => {
-        while (viewOf(session).count(metric) === 0 && session.playheadUs < 90 * US_PER_S)
+        while (runViewOf(session).count(metric) === 0 && session.playheadUs < 90 * US_PER_S)
           session.advance(session.playheadUs + 50_000);
         return session.playheadUs / US_PER_S;
       };
       // The store is up to two scrapes behind, and this test looks as often.
       expect(Math.abs(until('metrics.burnAlerts') - 60 - firesSec)).toBeLessThan(0.2);
       const budget = 0.001 * 200 * 30 * 24 * 60;
-      expect(viewOf(session).count('errorsPerSec') / budget).toBeCloseTo(0.02, 2);
+      expect(runViewOf(session).count('errorsPerSec') / budget).toBeCloseTo(0.02, 2);
       expect(Math.abs(until('metrics.burnAlertsEnded') - 80 - endsSec)).toBeLessThan(0.2);
-      expect(viewOf(session).held('alert-in-time')).toBe(true);
+      expect(runViewOf(session).held('alert-in-time')).toBe(true);
     },
   );
 
   it('stays silent below its limit', () => {
-    const run = viewOf(runFor(bareLab([99, 1]), 80, { inputs: ['10s set pay.failureRatio 1'] }));
+    const run = runViewOf(runFor(bareLab([99, 1]), 80, { inputs: ['10s set pay.failureRatio 1'] }));
     expect(run.mean('metrics.burnRate', 75, 80)).toBeCloseTo(10, 0);
     expect(run.count('metrics.alerts')).toBe(0);
   });
 
   it('cannot see a crashed front, but the alert on missing data does', () => {
     const [watchful, careless] = [true, false].map((isOn) =>
-      viewOf(runFor(lab, 30, { knobs: { 'metrics.alertsOnSilence': isOn }, inputs: ['5s crash front'] })),
+      runViewOf(runFor(lab, 30, { knobs: { 'metrics.alertsOnSilence': isOn }, inputs: ['5s crash front'] })),
     );
     expect(watchful.count('metrics.burnAlerts')).toBe(0);
     expect(watchful.mean('metrics.firing', 9, 30)).toBe(1);
@@ -173,7 +173,7 @@ describe('percentiles', BUSY, () => {
         'c0.timeoutMs': 0,
         'metrics.targets': '',
       };
-      return viewOf(runFor(bareLab([100, 0], front), 100, { knobs, inputs: ['40s..50s pause front'] }));
+      return runViewOf(runFor(bareLab([100, 0], front), 100, { knobs, inputs: ['40s..50s pause front'] }));
     });
     expect(closed.quantile('responseTimeMs', 0.99)).toBeCloseTo(1, 1);
     // The histograms of the kernel are exact to one per cent.
@@ -185,7 +185,7 @@ describe('percentiles', BUSY, () => {
   });
 
   it('from buckets are estimates: 79 instead of 69 ms for the median of exponential times', () => {
-    const run = viewOf(runFor(bareLab([2000, 0], { serviceTimeMs: 100 }), 12));
+    const run = runViewOf(runFor(bareLab([2000, 0], { serviceTimeMs: 100 }), 12));
     expect(Math.abs(run.mean('metrics.p50Ms', 11, 12) - 79.1)).toBeLessThan(1.5);
     expect(Math.abs(run.quantile('front.responseTimeMs', 0.5) - 69.3)).toBeLessThan(2);
   });
@@ -196,7 +196,7 @@ describe('monitoring that needs the registry', BUSY, () => {
     const blind = monitoringOf(runOf('blind'));
     expect(blind?.percentiles.map(({ ms }) => ms)).toEqual([null, null, null]);
     expect(blind?.says).toBe('No alert, and no data: no service is on the list of targets.');
-    expect(viewOf(runOf('blind')).count('errorsPerSec')).toBeGreaterThan(20);
+    expect(runViewOf(runOf('blind')).count('errorsPerSec')).toBeGreaterThan(20);
     expect(monitoringOf(runOf('blind', true))?.says).toMatch(/^Alert: front fails \d+ times as often/);
   });
 

@@ -1,6 +1,6 @@
 /** Results that this lab must show, with exact numbers. The tests of every lab come first. */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import { US_PER_S } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
 import type { LedgerState } from '../../nodes/work-queue/ledger/state';
@@ -8,7 +8,7 @@ import type { OutboxDatabaseState } from '../../nodes/outbox/outbox-database/sta
 import { booksOf, type QueueState } from '../../nodes/work-queue/queue/state';
 import { tally } from '../../patterns/work-queue/index';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
@@ -35,7 +35,7 @@ function parcelsOf(session: Session): Map<number, number> {
 
 /** The time at which an invariant broke, in seconds, or −1. */
 function brokenSec({ sim }: Session, id: string): number {
-  const { brokenAtUs } = standings(sim)[lab.invariants.indexOf(id)];
+  const { brokenAtUs } = invariantStatuses(sim)[lab.invariants.indexOf(id)];
   return brokenAtUs < 0 ? -1 : brokenAtUs / US_PER_S;
 }
 
@@ -58,7 +58,7 @@ const SEEDS = Array.from({ length: 5 }, (_, i) => i + 1);
 
 describe('the lab at rest', BUSY, () => {
   it('can be watched: some orders a second at 1:1, and a parcel for each', () => {
-    const run = viewOf(runFor(lab, 20, { inputs: ['15s spike clients 0x 60s'] }));
+    const run = runViewOf(runFor(lab, 20, { inputs: ['15s spike clients 0x 60s'] }));
     expect(lab.scenario.pace).toBe(1);
     expect(run.rate('requests.arrived', 0, 15)).toBeGreaterThan(15);
     expect(run.count('shipments.effects')).toBe(run.count('database.committed'));
@@ -81,7 +81,7 @@ describe('outbox and inbox, whatever goes wrong', BUSY, () => {
     expect([...parcels.keys()].sort((a, b) => a - b)).toEqual([...changes].sort((a, b) => a - b));
     expect(new Set(parcels.values())).toEqual(new Set([1]));
     // A message may be delivered more than once. The inbox exists for that reason.
-    expect(viewOf(session).count('broker.deliveries')).toBeGreaterThan(changes.size);
+    expect(runViewOf(session).count('broker.deliveries')).toBeGreaterThan(changes.size);
     expect(lab.invariants.map((id) => brokenSec(session, id))).toEqual(lab.invariants.map(() => -1));
     expect(problemsOf(session)).toEqual([]);
   });

@@ -1,6 +1,6 @@
 /** Results that this lab must show, with exact numbers. The tests of every lab come first. */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import { US_PER_S } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
 import type { BrokerState } from '../../nodes/partitioned-log/log-broker/index';
@@ -8,7 +8,7 @@ import type { ProducerState } from '../../nodes/partitioned-log/log-producer/ind
 import type { ResultsState } from '../../nodes/partitioned-log/results/state';
 import { readLog } from '../../patterns/partitioned-log/index';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, problemsOf, runFor } from '../testing/runs';
@@ -26,7 +26,7 @@ function stateOf(session: Session, id: string): unknown {
 
 /** The time at which an invariant broke, in seconds, or −1. */
 function brokenSec({ sim }: Session, id: string): number {
-  const { brokenAtUs } = standings(sim)[lab.invariants.indexOf(id)];
+  const { brokenAtUs } = invariantStatuses(sim)[lab.invariants.indexOf(id)];
   return brokenAtUs < 0 ? -1 : brokenAtUs / US_PER_S;
 }
 
@@ -48,7 +48,7 @@ const TROUBLE = [
 
 describe('the lab at rest', BUSY, () => {
   it('can be watched: some records a second at 1:1, each once, in order by key and in none besides', () => {
-    const run = viewOf(runFor(lab, 20));
+    const run = runViewOf(runFor(lab, 20));
     expect(lab.scenario.pace).toBe(1);
     expect(run.rate('requests.arrived', 0, 20)).toBeGreaterThan(12);
     expect(run.rate('requests.arrived', 0, 20)).toBeLessThan(60);
@@ -62,7 +62,7 @@ describe('whatever goes wrong', BUSY, () => {
     'every acknowledged record takes effect, in order, and all copies agree in the end, with seed %i',
     (seed) => {
       const session = runFor(lab, 40, { seed, inputs: TROUBLE });
-      const run = viewOf(session);
+      const run = runViewOf(session);
       expect(lab.invariants.map((id) => brokenSec(session, id))).toEqual([-1, -1, -1, -1]);
       expect(run.count('results.effects')).toBe(run.count('requests.arrived'));
       expect(problemsOf(session)).toEqual([]);
@@ -88,7 +88,7 @@ describe('whatever goes wrong', BUSY, () => {
     const arrivals = producers.get('producers')?.arrivals;
     expect(arrivals?.repeats).toBe(0);
     expect(arrivals?.missing.size).toBeGreaterThan(0);
-    expect(standings(session.sim)[0].says).toContain(` ${String(arrivals?.missing.size)} lost`);
+    expect(invariantStatuses(session.sim)[0].says).toContain(` ${String(arrivals?.missing.size)} lost`);
     expect(brokenSec(session, 'records-conserved')).toBe(-1);
   });
 

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Input } from '../../kernel/input';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import type { Model } from '../../kernel/model';
 import { Simulation } from '../../kernel/simulation';
 import { at } from '../../kernel/testing/tiny';
@@ -51,7 +51,7 @@ function stateIn(sim: Simulation, id: string): unknown {
 
 /** The broken invariants, in words. */
 function brokenIn(sim: Simulation): string[] {
-  return standings(sim)
+  return invariantStatuses(sim)
     .filter(({ brokenAtUs }) => brokenAtUs >= 0)
     .map(({ says }) => says);
 }

@@ -5,7 +5,7 @@
  * - P-4: computed.
  */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import { stateOf } from '../../kernel/kinds';
 import { nodeIn } from '../../kernel/testing/tiny';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
@@ -15,7 +15,7 @@ import type { Board } from '../../nodes/serving/view';
 import type { Session } from '../../run/session';
 import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { notesByType } from '../testing/notes';
@@ -29,7 +29,7 @@ await testLab('paxos');
 const D = 30;
 const CLIENT_D = 20;
 
-const rowsOf = (session: Session) => viewOf(session).picture<Board>('board').rows;
+const rowsOf = (session: Session) => runViewOf(session).picture<Board>('board').rows;
 const logOf = ({ sim }: Session, id: string) => stateOf(nodeIn(sim, id), PAXOS_SERVER)?.durable.log;
 
 /** Runs on in steps of a millisecond. @returns the first time at which something is true; null when there is none */
@@ -42,7 +42,7 @@ function firstMs(session: Session, untilMs: number, isTrue: () => boolean): numb
 }
 
 function chosenMs(session: Session, slots: number, untilMs = 1000): number | null {
-  return firstMs(session, untilMs, () => standings(session.sim)[0].says.includes(`value: ${slots}.`));
+  return firstMs(session, untilMs, () => invariantStatuses(session.sim)[0].says.includes(`value: ${slots}.`));
 }
 
 describe.each([3, 5, 7])('%i servers', (n) => {
@@ -86,8 +86,10 @@ describe.each([3, 5])('GT P-4: a duel among %i servers, the second rival half a 
   it.each([40, 70, 100, 4 * D - 2])('never decides with a patience of %i ms, below 4d', (patienceMs) => {
     const session = duel(patienceMs);
     session.advance(5 * US_PER_S);
-    expect(standings(session.sim)[0].says).toContain('value: 0.');
-    expect(viewOf(session).count('ballotsStarted')).toBeGreaterThanOrEqual(Math.floor(10_000 / patienceMs));
+    expect(invariantStatuses(session.sim)[0].says).toContain('value: 0.');
+    expect(runViewOf(session).count('ballotsStarted')).toBeGreaterThanOrEqual(
+      Math.floor(10_000 / patienceMs),
+    );
   });
 
   it.each([4 * D + 2, 150, 400])('decides at 3d with a patience of %i ms, above 4d', (patienceMs) => {
@@ -134,14 +136,14 @@ it.each([
   ['any-value', '“plum” in ballot 2 of s3, and “apple” in ballot 3 of s1'],
 ])('the schedule %s names both values, and the board shows the second', (id, values) => {
   const session = sharedRun(lab, experimentOf(lab, id));
-  expect(standings(session.sim)[0].says).toBe(`Two values were chosen for slot 1: ${values}.`);
+  expect(invariantStatuses(session.sim)[0].says).toBe(`Two values were chosen for slot 1: ${values}.`);
   expect(rowsOf(session)[0].edge).toMatchObject({ text: 'chosen too', tone: 'bad' });
 });
 
 it('with four promises and two votes, a crashed leader is replaced only when four servers are up', () => {
   const { knobs, inputs = [] } = experimentOf(lab, 'flexible');
   const later = ['2s crash s1', '2s restart s3', '2s restart s4', '5s restart s5'];
-  const run = viewOf(runFor(lab, 8, { knobs, inputs: [...inputs, ...later] }));
+  const run = runViewOf(runFor(lab, 8, { knobs, inputs: [...inputs, ...later] }));
   expect(run.count('requests.completed', 2.1, 5)).toBe(0);
   expect(run.count('requests.completed', 5, 8)).toBeGreaterThan(0);
 });

@@ -6,7 +6,7 @@
  * - P-2, P-18: follows from the sizes of the quorums.
  */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import { stateOf } from '../../kernel/kinds';
 import { entriesOf, nodeIn } from '../../kernel/testing/tiny';
 import { PBFT_CLIENT, PBFT_REPLICA } from '../../nodes/pbft/kinds';
@@ -14,7 +14,7 @@ import type { Board } from '../../nodes/serving/view';
 import type { Session } from '../../run/session';
 import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
 import type { Lab } from '../../scenario/types';
 import { clusterOf } from '../clusters';
@@ -52,9 +52,9 @@ function behave(behaviour: string, who: readonly string[]): KnobValues {
   return Object.fromEntries(who.map((id) => [`${id}.behaviour`, behaviour]));
 }
 
-const tookMs = (session: Session) => viewOf(session).mean('responseTimeMs');
-const agree = (session: Session) => viewOf(session).held('pbft-agreement');
-const boardOf = (session: Session) => viewOf(session).picture<Board>('board');
+const tookMs = (session: Session) => runViewOf(session).mean('responseTimeMs');
+const agree = (session: Session) => runViewOf(session).held('pbft-agreement');
+const boardOf = (session: Session) => runViewOf(session).picture<Board>('board');
 const diskOf = ({ sim }: Session, id: string) => stateOf(nodeIn(sim, id), PBFT_REPLICA)?.durable;
 const lineOf = (session: Session) => textOf(narrate(session)?.parts ?? []);
 
@@ -74,7 +74,7 @@ describe.each([
       reply: n - 1,
     });
     expect(entriesOf(session.sim, 'send')).toHaveLength(all);
-    expect(viewOf(session).count('replicaMessages') + viewOf(session).count('c1.sent')).toBe(all);
+    expect(runViewOf(session).count('replicaMessages') + runViewOf(session).count('c1.sent')).toBe(all);
     expect(tookMs(session)).toBe(5 * D);
   });
 
@@ -87,7 +87,7 @@ describe.each([
 
   it('f silent backups cost no time, and one more stops the service', () => {
     expect(tookMs(runOf(n, behave('silent', ids.slice(1, 1 + f))))).toBe(5 * D);
-    expect(viewOf(runOf(n, behave('silent', ids.slice(1, 2 + f)))).count('requests.completed')).toBe(0);
+    expect(runViewOf(runOf(n, behave('silent', ids.slice(1, 2 + f)))).count('requests.completed')).toBe(0);
   });
 
   it('f + 1 equal false replies deceive a client, and f do not', () => {
@@ -97,7 +97,7 @@ describe.each([
       return [
         last?.sum === last?.request.amount,
         last?.from.length,
-        viewOf(session).held('pbft-true-replies'),
+        runViewOf(session).held('pbft-true-replies'),
       ];
     };
     expect(believed(f)).toEqual([true, f + 1, true]);
@@ -114,7 +114,7 @@ it('a slow primary is not replaced: with two clients waiting, it lets one reques
   expect(['r1', 'r2', 'r3', 'r4'].map((id) => diskOf(session, id)?.view)).toEqual([0, 0, 0, 0]);
   // It keeps a tenth of the timeout as its margin.
   const periodSec = (0.9 * VIEW_MS) / 1000;
-  expect(viewOf(session).count('requests.completed', 1, 1 + 20 * periodSec)).toBe(20);
+  expect(runViewOf(session).count('requests.completed', 1, 1 + 20 * periodSec)).toBe(20);
 });
 
 describe('GT P-2, P-18: too few replicas', () => {
@@ -124,14 +124,14 @@ describe('GT P-2, P-18: too few replicas', () => {
   }
 
   it('a two-faced primary alone breaks agreement among three, and the invariant names the two that differ', () => {
-    expect(standings(attacked(3, []).sim)[0].says).toMatch(
+    expect(invariantStatuses(attacked(3, []).sim)[0].says).toMatch(
       /^Two honest replicas differ at number 1: r2 executed “c1 adds \d”, and r3 executed “c2 adds \d”\.$/,
     );
   });
 
   it('it does not among four, where both clients are answered', () => {
     const session = attacked(4, []);
-    expect([agree(session), viewOf(session).count('requests.completed')]).toEqual([true, 2]);
+    expect([agree(session), runViewOf(session).count('requests.completed')]).toEqual([true, 2]);
   });
 
   it.each([
@@ -155,7 +155,7 @@ describe('GT P-2, P-18: too few replicas', () => {
       ).toBe(true);
       const silent = runOf(3 * f, behave('silent', ids.slice(1, 1 + f)));
       expect(boardOf(silent).frame?.note).toContain(`when ${2 * f + 1} of the ${3 * f}`);
-      expect([agree(silent), viewOf(silent).count('requests.completed')]).toEqual([true, 0]);
+      expect([agree(silent), runViewOf(silent).count('requests.completed')]).toEqual([true, 0]);
     },
   );
 });
@@ -188,7 +188,7 @@ describe('the first break', () => {
     const seq = Number(boardOf(before).rows.at(-1)?.name);
     expect(diskOf(before, 'r4')?.store.seq).toBe(seq - 1);
     const after = runFor(lab, 12, { inputs });
-    expect(viewOf(after).count('catchUps')).toBe(1);
+    expect(runViewOf(after).count('catchUps')).toBe(1);
     expect(diskOf(after, 'r4')?.stable).toEqual(diskOf(after, 'r2')?.stable);
     expect(diskOf(after, 'r4')?.stable.seq).toBe(20 * Math.ceil(seq / 20));
   });
@@ -199,11 +199,11 @@ it.each([
   ['executes-prepared', 'r3'],
 ])('in the schedule %s, %s differs from the next view; by the rule the next view goes on', (id, first) => {
   const experiment = experimentOf(lab, id);
-  expect(standings(sharedRun(lab, experiment).sim)[0].says).toMatch(
+  expect(invariantStatuses(sharedRun(lab, experiment).sim)[0].says).toMatch(
     new RegExp(`at number 1: ${first} executed “c1 .+”, and r\\d executed “c2 .+”`),
   );
   const beside = sharedRun(lab, experiment, true);
-  expect([diskOf(beside, 'r2')?.view, viewOf(beside).count('c2.answered')]).toEqual([1, 1]);
+  expect([diskOf(beside, 'r2')?.view, runViewOf(beside).count('c2.answered')]).toEqual([1, 1]);
 });
 
 it('a new view proposes a prepared request again under its old number', () => {

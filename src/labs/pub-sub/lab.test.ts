@@ -1,11 +1,11 @@
 /** Results that this lab must show, with exact numbers. The tests of every lab come first. */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import { US_PER_S } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
 import type { SubscriberState } from '../../nodes/pub-sub/subscriber/state';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, problemsOf, runFor } from '../testing/runs';
@@ -19,7 +19,7 @@ const BUSY = { timeout: 60_000 };
 
 /** The time at which an invariant broke, in seconds, or −1. */
 function brokenSec({ sim }: Session, id: string): number {
-  const { brokenAtUs } = standings(sim)[lab.invariants.indexOf(id)];
+  const { brokenAtUs } = invariantStatuses(sim)[lab.invariants.indexOf(id)];
   return brokenAtUs < 0 ? -1 : brokenAtUs / US_PER_S;
 }
 
@@ -45,7 +45,7 @@ describe('whatever goes wrong', BUSY, () => {
     'durable subscribers handle everything once, in order, with seed %i',
     (seed) => {
       const session = runFor(lab, 45, { seed, inputs: TROUBLE });
-      const run = viewOf(session);
+      const run = runViewOf(session);
       expect(seen(session, 'mail')).toMatchObject({ got: run.count('broker.published'), missed: 0 });
       expect(seen(session, 'stock').missed).toBe(0);
       expect(seen(session, 'phone').missed).toBe(0);

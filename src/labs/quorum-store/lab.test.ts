@@ -5,7 +5,7 @@ import { nodeOf } from '../../kernel/world';
 import type { QuorumNodeState } from '../../nodes/quorum/quorum-node/index';
 import { versionsIn } from '../../patterns/quorum/index';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import { buildModel } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
 import { testLab } from '../testing/every-lab';
@@ -23,7 +23,7 @@ const CLIENTS = ['c1', 'c2'];
 const NODES = ['s1', 's2', 's3', 's4', 's5'];
 
 function staleReads(session: Session): number {
-  const view = viewOf(session);
+  const view = runViewOf(session);
   return CLIENTS.reduce((sum, id) => sum + view.count(`${id}.staleReads`), 0);
 }
 
@@ -48,8 +48,8 @@ describe('R + W > N, strict, clocks that agree, disks kept', BUSY, () => {
       const knobs = { 'clients.keys': 1, 'nodes.readLevel': read, 'nodes.writeLevel': write };
       const session = runFor(lab, 16, { knobs, inputs, seed });
       expect(staleReads(session)).toBe(0);
-      expect(viewOf(session).held('no-stale-quorum-read')).toBe(true);
-      expect(viewOf(session).held('acknowledged-writes-kept')).toBe(true);
+      expect(runViewOf(session).held('no-stale-quorum-read')).toBe(true);
+      expect(runViewOf(session).held('acknowledged-writes-kept')).toBe(true);
     },
   );
 
@@ -57,7 +57,7 @@ describe('R + W > N, strict, clocks that agree, disks kept', BUSY, () => {
     for (const inputs of faults) {
       const knobs = { 'clients.keys': 1, 'clients.thinkTimeMs': 30 };
       const session = runFor(lab, 16, { knobs, inputs, seed });
-      expect(viewOf(session).held('linearizable'), inputs.join(', ')).toBe(true);
+      expect(runViewOf(session).held('linearizable'), inputs.join(', ')).toBe(true);
     }
   });
 });
@@ -90,9 +90,9 @@ describe('what cannot be is refused', () => {
 describe('a partition', BUSY, () => {
   it('splits the answers by side, and each side is answered by its own nodes', () => {
     const session = sharedRun(lab, experimentOf(lab, 'split'), true);
-    const view = viewOf(session);
+    const view = runViewOf(session);
     for (const client of CLIENTS) expect(view.count(`${client}.answered`, 7, 12)).toBeGreaterThan(10);
-    const strict = viewOf(sharedRun(lab, experimentOf(lab, 'split')));
+    const strict = runViewOf(sharedRun(lab, experimentOf(lab, 'split')));
     expect(strict.count('c1.answered', 7, 12)).toBe(0);
     expect(strict.count('c2.answered', 7, 12)).toBeGreaterThan(10);
   });

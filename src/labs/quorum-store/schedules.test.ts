@@ -3,7 +3,7 @@
  * answers to clients.
  */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import { createStreams, nextBelow, streamOffset } from '../../kernel/random';
 import { Simulation } from '../../kernel/simulation';
 import { US_PER_S } from '../../kernel/time';
@@ -91,7 +91,7 @@ describe(`${SCHEDULES} random settings and faults`, { timeout: 600_000 }, () => 
       const says = `seed ${seed}: ${JSON.stringify(knobs)} ${inputs.join('; ')}`;
       expect(toldSeveral(sim), says).toEqual([]);
       expect(
-        standings(sim).filter(({ brokenAtUs }) => brokenAtUs >= 0),
+        invariantStatuses(sim).filter(({ brokenAtUs }) => brokenAtUs >= 0),
         says,
       ).toEqual([]);
       reads += sim.world.nodes.reduce((sum, node) => sum + (historyOf(node)?.history.length ?? 0), 0);
@@ -122,6 +122,6 @@ describe('disks that take half as long as coordinators wait', () => {
     const sim = new Simulation(buildModel(builtIn, lab.scenario, knobs, seed, lab.invariants));
     sim.advance(untilSec * US_PER_S);
     expect(toldSeveral(sim)).toEqual([]);
-    expect(standings(sim).map(({ brokenAtUs }) => brokenAtUs)).toEqual([-1, -1, -1]);
+    expect(invariantStatuses(sim).map(({ brokenAtUs }) => brokenAtUs)).toEqual([-1, -1, -1]);
   });
 });

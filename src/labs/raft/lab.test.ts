@@ -1,6 +1,6 @@
 /** Results that this lab must show, with exact numbers. The tests of every lab come first. */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import type { Message } from '../../kernel/message';
 import type { StateChange } from '../../kernel/contract';
 import { US_PER_S } from '../../kernel/time';
@@ -13,7 +13,7 @@ import { judgeExperiment } from '../../run/grading/experiment';
 import { Searcher } from '../../run/search/search';
 import { shardOf } from '../../run/search/seeds';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import { builtIn } from '../../scenario/parts';
 import type { Experiment } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
@@ -78,7 +78,7 @@ function changes(session: Session): (StateChange & { server: string })[] {
 
 /** The result of an invariant: the time at which it broke, in seconds, or −1, and its explanation. */
 function verdict({ sim }: Session, id: string): { brokenAtSec: number; says: string } {
-  const { brokenAtUs, says } = standings(sim)[lab.invariants.indexOf(id)];
+  const { brokenAtUs, says } = invariantStatuses(sim)[lab.invariants.indexOf(id)];
   return { brokenAtSec: brokenAtUs < 0 ? -1 : brokenAtUs / US_PER_S, says };
 }
 
@@ -91,7 +91,7 @@ describe('the lab at rest', BUSY, () => {
     expect(leaders(session)).toHaveLength(1);
     const [first] = changes(session).filter(({ to }) => to === 'leader');
     expect(first.atUs).toBeLessThan(1.5 * US_PER_S);
-    const view = viewOf(session);
+    const view = runViewOf(session);
     expect(view.count('requests.completed', 0, first.atUs / US_PER_S + 1)).toBeGreaterThan(0);
     expect(view.count('errorsPerSec')).toBe(0);
     expect(broken(session)).toEqual([]);
@@ -119,7 +119,7 @@ describe('the lab at rest', BUSY, () => {
     ({ knobs }) => {
       const session = runFor(lab, 10, { knobs, inputs: ['5s..7s crash s1'] });
       expect(leaders(session)).toHaveLength(1);
-      expect(viewOf(session).count('goodputPerSec', 8, 10)).toBeGreaterThan(0);
+      expect(runViewOf(session).count('goodputPerSec', 8, 10)).toBeGreaterThan(0);
       expect(broken(session)).toEqual([]);
       expect(problemsOf(session)).toEqual([]);
     },
@@ -180,7 +180,7 @@ describe('GT 7.6: messages', BUSY, () => {
       messages.filter(({ atUs, message }) => message.type === type && atUs >= fromSec * US_PER_S).length;
     expect([count('requestVote', 0), count('voteReply', 0)]).toEqual([present - 1, present - 1]);
     expect([count('append', 1), count('appendReply', 1)]).toEqual([present - 1, present - 1]);
-    expect(viewOf(session).count('c1.answered')).toBe(1);
+    expect(runViewOf(session).count('c1.answered')).toBe(1);
   });
 });
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { isLong } from '../../kernel/testing/effort';
-import { stepThrough } from '../../run/stepping/index';
+import { stepToReaction } from '../../run/stepping/index';
 import { runFor } from '../testing/runs';
 import { pressNext, saysOf } from '../testing/steps';
 import { lab } from './lab';
@@ -40,7 +40,7 @@ it('four candidates at once are told as a split vote, before the next term', () 
 it('“Step through it” begins at the first timeout', () => {
   for (const atSec of [1.5, 2, 2.5, 3]) {
     const crashed = election(7, atSec);
-    const first = crashed && stepThrough(crashed.session, crashed.atUs);
+    const first = crashed && stepToReaction(crashed.session, crashed.atUs);
     expect(first && saysOf(first)).toBe(crashed?.steps.find((says) => says.includes('times out')));
   }
 });

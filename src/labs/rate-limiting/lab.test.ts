@@ -1,10 +1,10 @@
 /** Results that this lab must show, with exact numbers. The tests of every lab come first. */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import { US_PER_S } from '../../kernel/time';
 import type { Message } from '../../kernel/message';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import type { Experiment, RunView } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
@@ -22,7 +22,7 @@ const SEEDS = [7, 8, 9];
 
 /** The result of an invariant: the time at which it broke, in seconds, or −1, and its explanation. */
 function verdict({ sim }: Session, id: string): { brokenAtSec: number; says: string } {
-  const { brokenAtUs, says } = standings(sim)[lab.invariants.indexOf(id)];
+  const { brokenAtUs, says } = invariantStatuses(sim)[lab.invariants.indexOf(id)];
   return { brokenAtSec: brokenAtUs < 0 ? -1 : brokenAtUs / US_PER_S, says };
 }
 
@@ -35,14 +35,14 @@ const experiment = (id: string): Experiment => experimentOf(lab, id);
 
 describe('the lab at rest', BUSY, () => {
   it('can be watched: some requests a second at 1:1', () => {
-    const rate = viewOf(runFor(lab, 20)).rate('requests.arrived', 0, 20);
+    const rate = runViewOf(runFor(lab, 20)).rate('requests.arrived', 0, 20);
     expect(lab.scenario.pace).toBe(1);
     expect(rate).toBeGreaterThan(20);
     expect(rate).toBeLessThan(60);
   });
 
   it.each(SEEDS)('refuses nobody, with seed %i', (seed) => {
-    const run = viewOf(runFor(lab, 30, { seed }));
+    const run = runViewOf(runFor(lab, 30, { seed }));
     expect(run.count('errorsPerSec')).toBe(0);
     for (const id of lab.invariants) expect(run.held(id)).toBe(true);
   });
@@ -51,10 +51,10 @@ describe('the lab at rest', BUSY, () => {
 describe('gateways that count alone', BUSY, () => {
   it.each([1, 2, 3, 4])('%i of them let in as many times the limit', (gateways) => {
     const knobs = { 'gateways.scope': 'alone', 'gateways.present': gateways, 'api.workers': 10 };
-    const alone = viewOf(runFor(lab, 20, { knobs, inputs: FLOOD }));
+    const alone = runViewOf(runFor(lab, 20, { knobs, inputs: FLOOD }));
     expect(Math.abs(botRate(alone) - 5 * gateways)).toBeLessThanOrEqual(0.2);
     expect(alone.held('limit-holds')).toBe(gateways === 1);
-    const shared = viewOf(
+    const shared = runViewOf(
       runFor(lab, 20, { knobs: { ...knobs, 'gateways.scope': 'shared' }, inputs: FLOOD }),
     );
     expect(Math.abs(botRate(shared) - 5)).toBeLessThanOrEqual(0.2);
@@ -121,14 +121,14 @@ describe('the same demand under all algorithms', BUSY, () => {
 describe('clocks', BUSY, () => {
   it('a fast clock gives the bot more than its limit', () => {
     const session = runFor(lab, 30, { inputs: ['0s drift store 1.2', ...FLOOD] });
-    expect(botRate(viewOf(session))).toBeCloseTo(6, 0);
+    expect(botRate(runViewOf(session))).toBeCloseTo(6, 0);
     expect(verdict(session, 'limit-holds').brokenAtSec).toBeGreaterThan(4);
   });
 
   it('a clock that is set back keeps it out until the old time has come again', () => {
     const session = runFor(lab, 20, { inputs: [...FLOOD, '10s skew store -4000ms'] });
-    expect(viewOf(session).count('bot.requests.completed', 10.6, 13.9)).toBe(0);
-    expect(viewOf(session).rate('bot.requests.completed', 15, 20)).toBeCloseTo(5, 0);
+    expect(runViewOf(session).count('bot.requests.completed', 10.6, 13.9)).toBe(0);
+    expect(runViewOf(session).rate('bot.requests.completed', 15, 20)).toBeCloseTo(5, 0);
     expect(verdict(session, 'no-needless-refusal').brokenAtSec).toBeGreaterThan(10);
   });
 });

@@ -1,7 +1,7 @@
 /** Results that this lab must show in addition to its experiments. */
 import { describe, expect, it } from 'vitest';
 import type { StateChange } from '../../kernel/contract';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import { isGood, type Message } from '../../kernel/message';
 import type { Simulation } from '../../kernel/simulation';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
@@ -10,7 +10,7 @@ import { nodeOf } from '../../kernel/world';
 import type { WitnessState } from '../../nodes/replication/failover-witness/index';
 import type { ReplicaAnswer, ReplicaState } from '../../nodes/replication/replica/index';
 import { termAt } from '../../patterns/replication/index';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, runFor } from '../testing/runs';
@@ -35,7 +35,7 @@ function acknowledged(sim: Simulation): { atUs: number; from: string; term: numb
 }
 
 it('can be watched: some requests a second at 1:1', BUSY, () => {
-  const rate = viewOf(runFor(lab, 20)).rate('requests.arrived', 0, 20);
+  const rate = runViewOf(runFor(lab, 20)).rate('requests.arrived', 0, 20);
   expect(lab.scenario.pace).toBe(1);
   expect(rate).toBeGreaterThan(20);
   expect(rate).toBeLessThan(60);
@@ -75,16 +75,16 @@ describe('GT 14.3: a failover, by the event log', BUSY, () => {
     const { store } = (nodeOf(sim.world, writes.at(-1)?.from ?? '')?.state as ReplicaState).durable;
     const lost = writes.filter(({ term, index }) => termAt(store, index) !== term).length;
     expect(lost).toBeGreaterThan(0);
-    expect(standings(sim)[1].says).toContain(`${lost} acknowledged writes are lost`);
+    expect(invariantStatuses(sim)[1].says).toContain(`${lost} acknowledged writes are lost`);
     const session = runFor(lab, 24, { inputs: ['8s crash db1', '16s restart db1'] });
-    expect(viewOf(session).count('lostWrites')).toBe(lost);
+    expect(runViewOf(session).count('lostWrites')).toBe(lost);
   });
 });
 
 describe('a person fails over', BUSY, () => {
   const after = (action: string, inputs: readonly string[] = [], knobs = {}) => {
     const session = runFor(lab, 20, { inputs: [`8.4s do witness ${action}`, ...inputs], knobs });
-    const view = viewOf(session);
+    const view = runViewOf(session);
     const { store } = (nodeOf(session.sim.world, 'db1')?.state as ReplicaState).durable;
     const { note, durable } = nodeOf(session.sim.world, 'witness')?.state as WitnessState;
     return { lost: view.count('lostWrites'), view, note, primary: durable.primary, terms: store.terms };
@@ -170,7 +170,7 @@ describe('figures of the story', BUSY, () => {
     ['too-early', 0, 'it breaks at'],
     ['anyone', 1, '*No acknowledged write is lost* breaks at'],
   ])('%s breaks its invariant when it says, with the seed of the lab', (id, promise, words) => {
-    const { brokenAtUs } = standings(sharedRun(lab, experimentOf(lab, id)).sim)[promise];
+    const { brokenAtUs } = invariantStatuses(sharedRun(lab, experimentOf(lab, id)).sim)[promise];
     expect(lab.scenario.seed).toBe(7);
     expect(brokenAtUs).toBeGreaterThan(0);
     expect(story).toContain(`${words} ${(brokenAtUs / US_PER_S).toFixed(1)} s`);

@@ -1,13 +1,13 @@
 /** Results that this lab must show, with exact numbers. The tests of every lab come first. */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import { US_PER_S } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
 import type { OrchestratorState } from '../../nodes/saga/saga-orchestrator/state';
 import type { ParticipantState } from '../../nodes/saga/saga-participant/state';
 import { replay, ORDER_SAGA } from '../../patterns/saga/index';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import type { Experiment } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
@@ -21,7 +21,7 @@ await testLab('saga');
 const BUSY = { timeout: 60_000 };
 
 function brokenSec({ sim }: Session, id: string): number {
-  const { brokenAtUs } = standings(sim)[lab.invariants.indexOf(id)];
+  const { brokenAtUs } = invariantStatuses(sim)[lab.invariants.indexOf(id)];
   return brokenAtUs < 0 ? -1 : brokenAtUs / US_PER_S;
 }
 
@@ -34,7 +34,7 @@ const diskOf = (session: Session, id: string) =>
 
 describe('the lab at rest', BUSY, () => {
   it('can be watched: some orders a second at 1:1, of both kinds', () => {
-    const run = viewOf(runFor(lab, 20));
+    const run = runViewOf(runFor(lab, 20));
     expect(lab.scenario.pace).toBe(1);
     for (const metric of ['orchestrator.sagasDone', 'orders.sagasDone']) {
       expect(run.rate(metric, 5, 20)).toBeGreaterThan(1);
@@ -55,7 +55,7 @@ describe('a crash of the orchestrator', BUSY, () => {
       expect(sagas.size).toBe(0);
       expect(ended.length).toBeGreaterThan(5);
       expect(diskOf(session, 'orders').books.held.size).toBe(0);
-      expect(standings(session.sim).filter(({ brokenAtUs }) => brokenAtUs >= 0)).toEqual([]);
+      expect(invariantStatuses(session.sim).filter(({ brokenAtUs }) => brokenAtUs >= 0)).toEqual([]);
     }
   });
 

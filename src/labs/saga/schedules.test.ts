@@ -1,6 +1,6 @@
 /** Random failures and crashes. Every saga must end completely, or in the list for a person. */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import { conservationProblems, counted } from '../../kernel/testing/conservation';
 import { createStreams, nextBelow, streamOffset } from '../../kernel/random';
 import { Simulation } from '../../kernel/simulation';
@@ -98,7 +98,7 @@ describe(`${SCHEDULES} random schedules of failures and crashes`, { timeout: 120
       const sim = run(seed);
       const says = () => `seed ${seed}: ${scheduleOf(seed).inputs.join('; ')}`;
       expect(unfinished(sim.world), says()).toEqual([]);
-      const broken = standings(sim).filter(({ brokenAtUs }) => brokenAtUs >= 0);
+      const broken = invariantStatuses(sim).filter(({ brokenAtUs }) => brokenAtUs >= 0);
       expect(broken, says()).toEqual([]);
       if (seed % 50 === 0) expect(conservationProblems(sim)).toEqual([]);
       const state = nodeOf(sim.world, 'orchestrator')?.state as OrchestratorState;

@@ -7,7 +7,7 @@ import type { World } from '../../kernel/world';
 import { SAGA_ORCHESTRATOR, SAGA_PARTICIPANT } from '../../nodes/saga/kinds';
 import type { SagaReport as Command } from '../../nodes/saga/messages';
 import { ORDER_SAGA, type Saga } from '../../patterns/saga/index';
-import { stepThrough } from '../../run/stepping/index';
+import { stepToReaction } from '../../run/stepping/index';
 import {
   ARE_DOWN,
   expectTrueClaims,
@@ -160,7 +160,7 @@ function scheduleOf(pick: Pick) {
 /** The sentences from *Step through it* after a fault at 6 s to the end of that order. */
 function throughOrder(fault: string, knobs = {}): string {
   const session = runFor(lab, 8, { inputs: [fault], knobs });
-  const first = stepThrough(session, 6 * US_PER_S);
+  const first = stepToReaction(session, 6 * US_PER_S);
   const steps = [
     ...(first ? [first] : []),
     ...pressNext(session, 30, ({ follows }) => follows === null, first),

@@ -1,10 +1,10 @@
 /** Results that this lab must show, with exact numbers. The tests of every lab come first. */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import type { Message, Named } from '../../kernel/message';
 import { US_PER_S } from '../../kernel/time';
 import type { EntryKind } from '../../kernel/trace';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
 import type { RunView } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
@@ -22,7 +22,7 @@ const BUSY = { timeout: 60_000 };
 const SEEDS = [7, 9];
 
 function view(seconds: number, parts: RunParts): RunView {
-  return viewOf(runFor(lab, seconds, parts));
+  return runViewOf(runFor(lab, seconds, parts));
 }
 
 /** The number of logged-in clients of the small servers whose session was lost. */
@@ -68,8 +68,8 @@ describe('a server that dies', BUSY, () => {
     for (const id of ['s1', 's2', 's3', 's4']) {
       const inputs = [`8s..14s crash ${id}`];
       const stateless = runFor(lab, 24, { seed, inputs });
-      expect(loggedOut(viewOf(stateless))).toBe(0);
-      expect(viewOf(stateless).held('sessions-kept')).toBe(true);
+      expect(loggedOut(runViewOf(stateless))).toBe(0);
+      expect(runViewOf(stateless).held('sessions-kept')).toBe(true);
       expect(problemsOf(stateless)).toEqual([]);
     }
     const stateful = view(24, { seed, inputs: ['8s..14s crash s1'], knobs: STATEFUL });
@@ -164,7 +164,7 @@ describe('figures of the story', BUSY, () => {
       const experiment = lab.experiments.find((one) => one.id === id);
       if (!experiment) throw new Error(`There is no experiment called ${id}.`);
       const { sim } = sharedRun(lab, experiment);
-      return `${(standings(sim)[lab.invariants.indexOf(invariant)].brokenAtUs / US_PER_S).toFixed(1)} s`;
+      return `${(invariantStatuses(sim)[lab.invariants.indexOf(invariant)].brokenAtUs / US_PER_S).toFixed(1)} s`;
     };
     expect(lab.scenario.seed).toBe(7);
     expect(story).toContain(

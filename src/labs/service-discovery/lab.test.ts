@@ -9,11 +9,11 @@ import type { Message } from '../../kernel/message';
 import type { Simulation } from '../../kernel/simulation';
 import { US_PER_MS } from '../../kernel/time';
 import type { Beliefs } from '../../nodes/serving/view';
-import { glanceAt } from '../../run/cards/summaries';
+import { snapshotNode } from '../../run/cards/summaries';
 import type { Session } from '../../run/session';
 import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
@@ -31,7 +31,7 @@ const seeds = (count: number): number[] => Array.from({ length: count }, (_, i) 
 const mean = (values: readonly number[]): number => values.reduce((sum, one) => sum + one, 0) / values.length;
 const withSeed = (seed: number) => ({ ...lab, scenario: { ...lab.scenario, seed } });
 const errorsOf = (session: Session, fromSec?: number): number =>
-  viewOf(session).count('errorsPerSec', fromSec);
+  runViewOf(session).count('errorsPerSec', fromSec);
 
 /** The time of the last such message, in milliseconds. */
 function lastSentMs(sim: Simulation, fits: (message: Message) => boolean): number {
@@ -59,7 +59,7 @@ describe('GT SD-1: without a sweep interval', BUSY, () => {
     const knobs = { 'registry.sweepMs': 0, 'registry.leaseMs': 2900, 'instances.heartbeatMs': 1000 };
     const quiet = { 'users.ratePerSec': 0, 'callers.fetchMs': 600_000, 'registry.cacheMs': 0 };
     const inputs = ['s1', 's2', 's3'].map((id) => `0s loss ${id}->registry 30%`);
-    const run = viewOf(runFor(lab, lesson / 3, { knobs: { ...knobs, ...quiet }, inputs }));
+    const run = runViewOf(runFor(lab, lesson / 3, { knobs: { ...knobs, ...quiet }, inputs }));
     // A removed instance needs a heartbeat and a registration to return, so it is listed a little less than always.
     const listed = run.mean('registry.listed') / 3;
     const rate = run.count('registry.evictions') / lesson;
@@ -142,7 +142,7 @@ describe('an instance that deregisters', BUSY, () => {
 });
 
 describe('while the registry is down', BUSY, () => {
-  const run = viewOf(sharedRun(lab, experimentOf(lab, 'registry-down')));
+  const run = runViewOf(sharedRun(lab, experimentOf(lab, 'registry-down')));
 
   it('callers go on', () => {
     expect(run.count('errorsPerSec', 0, 14)).toBe(0);
@@ -153,12 +153,12 @@ describe('while the registry is down', BUSY, () => {
   it('a new instance gets nothing, and its share once the registry is back', () => {
     expect(run.count('s4.requests.arrived')).toBe(0);
     const back = runFor(lab, 30, { inputs: ['5s..15s crash registry', '7s join s4'] });
-    expect(viewOf(back).rate('s4.requests.arrived', 25)).toBeGreaterThan(5);
+    expect(runViewOf(back).rate('s4.requests.arrived', 25)).toBeGreaterThan(5);
     expect(errorsOf(back)).toBe(0);
   });
 
   it.each(['balancer', 'app'])('%s has no list after a restart', (id) => {
-    const after = viewOf(runFor(lab, 15, { inputs: ['5s crash registry', `7s..8s crash ${id}`] }));
+    const after = runViewOf(runFor(lab, 15, { inputs: ['5s crash registry', `7s..8s crash ${id}`] }));
     expect(after.count(`${id}.requests.arrived`, 9)).toBeGreaterThan(50);
     expect(after.count(`${id}.requests.completed`, 9)).toBe(0);
   });
@@ -174,7 +174,7 @@ describe('the empty answer', BUSY, () => {
   const mistake = { 'registry.takesOlderPlans': true };
 
   it('fails all requests of a caller that believes it, and none of one that keeps its list', () => {
-    const run = viewOf(runFor(lab, 25, { inputs, knobs: { ...mistake, 'app.keepsLastList': true } }));
+    const run = runViewOf(runFor(lab, 25, { inputs, knobs: { ...mistake, 'app.keepsLastList': true } }));
     expect(run.count('balancer.requests.rejected', 15)).toBe(run.count('balancer.requests.arrived', 15));
     expect(run.count('balancer.requests.rejected', 15)).toBeGreaterThan(100);
     expect(run.count('app.requests.failed')).toBe(0);
@@ -185,7 +185,7 @@ describe('the empty answer', BUSY, () => {
   it('does not come when the age of an update is checked, and ends with a repair', () => {
     expect(errorsOf(runFor(lab, 20, { inputs }))).toBe(0);
     const repaired = runFor(lab, 30, { knobs: mistake, inputs: [...inputs, '20s do registry repair'] });
-    expect(viewOf(repaired).count('throughputPerSec', 15, 20)).toBe(0);
+    expect(runViewOf(repaired).count('throughputPerSec', 15, 20)).toBe(0);
     expect(errorsOf(repaired, 24)).toBe(0);
   });
 });
@@ -199,7 +199,7 @@ describe('after the crash of s2', BUSY, () => {
   ])('line and table agree at %d s: %s', (sec, words, tones) => {
     const session = runFor(lab, sec, { inputs: ['10s crash s2'] });
     const { sim } = session;
-    const { picture } = glanceAt<Beliefs>(sim, sim.node('registry'), { name: 'beliefs', ask: null });
+    const { picture } = snapshotNode<Beliefs>(sim, sim.node('registry'), { name: 'beliefs', ask: null });
     expect(picture?.truths?.map(({ says }) => says)).toEqual(['runs', 'down', 'runs']);
     expect(picture?.believers?.map(({ holds }) => holds[1].tone)).toEqual(tones);
     expect(textOf(narrate(session)?.parts ?? [])).toContain(words);
@@ -209,7 +209,7 @@ describe('after the crash of s2', BUSY, () => {
 it('a registry that is cut off loses one instance with each sweep when sweeps are limited', () => {
   const timesOf = (limitsSweep: boolean): number[] => {
     const knobs = { 'registry.limitsSweep': limitsSweep };
-    const run = viewOf(runFor(lab, 36, { inputs: ['1s isolate registry'], knobs }));
+    const run = runViewOf(runFor(lab, 36, { inputs: ['1s isolate registry'], knobs }));
     return Array.from({ length: 36 }, (_, sec) => run.count('registry.evictions', sec, sec + 1)).filter(
       Boolean,
     );

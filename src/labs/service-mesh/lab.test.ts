@@ -4,11 +4,11 @@ import type { Message } from '../../kernel/message';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { sidecarOf } from '../../nodes/mesh/sidecars';
 import type { Beliefs } from '../../nodes/serving/view';
-import { glanceAt } from '../../run/cards/summaries';
+import { snapshotNode } from '../../run/cards/summaries';
 import type { Session } from '../../run/session';
 import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
 import type { RunView } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
@@ -27,13 +27,13 @@ const instances = lab.scenario.nodes
   .filter(({ kind, present }) => kind === 'service' && present !== false)
   .map(({ id }) => id);
 const sessionOf = (id: string, beside = false): Session => sharedRun(lab, experimentOf(lab, id), beside);
-const runOf = (id: string, beside = false): RunView => viewOf(sessionOf(id, beside));
+const runOf = (id: string, beside = false): RunView => runViewOf(sessionOf(id, beside));
 const sum = (run: RunView, ids: readonly string[], metric: string, fromSec?: number): number =>
   ids.reduce((total, id) => total + run.count(`${id}.${metric}`, fromSec), 0);
 
 /** What the table of beliefs says of each sidecar in a column. */
 function column({ sim }: Session, about: string): (string | undefined)[] {
-  const { picture } = glanceAt<Beliefs>(sim, sim.node('control'), { name: 'beliefs', ask: null });
+  const { picture } = snapshotNode<Beliefs>(sim, sim.node('control'), { name: 'beliefs', ask: null });
   return (picture?.believers ?? []).map(
     ({ holds, instead }) => (instead ?? holds.find((one) => one.about === about))?.says,
   );
@@ -42,7 +42,7 @@ function column({ sim }: Session, about: string): (string | undefined)[] {
 describe('the mesh', BUSY, () => {
   it('has ten sidecars, whose calls follow the routes of the control plane', () => {
     expect(instances).toHaveLength(10);
-    const run = viewOf(
+    const run = runViewOf(
       runFor(lab, 14, { inputs: ['3s crash pay2', '3s join orders3', '3s do bank1 drain'] }),
     );
     expect(run.count('errorsPerSec', 3, 6)).toBeGreaterThan(0);
@@ -56,7 +56,7 @@ describe('the mesh', BUSY, () => {
     const inputs = ['2s cut control<->pay1', '3s set control.breaker true', '3s set bank.failureRatio 1'];
     const session = runFor(lab, 9, { inputs, knobs: { 'control.leaseMs': 30_000 } });
     const { sim } = session;
-    expect(viewOf(session).count('web.refusedByBreaker')).toBeGreaterThan(0);
+    expect(runViewOf(session).count('web.refusedByBreaker')).toBeGreaterThan(0);
     const policiesOf = (id: string) =>
       sim
         .node(id)
@@ -66,7 +66,7 @@ describe('the mesh', BUSY, () => {
   });
 
   it('removes nobody when the control plane itself is cut off', () => {
-    const run = viewOf(runFor(lab, 14, { inputs: ['3s..9s isolate control'] }));
+    const run = runViewOf(runFor(lab, 14, { inputs: ['3s..9s isolate control'] }));
     expect([run.mean('control.listed'), run.count('errorsPerSec')]).toEqual([10, 0]);
   });
 
@@ -77,7 +77,7 @@ describe('the mesh', BUSY, () => {
 
 describe('a canary that fails every fifth request', BUSY, () => {
   const BAD = { 'users.ratePerSec': 200, 'canary.failureRatio': 0.2 };
-  const long = viewOf(runFor(lab, 60, { knobs: { ...BAD, 'control.judges': 'total' } }));
+  const long = runViewOf(runFor(lab, 60, { knobs: { ...BAD, 'control.judges': 'total' } }));
 
   it('gets 10 % of 200 requests a second, so 2 % of all fail', () => {
     const all = long.count('web.requests.arrived');
@@ -104,7 +104,7 @@ describe('a canary that fails every fifth request', BUSY, () => {
   });
 
   it('is hidden from users by retries', () => {
-    const run = viewOf(runFor(lab, 8, { knobs: { ...BAD, 'control.retry': true } }));
+    const run = runViewOf(runFor(lab, 8, { knobs: { ...BAD, 'control.retry': true } }));
     expect(run.count('canary.requests.failed')).toBeGreaterThan(20);
     expect(run.count('errorsPerSec')).toBe(0);
   });
@@ -113,7 +113,7 @@ describe('a canary that fails every fifth request', BUSY, () => {
     // The canary gets every request: 8 or 9 a check, and then 12.
     const checksAt = (ratePerSec: number): number[] => {
       const knobs = { 'users.ratePerSec': ratePerSec, 'users.arrivals': 'even', 'control.canaryRatio': 1 };
-      const run = viewOf(runFor(lab, 34, { knobs }));
+      const run = runViewOf(runFor(lab, 34, { knobs }));
       return ['unknown', 'good'].map((verdict) => run.count(`control.${verdict}Checks`, 4));
     };
     expect(checksAt(2.9)).toEqual([10, 0]);
@@ -158,7 +158,7 @@ describe('while the control plane is down', BUSY, () => {
       return role === 'request' && from !== 'users' && atUs >= Math.min(endUs(from), endUs(to));
     });
     expect(late[0].atUs).toBeGreaterThan(15 * US_PER_S);
-    const run = viewOf(runFor(lab, 26, { inputs: ['5s crash control'] }));
+    const run = runViewOf(runFor(lab, 26, { inputs: ['5s crash control'] }));
     expect(sum(run, instances, 'failedHandshakes')).toBe(late.length);
   });
 
@@ -177,7 +177,7 @@ describe('three layers with three tries each', BUSY, () => {
   /** All requests of a run that ends empty, and the calls that they caused at the failing bank. */
   function calls(knobs: KnobValues): { asked: number; atBank: number } {
     const all = { 'control.retry': true, 'bank.failureRatio': 1, ...knobs };
-    const run = viewOf(runFor(lab, 24, { knobs: all, inputs: ['20s spike users 0x 10s'] }));
+    const run = runViewOf(runFor(lab, 24, { knobs: all, inputs: ['20s spike users 0x 10s'] }));
     return {
       asked: run.count('requests.arrived'),
       atBank: sum(run, ['bank1', 'bank2', 'bank3'], 'requests.arrived'),
@@ -228,10 +228,10 @@ describe('an oversized rule file', BUSY, () => {
   it('goes no further when the canary refuses it, and a good file then reaches all', () => {
     const inputs = ['3s do control pushDoubled', '6s do control pushFile'];
     const session = runFor(lab, 7, { inputs, knobs: { 'control.staged': true, 'users.ratePerSec': 100 } });
-    expect(viewOf(session).count('control.rollbacks')).toBe(1);
+    expect(runViewOf(session).count('control.rollbacks')).toBe(1);
     expect(column(session, 'rule file').filter((says) => says !== 'v1')).toEqual(['v3']);
     session.advance(10 * US_PER_S);
     expect(new Set(column(session, 'rule file'))).toEqual(new Set(['v3']));
-    expect(viewOf(session).count('errorsPerSec')).toBe(0);
+    expect(runViewOf(session).count('errorsPerSec')).toBe(0);
   });
 });

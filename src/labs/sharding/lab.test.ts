@@ -1,6 +1,6 @@
 /** Results that this lab must show in addition to its experiments. The tests of every lab check the experiments. */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import type { Message } from '../../kernel/message';
 import { US_PER_S } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
@@ -8,7 +8,7 @@ import type { PlannerState } from '../../nodes/sharding/shard-planner/index';
 import type { ShardState } from '../../nodes/sharding/shard/index';
 import { ownerOf } from '../../patterns/sharding/index';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { runFor } from '../testing/runs';
@@ -26,12 +26,12 @@ function plannerOf({ sim }: Session): PlannerState['durable'] {
 }
 
 function broken({ sim }: Session): unknown[] {
-  return standings(sim).filter(({ brokenAtUs }) => brokenAtUs >= 0);
+  return invariantStatuses(sim).filter(({ brokenAtUs }) => brokenAtUs >= 0);
 }
 
 describe('the lab at rest', BUSY, () => {
   it('can be watched: some requests a second at 1:1', () => {
-    const rate = viewOf(runFor(lab, 20)).rate('requests.arrived', 0, 20);
+    const rate = runViewOf(runFor(lab, 20)).rate('requests.arrived', 0, 20);
     expect(lab.scenario.pace).toBe(1);
     expect(rate).toBeGreaterThan(20);
     expect(rate).toBeLessThan(60);
@@ -47,13 +47,13 @@ describe('requests during a switch', BUSY, () => {
       return runFor(lab, 12, { inputs, knobs: { ...knobs, 'shards.duringSwitch': duringSwitch } });
     });
     for (const session of [waiting, refused]) {
-      const view = viewOf(session);
+      const view = runViewOf(session);
       expect(plannerOf(session).map.version).toBe(2);
       expect(view.count('errorsPerSec')).toBe(0);
       expect(view.count('router.redirected')).toBeGreaterThan(3);
       expect(broken(session)).toEqual([]);
     }
-    const held = [waiting, refused].map((session) => viewOf(session).mean('s1.held', 3, 12));
+    const held = [waiting, refused].map((session) => runViewOf(session).mean('s1.held', 3, 12));
     expect(held[0]).toBeGreaterThan(0);
     expect(held[1]).toBe(0);
   });
@@ -103,14 +103,14 @@ describe('machines that come and go', BUSY, () => {
       expect([move, retiring]).toEqual([null, []]);
       expect(map.ranges.map(({ owner }) => owner)).not.toContain('s2');
       expect(nodeOf(session.sim.world, 's2')?.present).toBe(false);
-      expect(viewOf(session).count('errorsPerSec')).toBe(0);
+      expect(runViewOf(session).count('errorsPerSec')).toBe(0);
       expect(broken(session)).toEqual([]);
     },
   );
 
   it('one that leaves without that takes acknowledged writes along, and the lab says so', () => {
     const session = runFor(lab, 8, { inputs: ['4s leave s4'] });
-    const says = standings(session.sim).map((one) => one.says);
+    const says = invariantStatuses(session.sim).map((one) => one.says);
     expect(says[1]).toMatch(/lost: s4 has left with its disk\.$/);
     expect(says[0]).toMatch(/^No shard takes writes for the keys from 3000 on/);
   });
@@ -119,7 +119,7 @@ describe('machines that come and go', BUSY, () => {
 it('while the planner is down requests go on, and a split waits for it', BUSY, () => {
   const inputs = ['3s..9s crash planner', '5s do s1 split', '10s do s1 split'];
   const session = runFor(lab, 20, { inputs });
-  expect(viewOf(session).count('errorsPerSec')).toBe(0);
+  expect(runViewOf(session).count('errorsPerSec')).toBe(0);
   expect(plannerOf(session).map.version).toBe(2);
   expect(broken(session)).toEqual([]);
 });
@@ -145,7 +145,7 @@ describe('figures of the story', BUSY, () => {
   ])('%s breaks its invariant when it says, with the seed of the lab', (id, promise, words) => {
     const one = lab.experiments.find((experiment) => experiment.id === id);
     if (!one) throw new Error(`There is no experiment called ${id}.`);
-    const { brokenAtUs } = standings(sharedRun(lab, one).sim)[promise];
+    const { brokenAtUs } = invariantStatuses(sharedRun(lab, one).sim)[promise];
     expect(lab.scenario.seed).toBe(7);
     expect(brokenAtUs).toBeGreaterThan(0);
     expect(story).toContain(`${words} ${(brokenAtUs / US_PER_S).toFixed(1)} s`);

@@ -1,6 +1,6 @@
 /** Random crashes and faults around a split. No acknowledged write may be lost, and every key has one owner. */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import { createStreams, nextBelow, streamOffset } from '../../kernel/random';
 import { Simulation } from '../../kernel/simulation';
 import { conservationProblems } from '../../kernel/testing/conservation';
@@ -83,7 +83,7 @@ describe(`${SCHEDULES} random schedules around a split`, { timeout: 120_000 }, (
         if (move !== null && / crash /.test(input)) struck.set(move.mode, (struck.get(move.mode) ?? 0) + 1);
       }
       sim.advance(END_SEC * US_PER_S);
-      const broken = standings(sim).filter(({ brokenAtUs }) => brokenAtUs >= 0);
+      const broken = invariantStatuses(sim).filter(({ brokenAtUs }) => brokenAtUs >= 0);
       expect(broken, says()).toEqual([]);
       const { move, moves, map } = plannerOf(sim.world);
       expect([move, moves, map.version], says()).toEqual([null, 2, 3]);

@@ -12,7 +12,7 @@ import { followPlane } from '../../nodes/social/post-store/pictures';
 import type { PostContext, PostStoreState } from '../../nodes/social/post-store/state';
 import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
 import type { RunView } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
@@ -23,7 +23,7 @@ import { lab } from './lab';
 await testLab('social-feed');
 
 const run = (sec: number, knobs: KnobValues, ...inputs: string[]): RunView =>
-  viewOf(runFor(lab, sec, { knobs, inputs }));
+  runViewOf(runFor(lab, sec, { knobs, inputs }));
 const NOVA = '2s do posts celebrity';
 /** No post comes after 8 s, so that all work ends. */
 const QUIET = '8s spike authors 0x 60s';
@@ -148,7 +148,7 @@ it('by follow pushes exactly the follows above the diagonal of the plane', () =>
 });
 
 it('each resize job that overtakes its upload is retried', () => {
-  const view = viewOf(sharedRun(lab, experimentOf(lab, 'overtakes'), false));
+  const view = runViewOf(sharedRun(lab, experimentOf(lab, 'overtakes'), false));
   expect(view.count('photos.tooEarly')).toBe(4 * view.count('posts.posted'));
   expect(view.count('jobs.redeliveries')).toBe(view.count('photos.tooEarly'));
   expect(view.count('jobs.deaths')).toBe(0);

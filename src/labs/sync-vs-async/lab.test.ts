@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { US_PER_S } from '../../kernel/time';
 import { showJourneys } from '../../run/trace/journeys';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, runFor } from '../testing/runs';
@@ -14,11 +14,11 @@ await testLab('sync-vs-async');
 const BUSY = { timeout: 120_000 };
 const EVEN = { 'sync.arrivals': 'even', 'async.arrivals': 'even', 'steps.serviceShape': 'constant' };
 
-const resultOf = (id: string, beside = false) => viewOf(sharedRun(lab, experimentOf(lab, id), beside));
+const resultOf = (id: string, beside = false) => runViewOf(sharedRun(lab, experimentOf(lab, id), beside));
 
 describe('two clocks', BUSY, () => {
   it('stop together in the chain; the queue answers sooner and is done later', () => {
-    const run = viewOf(runFor(lab, 10, { knobs: EVEN }));
+    const run = runViewOf(runFor(lab, 10, { knobs: EVEN }));
     // Ten ways of 60 ms, 10 ms in chain, and 20 ms in each step.
     expect(run.mean('sync.answeredMs')).toBeCloseTo(690, 0);
     expect(run.mean('sync.doneMs')).toBeCloseTo(690, 0);
@@ -39,7 +39,7 @@ describe('two clocks', BUSY, () => {
 describe('a chain', BUSY, () => {
   it('is as available as the product of its steps: four at 95 % give 81.5 %', () => {
     const knobs = { 'steps.failureRatio': 0.05, 'sync.ratePerSec': 200, 'async.ratePerSec': 0 };
-    const run = viewOf(runFor(lab, 50, { knobs }));
+    const run = runViewOf(runFor(lab, 50, { knobs }));
     const [done, failed] = [run.count('sync.done'), run.count('sync.failures')];
     // Three standard errors of 10,000 orders.
     expect(Math.abs(done / (done + failed) - 0.95 ** 4)).toBeLessThan(0.012);
@@ -48,7 +48,7 @@ describe('a chain', BUSY, () => {
   it('holds rate × time in threads: 50 a second × 2 s are 100', () => {
     const [slow, instant] = [2000, 0].map((ms) => {
       const knobs = { ...experimentOf(lab, 'slow-stock').knobs, ...EVEN, 'stock.serviceTimeMs': ms };
-      return viewOf(runFor(lab, 10, { knobs })).mean('chain.busyWorkers', 5, 10);
+      return runViewOf(runFor(lab, 10, { knobs })).mean('chain.busyWorkers', 5, 10);
     });
     expect(slow - instant).toBeCloseTo(100, 3);
   });
@@ -59,7 +59,7 @@ describe('a chain', BUSY, () => {
     expect(small.count('sync.failures')).toBe(small.count('sync.requests.rejected'));
     expect(large.count('sync.failures')).toBe(0);
     const knobs = { 'sync.withoutRatio': 1, 'async.ratePerSec': 0 };
-    const run = viewOf(runFor(lab, 5, { knobs, inputs: ['0s crash stock'] }));
+    const run = runViewOf(runFor(lab, 5, { knobs, inputs: ['0s crash stock'] }));
     expect(run.count('sync.failures')).toBe(0);
     expect(run.count('sync.done')).toBeGreaterThan(30);
   });
@@ -88,9 +88,9 @@ describe('an outage', BUSY, () => {
       'worker.retryAttempts': 1000,
     };
     const session = runFor(lab, 65, { knobs, inputs: ['5s..65s crash stock'] });
-    const openAtEnd = viewOf(session).mean('desk.open', 64.9, 65);
+    const openAtEnd = runViewOf(session).mean('desk.open', 64.9, 65);
     session.advance(190 * US_PER_S);
-    const run = viewOf(session);
+    const run = runViewOf(session);
     const usual = run.mean('desk.open', 3, 5);
     const lagAt = (sec: number): number => run.mean('desk.open', sec - 1, sec) - usual;
     // The 200 threads go on together after the outage, so orders end in waves.
@@ -115,7 +115,7 @@ describe('an outage', BUSY, () => {
   it('of a desk loses nothing of its outbox, and a full outbox refuses orders', () => {
     const knobs = { 'desk.outbox': true, 'desk.outboxCapacity': 20 };
     const inputs = ['1s..8s crash queue', '6s..7s crash desk', '9s spike async 0x 30s'];
-    const run = viewOf(runFor(lab, 25, { knobs, inputs }));
+    const run = runViewOf(runFor(lab, 25, { knobs, inputs }));
     expect(run.count('async.requests.rejected')).toBeGreaterThan(0);
     expect(run.count('async.done')).toBe(run.count('async.accepted'));
     expect(run.held('accepted-ends')).toBe(true);
@@ -125,7 +125,7 @@ describe('an outage', BUSY, () => {
 describe('an accepted order', BUSY, () => {
   it('that is declined is told after a good answer, and reaches no later step', () => {
     const inputs = ['20s spike sync 0x 20s', '20s spike async 0x 20s'];
-    const run = viewOf(runFor(lab, 25, { knobs: { 'pay.declineRatio': 0.1 }, inputs }));
+    const run = runViewOf(runFor(lab, 25, { knobs: { 'pay.declineRatio': 0.1 }, inputs }));
     const [atOnce, later] = [run.count('sync.declinedAtOnce'), run.count('async.declinedLater')];
     expect(Math.min(atOnce, later)).toBeGreaterThan(10);
     expect(run.count('sync.declinedLater') + run.count('async.declinedAtOnce')).toBe(0);
@@ -136,7 +136,7 @@ describe('an accepted order', BUSY, () => {
   it('that fails too often is on the list of dead messages, and a redrive completes it', () => {
     const knobs = { 'worker.retry': false, 'queue.maxAttempts': 1 };
     const inputs = ['2s..6s crash stock', '6s spike async 0x 30s', '10s do queue redrive'];
-    const run = viewOf(runFor(lab, 25, { knobs, inputs }));
+    const run = runViewOf(runFor(lab, 25, { knobs, inputs }));
     expect(run.count('queue.deaths')).toBeGreaterThan(10);
     expect(run.mean('desk.open', 9, 10)).toBe(run.count('queue.deaths'));
     expect(run.count('async.done')).toBe(run.count('async.accepted'));
@@ -146,14 +146,14 @@ describe('an accepted order', BUSY, () => {
   it('survives a crash of the worker, unless the queue delivers at most once', () => {
     const inputs = ['2s..4s crash worker'];
     const held = ['atLeastOnce', 'atMostOnce'].map((delivery) =>
-      viewOf(runFor(lab, 16, { knobs: { 'queue.delivery': delivery }, inputs })).held('accepted-ends'),
+      runViewOf(runFor(lab, 16, { knobs: { 'queue.delivery': delivery }, inputs })).held('accepted-ends'),
     );
     expect(held).toEqual([true, false]);
   });
 
   it('is forgotten after a time, by the desk and by its client', () => {
     const knobs = { 'desk.keepSec': 3, 'async.patienceSec': 2, 'async.arrivals': 'even' };
-    const run = viewOf(runFor(lab, 15, { knobs, inputs: ['0s crash worker'] }));
+    const run = runViewOf(runFor(lab, 15, { knobs, inputs: ['0s crash worker'] }));
     expect(run.mean('desk.open', 10, 15)).toBe(30);
     expect(run.count('async.neverHeardOf')).toBeGreaterThan(100);
   });

@@ -5,7 +5,7 @@ import { lab } from './lab';
 import { testLab } from '../testing/every-lab';
 import { runFor } from '../testing/runs';
 import { entriesOf, traced } from '../testing/traces';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 
 await testLab('tail-latency');
 
@@ -31,7 +31,7 @@ describe('a request that is hedged', () => {
 
   it('costs less with cancelling: leaves end copies within the way of the word', () => {
     const [busy, busyBeside] = [true, false].map((cancels) => {
-      const view = viewOf(runFor(lab, 30, { knobs: { 'root.hedge': true, 'root.cancels': cancels } }));
+      const view = runViewOf(runFor(lab, 30, { knobs: { 'root.hedge': true, 'root.cancels': cancels } }));
       return LEAVES.reduce((sum, id) => sum + view.mean(`${id}.busyWorkers`), 0);
     });
     expect(busy).toBeLessThan(0.85 * busyBeside);

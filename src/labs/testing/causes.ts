@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { createStreams, nextBelow, streamOffset } from '../../kernel/random';
 import { judgeExperiment } from '../../run/grading/experiment';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import { builtIn } from '../../scenario/parts';
 import type { Experiment, Lab } from '../../scenario/types';
 import { sharedRun } from './experiments';
@@ -42,7 +42,7 @@ export function testCauses(opened: OpenedLab): void {
   it('no comparison holds between a run and itself', () => {
     for (const experiment of lab.experiments.filter(({ beside }) => beside)) {
       for (const beside of [false, true]) {
-        const view = viewOf(sharedRun(lab, experiment, beside));
+        const view = runViewOf(sharedRun(lab, experiment, beside));
         const { held, says } = claims[experiment.id](view, view);
         expect(held, `${experiment.id}: ${says}`).toBe(false);
       }

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { invariants } from '../../nodes/invariants';
 import type { MetricSpec } from '../../kernel/contract';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import { paramProblem } from '../../kernel/params';
 import { US_PER_S } from '../../kernel/time';
 import { Simulation } from '../../kernel/simulation';
@@ -15,7 +15,7 @@ import { chartData } from '../../run/metrics/charts';
 import { createLog } from '../../run/history/log';
 import { outcomeProblem } from '../../run/search/outcome';
 import { Searcher } from '../../run/search/search';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import { buildModel, ScenarioProblem } from '../../scenario/build';
 import { outcomesOf } from '../../scenario/outcome';
 import { builtIn } from '../../scenario/parts';
@@ -43,7 +43,7 @@ import {
 import { testRandomUse } from './random-use';
 import { linksOf, partsOf, slowMessagesOf, STORY_PARTS, wordCount } from './story';
 import { testWhy } from './why';
-import { adopt } from '../../run/steering/inherit';
+import { applyEditedLog } from '../../run/steering/apply-edited-log';
 
 /** Runs take long on a busy machine. */
 const PATIENT = { timeout: 120_000 };
@@ -196,14 +196,14 @@ function testOutcomes({ lab }: OpenedLab): void {
     for (const seed of seeds) {
       const sim = new Simulation(model, { seed });
       sim.advance(rules.untilUs);
-      expect(standings(sim).filter(({ brokenAtUs }) => brokenAtUs >= 0)).toEqual([]);
+      expect(invariantStatuses(sim).filter(({ brokenAtUs }) => brokenAtUs >= 0)).toEqual([]);
     }
     for (const outcome of outcomesOf(declared, model.invariants)) {
       expect(outcomeProblem(outcome, model, invariantIds)).toBeNull();
       const searcher = new Searcher(builtIn, { scenario, knobs: {}, outcome, ...rules });
       if ('invariant' in outcome.when) continue;
       expect(
-        seeds.some((seed) => searcher.tryOut(seed) === null),
+        seeds.some((seed) => searcher.runSeed(seed) === null),
         outcome.id,
       ).toBe(true);
     }
@@ -228,7 +228,7 @@ function testExperiments({ lab, claims }: OpenedLab): void {
       sharedRun(lab, experiment, beside),
     );
     for (const session of sessions) expect(session.refusals.take()).toEqual([]);
-    const [run, other = run] = sessions.map(viewOf);
+    const [run, other = run] = sessions.map(runViewOf);
     const { held, says } = claims[experiment.id](run, other);
     expect(held, says).toBe(true);
     expect(says).toMatch(/[^.]\.$/);
@@ -278,12 +278,12 @@ function testStory({ lab, story }: OpenedLab): void {
 
 function testRest({ lab }: OpenedLab): void {
   it('is alive within one second', () => {
-    expect(viewOf(runFor(lab, 1)).count('requests.completed')).toBeGreaterThan(0);
+    expect(runViewOf(runFor(lab, 1)).count('requests.completed')).toBeGreaterThan(0);
   });
 
   it('is healthy: no errors and every invariant kept', () => {
     const session = runFor(lab, 10);
-    const view = viewOf(session);
+    const view = runViewOf(session);
     expect(view.count('errorsPerSec')).toBe(0);
     for (const invariant of lab.invariants) expect(view.held(invariant), invariant).toBe(true);
     expect(session.refusals.take()).toEqual([]);
@@ -314,8 +314,8 @@ function testUserActions({ lab }: OpenedLab): void {
   const usual = footprintOf(untouched, ACTION_SEC * US_PER_S);
 
   it.each(actions)('$name: shows or is explained, and heals', ({ inputs, heals, showsOn, marks }) => {
-    adopt(session, createLog());
-    adopt(session, createLog(inputsOf([...inputs, `${HEALED_SEC}s heal`])));
+    applyEditedLog(session, createLog());
+    applyEditedLog(session, createLog(inputsOf([...inputs, `${HEALED_SEC}s heal`])));
     session.refusals.take();
     session.advance(HEALED_SEC * US_PER_S - 1);
     const refusals = session.refusals.take().map(({ sentence }) => sentence);
@@ -330,7 +330,7 @@ function testUserActions({ lab }: OpenedLab): void {
     if (refusals.length === 0 && due && !marked) expect(footprint).not.toBe(usual);
     const wellSec = WELL_SECS.find((sec) => {
       session.advance(sec * US_PER_S);
-      const view = viewOf(session);
+      const view = runViewOf(session);
       const answered = view.count('requests.completed', sec - 5, sec);
       return !heals || (view.count('errorsPerSec', sec - 5, sec) === 0 && answered > 0);
     });
@@ -352,7 +352,7 @@ function testUserActions({ lab }: OpenedLab): void {
     const untilSec = lab.scenario.nodes.some(({ kind }) => kind === 'chat-crowd') ? 16 : 14;
     const session = runFor(lab, untilSec, { inputs });
     expect(problemsOf(session)).toEqual([]);
-    expect(viewOf(session).count('requests.completed', untilSec - 2, untilSec)).toBeGreaterThan(0);
+    expect(runViewOf(session).count('requests.completed', untilSec - 2, untilSec)).toBeGreaterThan(0);
   });
 
   it('goes on when a whole group has left, and joins again', () => {

@@ -3,7 +3,7 @@
  * the lab under test are kept.
  */
 import { US_PER_S } from '../../kernel/time';
-import { experimentRun } from '../../run/grading/experiment';
+import { runExperiment } from '../../run/grading/experiment';
 import type { Session } from '../../run/session';
 import { experimentSetup } from '../../scenario/experiment';
 import { builtIn } from '../../scenario/parts';
@@ -22,7 +22,7 @@ export function sharedRun(lab: Lab, experiment: Experiment, beside = false): Ses
   const { knobs, inputs, seed } = experimentSetup(lab, experiment, beside);
   const { untilSec } = experiment;
   const key = JSON.stringify([Object.entries(knobs).sort(), inputs, seed, untilSec]);
-  const run = runs.get(key) ?? experimentRun(builtIn, lab, experiment, beside);
+  const run = runs.get(key) ?? runExperiment(builtIn, lab, experiment, beside);
   runs.set(key, run);
   if (run.playheadUs !== untilSec * US_PER_S) throw new Error(`A test has run ${experiment.id} on.`);
   return run;

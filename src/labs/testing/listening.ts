@@ -4,7 +4,7 @@ import type { Message } from '../../kernel/message';
 import { createStreams, nextBelow, streamOffset } from '../../kernel/random';
 import { Simulation } from '../../kernel/simulation';
 import type { ProtocolStep } from '../../kernel/steps';
-import { heardEvents } from '../../kernel/testing/heard';
+import { eventsWithSteps } from '../../kernel/testing/stepping';
 import { US_PER_S } from '../../kernel/time';
 import { createRecorder, entryAt } from '../../kernel/trace';
 import type { World } from '../../kernel/world';
@@ -85,7 +85,7 @@ export function expectTrueClaims<F>({ lab, seeds, seconds, scheduleOf, note, cla
     for (const one of [sim, silent]) one.setInputs(inputsOf(inputs));
     const recorder = (sim.recorder = createRecorder(1024));
     let before = note(sim.world);
-    for (const { next, steps, message: got } of heardEvents(sim, silent, seconds * US_PER_S)) {
+    for (const { next, steps, message: got } of eventsWithSteps(sim, silent, seconds * US_PER_S)) {
       const me = next.kind === 'input' ? next.input.target : sim.world.nodes[next.node].id;
       const entries = Array.from({ length: recorder.written }, (_, i) => entryAt(recorder, i));
       recorder.first = recorder.written = 0;

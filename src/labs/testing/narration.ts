@@ -1,5 +1,5 @@
 /** Laws of the narration: what it says must be what the counters and the cards show. */
-import { askedBetween } from '../../kernel/asked';
+import { cohortsBetween } from '../../kernel/request-cohorts';
 import { US_PER_S } from '../../kernel/time';
 import { viewOfSummary } from '../../run/cards/summaries';
 import { chartedErrors } from '../../run/narration/testing/figures';
@@ -31,7 +31,7 @@ function sum(values: readonly number[]): number {
 function failedSince(session: Session, fromUs: number): number {
   const { metrics } = session.sim.world;
   return sum(
-    clientsOf(session, '').map(({ index }) => askedBetween(metrics, fromUs, Infinity, index).givenUp),
+    clientsOf(session, '').map(({ index }) => cohortsBetween(metrics, fromUs, Infinity, index).givenUp),
   );
 }
 
@@ -44,7 +44,7 @@ function wrongCounts(session: Session, { parts, aboutInput }: Narration): string
   return parts.flatMap(({ text: words, link }) => {
     if (!link || !('asked' in link)) return [];
     const count = Number(words.replace(/\D/g, ''));
-    const sums = clients.map(({ index }) => askedBetween(metrics, 0, Infinity, index));
+    const sums = clients.map(({ index }) => cohortsBetween(metrics, 0, Infinity, index));
     if (/ in flight(, the oldest)? for /.test(text)) {
       const open = sum(sums.map((one) => one.asked - one.answered - one.givenUp));
       return count === open ? [] : [`${open} requests are in flight`];
@@ -56,7 +56,7 @@ function wrongCounts(session: Session, { parts, aboutInput }: Narration): string
     if (count !== failed) return [`${failed} requests have failed`];
     // Before the action, other clients may have lost requests by an older fault.
     const fromUs = Math.max(link.asked[0], actionUs);
-    const own = sum(clients.map(({ index }) => askedBetween(metrics, fromUs, Infinity, index).givenUp));
+    const own = sum(clients.map(({ index }) => cohortsBetween(metrics, fromUs, Infinity, index).givenUp));
     if (failedSince(session, fromUs) > own) return ['other clients are hit too'];
     // *So far* and *in all* say that this is the number of the lesson chart.
     const onChart = Math.max(...charted);

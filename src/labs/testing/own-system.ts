@@ -2,7 +2,7 @@
 import { US_PER_S } from '../../kernel/time';
 import { createLog } from '../../run/history/log';
 import { Session } from '../../run/session';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
 import type { RunView, Scenario, ScenarioNode } from '../../scenario/types';
@@ -32,5 +32,5 @@ export function runSystem(
   const spec = { scenario, knobs, seed: scenario.seed, invariants: [], log: createLog(inputsOf(inputs)) };
   const session = new Session(builtIn, spec, { clockMs: () => 0, recorded: false });
   session.advance(seconds * US_PER_S);
-  return { ...viewOf(session), session };
+  return { ...runViewOf(session), session };
 }

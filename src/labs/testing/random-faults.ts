@@ -1,5 +1,5 @@
 /** Random schedules for the labs of consensus: bad links all the time, and the faults of a search on top. */
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import type { Model } from '../../kernel/model';
 import { Simulation } from '../../kernel/simulation';
 import { at, during } from '../../kernel/testing/tiny';
@@ -64,7 +64,7 @@ export function troubleIn(plan: Plan, schedules = SCHEDULES): string[] {
     const sim = runOf(seed);
     sim.advance(plan.faultsEndMs * US_PER_MS);
     const recovers = recoversInTime(sim, plan);
-    const broken = standings(sim).find(({ brokenAtUs }) => brokenAtUs >= 0);
+    const broken = invariantStatuses(sim).find(({ brokenAtUs }) => brokenAtUs >= 0);
     if (broken || !recovers) found.push(`seed ${seed}: ${broken?.says ?? 'no recovery in time'}`);
   }
   return found;

@@ -5,7 +5,7 @@
 import { Simulation } from '../../kernel/simulation';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { createRecorder, entryAt, entryCount } from '../../kernel/trace';
-import { describe } from '../../run/words';
+import { describeEntry } from '../../run/describe-trace';
 import { buildModel } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
 import type { Lab } from '../../scenario/types';
@@ -52,7 +52,7 @@ export function narrateRun(
   while (sim.advance(seconds * US_PER_S, 1) > 0) {
     let text = '';
     for (let i = 0; i < entryCount(recorder) && text === ''; i++)
-      text = describe(model, entryAt(recorder, i))?.text ?? '';
+      text = describeEntry(model, entryAt(recorder, i))?.text ?? '';
     events.push({ atMs: Math.round(sim.world.nowUs / US_PER_MS), text, check: sim.world.hash[0] & 0xff });
     recorder.first = recorder.written = 0;
   }

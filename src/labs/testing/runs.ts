@@ -7,11 +7,11 @@ import { canonicalWorld } from '../../kernel/testing/canonical';
 import { conservationProblems } from '../../kernel/testing/conservation';
 import { US_PER_S } from '../../kernel/time';
 import { ENTRY, type Recorder } from '../../kernel/trace';
-import { findImpurities } from '../../kernel/plain';
+import { findNonPlainData } from '../../kernel/plain';
 import { copyWorld, nodeOf } from '../../kernel/world';
 import { createLog } from '../../run/history/log';
 import { Session } from '../../run/session';
-import { messageName } from '../../run/words';
+import { messageName } from '../../run/describe-trace';
 import type { KnobValues } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
 import type { Experiment, Lab } from '../../scenario/types';
@@ -109,7 +109,7 @@ export function stateOf({ sim }: Session, id: string): string {
 
 /** Problems in the accounting and the data of a run; empty when there is none. */
 export function problemsOf({ sim }: Session): string[] {
-  return [...conservationProblems(sim), ...findImpurities(sim.world)];
+  return [...conservationProblems(sim), ...findNonPlainData(sim.world)];
 }
 
 /** The current state of the whole run, for comparisons. */

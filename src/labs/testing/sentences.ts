@@ -4,9 +4,9 @@ import type { SeenNode } from '../../kernel/kinds';
 import type { Message } from '../../kernel/message';
 import { Simulation } from '../../kernel/simulation';
 import type { ProtocolStep } from '../../kernel/steps';
-import { heardEvents } from '../../kernel/testing/heard';
+import { eventsWithSteps } from '../../kernel/testing/stepping';
 import { US_PER_MS } from '../../kernel/time';
-import { stepThrough } from '../../run/stepping/index';
+import { stepToReaction } from '../../run/stepping/index';
 import { buildModel } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
 import type { Lab } from '../../scenario/types';
@@ -96,7 +96,7 @@ function listen<S>(
     }
   };
   copy(sim.world.nodes);
-  for (const { next, steps, message } of heardEvents(sim, unheard, untilMs * US_PER_MS)) {
+  for (const { next, steps, message } of eventsWithSteps(sim, unheard, untilMs * US_PER_MS)) {
     const earlier = new Map(all);
     const node = next.kind === 'input' ? null : sim.world.nodes[next.node];
     copy(node ? [node] : sim.world.nodes);
@@ -161,7 +161,7 @@ export function stepsAfter(
   const text = `${BASELINE_US / US_PER_MS}ms ${does.includes('*') ? does.replace('*', target) : `${does} ${target}`}`;
   const session = sessionOf(lab, { seed, inputs: [text] });
   session.advance(BASELINE_US + 1);
-  const first = stepThrough(session, BASELINE_US);
+  const first = stepToReaction(session, BASELINE_US);
   return [
     ...(first ? [first] : []),
     ...pressNext(session, most - 1, (step) => last.test(saysOf(step)), first),

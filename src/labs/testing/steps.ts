@@ -1,7 +1,7 @@
 /** Steps through a run as the page does, for tests. */
 import type { Model } from '../../kernel/model';
 import type { Session } from '../../run/session';
-import { stepOn } from '../../run/stepping/index';
+import { stepForward } from '../../run/stepping/index';
 import type { NarratedStep } from '../../run/stepping/narrated-step';
 import { textOf } from '../../run/narration/parts';
 
@@ -19,7 +19,7 @@ export function pressNext(
 ): NarratedStep[] {
   const steps: NarratedStep[] = [];
   for (let last = from; steps.length < most;) {
-    last = stepOn(session, last?.follows ?? null);
+    last = stepForward(session, last?.follows ?? null);
     if (!last) break;
     steps.push(last);
     if (isDone(last)) break;

@@ -1,7 +1,7 @@
 /** Tests that *Why?* finds a root for every event of a lab, under any fault. */
 import { expect, it } from 'vitest';
 import { US_PER_S } from '../../kernel/time';
-import { explainWhy, type Why } from '../../run/trace/why';
+import { explainWhy, type CausalChain } from '../../run/trace/why';
 import { traceRows, type TraceRow } from '../../run/trace/rows';
 import type { Session } from '../../run/session';
 import type { OpenedLab } from './open-lab';
@@ -12,7 +12,7 @@ function rowsOf({ model, recorder }: Session): TraceRow[] {
   return traceRows(model, recorder, { before: null, limit: 1e6 });
 }
 
-function why(session: Session, { event, later, text }: TraceRow): Why {
+function why(session: Session, { event, later, text }: TraceRow): CausalChain {
   const found = explainWhy(session, { about: 'event', event, entry: { later } });
   // The chain must begin with the requested row.
   if (found?.steps[0]?.text !== text) throw new Error(`Nothing is known of event ${event}: ${text}`);
@@ -20,14 +20,14 @@ function why(session: Session, { event, later, text }: TraceRow): Why {
 }
 
 /** Problems of a chain. The chain must be complete and go back in time, and each of its paths must end in a root. */
-function problemsOf({ steps, cut }: Why): string[] {
+function problemsOf({ steps, cut }: CausalChain): string[] {
   const problems = cut === null ? [] : [cut];
   const events = new Set(steps.map(({ event }) => event));
   /**
    * Tells whether another step already covers the cause or the event of this step. An example is an arrival whose
    * request was lost at once.
    */
-  const toldElsewhere = (step: Why['steps'][number]): boolean =>
+  const toldElsewhere = (step: CausalChain['steps'][number]): boolean =>
     events.has(step.cause) || steps.some((other) => other !== step && other.event === step.event);
   for (const [i, step] of steps.entries()) {
     const next = steps.slice(i + 1).find((one) => one.depth <= step.depth);

@@ -1,6 +1,6 @@
 /** Random crashes and other faults. Every transaction must end, with the same result at all nodes. */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import { createStreams, nextBelow, streamOffset } from '../../kernel/random';
 import { Simulation } from '../../kernel/simulation';
 import { US_PER_S } from '../../kernel/time';
@@ -73,7 +73,7 @@ function run(
   sim.advance(untilSec * US_PER_S);
   // In rare cases a node reaches a crash point only after that time.
   if (leftovers(sim.world).length > 0) sim.advance(LATEST_SEC * US_PER_S);
-  const broken = standings(sim).filter(({ brokenAtUs }) => brokenAtUs >= 0);
+  const broken = invariantStatuses(sim).filter(({ brokenAtUs }) => brokenAtUs >= 0);
   expect(broken, `seed ${seed}: ${faults.join('; ')}`).toEqual([]);
   return sim;
 }

@@ -10,7 +10,7 @@ import { lastEntries } from '../../nodes/commit/committing';
 import { COMMIT_COORDINATOR, COMMIT_PARTICIPANT } from '../../nodes/commit/kinds';
 import type { CommitNote } from '../../nodes/commit/messages';
 import { countOf } from '../../patterns/two-phase-commit/index';
-import { stepThrough } from '../../run/stepping/index';
+import { stepToReaction } from '../../run/stepping/index';
 import {
   ARE_DOWN,
   expectTrueClaims,
@@ -234,7 +234,7 @@ describe('the steps of two-phase commit', { timeout: 120_000 }, () => {
 
   it('lead from a crash of the coordinator to a blocked trip, which ends after the restart', () => {
     const session = runFor(lab, 9, { inputs: ['5s..13s crash coordinator'] });
-    const first = stepThrough(session, 5 * US_PER_S);
+    const first = stepToReaction(session, 5 * US_PER_S);
     expect(first && saysOf(first)).toMatch(/^Phase 1/);
     const steps = pressNext(session, 30, ({ follows }) => follows === null, first);
     expect(new Set(steps.flatMap(({ of }) => of ?? []))).toEqual(new Set([first?.of]));

@@ -8,7 +8,7 @@ import { US_PER_MS } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
 import type { CoordinatorState } from '../../nodes/commit/commit-coordinator/state';
 import type { ParticipantState } from '../../nodes/commit/commit-participant/state';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
 import type { Scenario } from '../../scenario/types';
 import { problemsOf, runFor } from '../testing/runs';
@@ -74,7 +74,7 @@ function runOne(
 ): Run {
   const one = { ...lab, scenario: scenarioOf(participants, asked) };
   const session = runFor(one, sec, { knobs, inputs: ['1.5s spike client 0x 100000s', ...inputs] });
-  const view = viewOf(session);
+  const view = runViewOf(session);
   expect(view.count('coordinator.begun')).toBe(begun);
   expect(problemsOf(session)).toEqual([]);
   for (const invariantId of lab.invariants) expect(view.held(invariantId)).toBe(true);

@@ -2,11 +2,11 @@
 import { describe, expect, it } from 'vitest';
 import { chartsOf, pictureOf, plansOf } from '../../app/views/matrix/plan';
 import { US_PER_S } from '../../kernel/time';
-import { figureOf, figuresOf } from '../../run/sweep/figures';
+import { figureValue, figuresOf } from '../../run/sweep/figures';
 import { Sweeper } from '../../run/sweep/sweep';
 import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
 import { breaksOf } from '../../scenario/first-break';
 import { builtIn } from '../../scenario/parts';
@@ -26,7 +26,7 @@ function filled(knobs: KnobValues, seed: number): { attacks: string[][]; refused
   const made = plansOf(lab, matrix, knobs, seed).map((plan) => {
     const { summary, refusals } = new Sweeper(builtIn, plan).run(0);
     expect(refusals).toEqual([]);
-    return figures.map((figure) => figureOf(figure, summary));
+    return figures.map((figure) => figureValue(figure, summary));
   });
   const rows = pictureOf(matrix, made).rows.map(({ cells }) => cells.map((cell) => cell?.text ?? '-'));
   return { attacks: rows.slice(0, -1), refused: (rows.at(-1) ?? []).map(Number) };
@@ -59,7 +59,7 @@ describe('the matrix', BUSY, () => {
 
 describe('the layers', BUSY, () => {
   const through = (attack: string, knobs: KnobValues): number =>
-    viewOf(runFor(lab, 7, { knobs, inputs: [`1s do attacker ${attack}`] })).count(`${attack}.through`);
+    runViewOf(runFor(lab, 7, { knobs, inputs: [`1s do attacker ${attack}`] })).count(`${attack}.through`);
 
   it('against scripts: unsafe-inline stops none, the sanitiser all', () => {
     expect(through('script', { 'shop.csp': 'unsafeInline' })).toBe(20);
@@ -76,7 +76,7 @@ describe('the layers', BUSY, () => {
     const knobs = { 'shop.limitsLogins': true };
     const session = runFor(lab, 60, { knobs, inputs: ['1s do attacker guessing'] });
     session.advance(70 * US_PER_S);
-    const lastSec = viewOf(session).lastSec('shop.honest.loginLimit');
+    const lastSec = runViewOf(session).lastSec('shop.honest.loginLimit');
     expect(lastSec).toBeGreaterThan(58);
     expect(lastSec).toBeLessThan(62);
   });
@@ -86,7 +86,7 @@ describe('the layers', BUSY, () => {
       node.id === 'edge' ? { ...node, kind: 'api-gateway', params: { to: 'shop' } } : node,
     );
     const behind: Lab = { ...lab, scenario: { ...lab.scenario, nodes } };
-    const view = viewOf(
+    const view = runViewOf(
       runFor(behind, 7, { knobs: { 'shop.binds': true }, inputs: ['1s do attacker injection'] }),
     );
     expect([view.count('injection.binding'), view.count('errorsPerSec')]).toEqual([20, 0]);

@@ -1,13 +1,13 @@
 /** Results that this lab must show, with exact numbers. The tests of every lab come first. */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import { nodeOf } from '../../kernel/world';
 import { US_PER_S } from '../../kernel/time';
 import type { LedgerState } from '../../nodes/work-queue/ledger/state';
 import { booksOf, type QueueState } from '../../nodes/work-queue/queue/state';
 import { tally } from '../../patterns/work-queue/index';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import type { Experiment } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
@@ -32,7 +32,7 @@ const times = (session: Session) => [...(stateOf(session, 'ledger') as LedgerSta
 
 /** The time at which an invariant broke, in seconds, or −1. */
 function brokenSec({ sim }: Session, id: string): number {
-  const { brokenAtUs } = standings(sim)[lab.invariants.indexOf(id)];
+  const { brokenAtUs } = invariantStatuses(sim)[lab.invariants.indexOf(id)];
   return brokenAtUs < 0 ? -1 : brokenAtUs / US_PER_S;
 }
 
@@ -54,7 +54,7 @@ const TROUBLE = [
 
 describe('the lab at rest', BUSY, () => {
   it('can be watched: some messages a second at 1:1', () => {
-    const rate = viewOf(runFor(lab, 20)).rate('requests.arrived', 0, 20);
+    const rate = runViewOf(runFor(lab, 20)).rate('requests.arrived', 0, 20);
     expect(lab.scenario.pace).toBe(1);
     expect(rate).toBeGreaterThan(15);
     expect(rate).toBeLessThan(60);
@@ -62,7 +62,7 @@ describe('the lab at rest', BUSY, () => {
 
   it.each(SEEDS)('delivers each message once, with seed %i', (seed) => {
     const session = runFor(lab, 60, { seed });
-    const run = viewOf(session);
+    const run = runViewOf(session);
     expect(run.count('queue.redeliveries')).toBe(0);
     expect(run.mean('queue.waiting', 5, 60)).toBeLessThan(1);
     for (const id of lab.invariants) expect(run.held(id)).toBe(true);
@@ -79,7 +79,7 @@ describe('whatever goes wrong', BUSY, () => {
       const { done, dead, lost, waiting, postponed, out } = books(session);
       expect({ lost, waiting, postponed, out }).toEqual({ lost: 0, waiting: 0, postponed: 0, out: 0 });
       expect(dead).toBeGreaterThan(0);
-      expect(done + dead).toBe(viewOf(session).count('queue.accepted'));
+      expect(done + dead).toBe(runViewOf(session).count('queue.accepted'));
       expect(times(session).every((n) => n === 1)).toBe(true);
       expect(lab.invariants.map((id) => brokenSec(session, id))).toEqual([-1, -1, -1, -1]);
       expect(problemsOf(session)).toEqual([]);
@@ -98,9 +98,9 @@ describe('whatever goes wrong', BUSY, () => {
       const session = runFor(lab, 60, { seed, knobs: { 'queue.delivery': 'atMostOnce' }, inputs: TROUBLE });
       const { done, dead, lost } = books(session);
       expect(lost).toBeGreaterThan(0);
-      expect(done + lost).toBe(viewOf(session).count('queue.accepted'));
+      expect(done + lost).toBe(runViewOf(session).count('queue.accepted'));
       expect(dead).toBe(0);
-      expect(viewOf(session).count('queue.redeliveries')).toBe(0);
+      expect(runViewOf(session).count('queue.redeliveries')).toBe(0);
       expect(brokenSec(session, 'messages-conserved')).toBe(-1);
     },
   );
@@ -132,14 +132,14 @@ describe('dead letters', BUSY, () => {
 describe('consumers that come and go', BUSY, () => {
   it('scale out in a burst and back in after it, and nothing is delivered twice', () => {
     const session = runFor(lab, 90, { inputs: ['5s spike producers 3x 20s'] });
-    const run = viewOf(session);
+    const run = runViewOf(session);
     expect(run.mean('autoscaler.consumers', 18, 20)).toBeGreaterThan(4);
     expect(run.mean('autoscaler.consumers', 80, 90)).toBe(3);
     expect(run.count('queue.redeliveries')).toBe(0);
   });
 
   it('one that is taken out by hand is brought back', () => {
-    const run = viewOf(runFor(lab, 20, { inputs: ['3s leave c3'] }));
+    const run = runViewOf(runFor(lab, 20, { inputs: ['3s leave c3'] }));
     expect(run.mean('autoscaler.consumers', 15, 20)).toBe(3);
   });
 });

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { StateChange } from '../../kernel/contract';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import { diskOf, stateOf } from '../../kernel/kinds';
 import type { Message } from '../../kernel/message';
 import { entriesOf } from '../../kernel/testing/tiny';
@@ -15,7 +15,7 @@ import { zxidText } from '../../patterns/zab/index';
 import type { Session } from '../../run/session';
 import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';
 import { notesByType } from '../testing/notes';
 import { experimentOf, runFor } from '../testing/runs';
@@ -58,7 +58,7 @@ function serversOf({ sim }: Session) {
 }
 
 function brokenIn({ sim }: Session): string[] {
-  return standings(sim).flatMap(({ brokenAtUs, says }) => (brokenAtUs >= 0 ? [says] : []));
+  return invariantStatuses(sim).flatMap(({ brokenAtUs, says }) => (brokenAtUs >= 0 ? [says] : []));
 }
 
 describe.each([3, 5, 7])('%i servers', (servers) => {
@@ -93,7 +93,7 @@ describe.each([3, 5, 7])('%i servers', (servers) => {
     const session = runFor(lab, 2, { knobs, inputs: ['1s do c2 write', '1.5s do c1 write'] });
     const each = 2 * (servers - 1);
     expect(notesByType(session)).toMatchObject({ proposal: each, ack: each, commit: each, request: 1 });
-    const tookMs = [`s${servers}`, 's1'].map((id) => viewOf(session).mean(`${id}.writeMs`));
+    const tookMs = [`s${servers}`, 's1'].map((id) => runViewOf(session).mean(`${id}.writeMs`));
     expect(tookMs).toEqual([2 * DELAY_MS, 4 * DELAY_MS]);
   });
 });
@@ -113,7 +113,7 @@ describe('a new leader', () => {
       'leader 1',
       ...Array<string>(4).fill('follower 1'),
     ]);
-    expect(viewOf(session).count('requests.completed')).toBe(0);
+    expect(runViewOf(session).count('requests.completed')).toBe(0);
   });
 
   it('[ZAB14] is elected while the old one is cut off, which gives up and serves nobody', () => {
@@ -125,7 +125,7 @@ describe('a new leader', () => {
       'leader',
       'looking',
     ]);
-    const answered = ['c1', 'c2'].map((id) => viewOf(session).count(`${id}.answered`, 3.5, 5) > 0);
+    const answered = ['c1', 'c2'].map((id) => runViewOf(session).count(`${id}.answered`, 3.5, 5) > 0);
     expect(answered).toEqual([true, false]);
   });
 

@@ -1,6 +1,6 @@
 /** Random schedules with real servers: no invariant breaks, and after the faults the cluster works again. */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import { stateOf } from '../../kernel/kinds';
 import { Simulation } from '../../kernel/simulation';
 import { at, during, MS } from '../../kernel/testing/tiny';
@@ -62,7 +62,7 @@ function trouble(seed: number, broken: KnobValues = {}, fault?: string): string 
   const newest = Math.max(...servers().map(({ deliveredZxid }) => deliveredZxid));
   const goesOn = (): boolean => servers().every((one) => isServing(one) && one.deliveredZxid > newest);
   for (let ms = FAULTS_END_MS; ms <= GOAL_BY_MS && !goesOn(); ms += 20) sim.advance(ms * MS);
-  const first = standings(sim).find(({ brokenAtUs }) => brokenAtUs >= 0);
+  const first = invariantStatuses(sim).find(({ brokenAtUs }) => brokenAtUs >= 0);
   if (first) return first.says;
   const data = new Map<number, string>();
   for (const { id, delivered, store } of servers()) {

@@ -1,6 +1,6 @@
 /** Results that this lab must show. The tests of every lab come first. */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../kernel/invariant';
+import { invariantStatuses } from '../../kernel/invariant';
 import type { Simulation } from '../../kernel/simulation';
 import { counted } from '../../kernel/testing/conservation';
 import { bearerOf } from '../../nodes/edge/site';
@@ -9,7 +9,7 @@ import type { Beliefs, Exchanges, Matrix } from '../../nodes/serving/view';
 import { permissionOf } from '../../patterns/access/index';
 import { CAUSES } from '../../patterns/edge/index';
 import { readToken } from '../../patterns/tokens/index';
-import { glanceAt } from '../../run/cards/summaries';
+import { snapshotNode } from '../../run/cards/summaries';
 import type { KnobValues } from '../../scenario/build';
 import { testLab } from '../testing/every-lab';
 import { traced } from '../testing/traces';
@@ -23,7 +23,7 @@ const BUSY = { timeout: 60_000 };
 const SHORT = { 'auth.tokenSec': 10, 'staff.ratePerSec': 0 };
 
 function brokenIn(sim: Simulation): string[] {
-  return standings(sim).flatMap(({ id, brokenAtUs }) => (brokenAtUs < 0 ? [] : id));
+  return invariantStatuses(sim).flatMap(({ id, brokenAtUs }) => (brokenAtUs < 0 ? [] : id));
 }
 
 /** The causes of the refusals in a run, in their order. */
@@ -69,14 +69,14 @@ describe('wrong requests', BUSY, () => {
 
   it('can be typed: every example fits into an input, and a token with one changed letter is refused', () => {
     const sim = wrong();
-    const { picture } = glanceAt<Exchanges>(sim, sim.node('ann'), { name: 'exchange', ask: null });
+    const { picture } = snapshotNode<Exchanges>(sim, sim.node('ann'), { name: 'exchange', ask: null });
     const lines = picture?.examples.map(({ text }) => text.replaceAll('\n', '\\n')) ?? [];
     expect(lines).toHaveLength(10);
     expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(200);
     const changed = lines[0].replace(/.$/, (last) => (last === 'A' ? 'Q' : 'A'));
     const typed = [lines[0], changed].map((line) => {
       const after = traced(lab, 19, SHORT, ['17s do ann wrong', `18s do ann send ${line}`]);
-      return glanceAt<Exchanges>(after, after.node('ann'), { name: 'exchange', ask: null }).picture?.typed
+      return snapshotNode<Exchanges>(after, after.node('ann'), { name: 'exchange', ask: null }).picture?.typed
         ?.status;
     });
     expect(typed).toEqual([200, 401]);
@@ -145,7 +145,8 @@ describe('a revocation', BUSY, () => {
   it('stands in the truth at once, and in the belief of the gateway after its fetch', () => {
     const said = [5, 7].map((sec) => {
       const sim = traced(lab, sec, {}, REVOKE);
-      const of = (id: string) => glanceAt<Beliefs>(sim, sim.node(id), { name: 'beliefs', ask: null }).picture;
+      const of = (id: string) =>
+        snapshotNode<Beliefs>(sim, sim.node(id), { name: 'beliefs', ask: null }).picture;
       return [of('auth')?.truths?.[0].says, of('gateway')?.believers?.[0].holds[0].says];
     });
     const [[truth]] = said;
@@ -231,7 +232,7 @@ describe('the audit log', BUSY, () => {
 
   it('shows who may do what', () => {
     const sim = traced(lab, 4, {}, ['2s do ann tryAll', '2s do staff tryAll']);
-    const { picture } = glanceAt<Matrix>(sim, sim.node('audit'), { name: 'matrix', ask: null });
+    const { picture } = snapshotNode<Matrix>(sim, sim.node('audit'), { name: 'matrix', ask: null });
     const allowed = picture?.rows.map(({ title, cells }) => [
       title,
       ...picture.columns.filter((_, i) => cells[i]?.tone === 'calm').map((column) => column.title),

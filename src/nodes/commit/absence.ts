@@ -1,10 +1,10 @@
 /** What the narration says about transactions while a node is gone. */
-import { stateOf, type Absence } from '../../kernel/index';
+import { stateOf, type DowntimeContext } from '../../kernel/index';
 import { counted, linked } from '../serving/phrases';
 import { countsOf } from './commit-participant/summary';
 import { COMMIT_COORDINATOR, COMMIT_PARTICIPANT } from './kinds';
 
-export function withoutCoordinator({ nodes, count }: Absence): string {
+export function withoutCoordinator({ nodes, count }: DowntimeContext): string {
   const blocked = nodes.filter((node) => {
     const state = stateOf(node, COMMIT_PARTICIPANT);
     return state !== null && countsOf(state).inDoubt > 0;
@@ -21,7 +21,7 @@ export function withoutCoordinator({ nodes, count }: Absence): string {
     : `${wait}, with locks held`;
 }
 
-export function withoutParticipant({ nodes, count }: Absence): string | null {
+export function withoutParticipant({ nodes, count }: DowntimeContext): string | null {
   const coordinator = nodes.find(({ kind }) => kind === COMMIT_COORDINATOR);
   if (!coordinator || coordinator.params.majority === true) return null;
   const aborted = count(coordinator, 'aborted');
@@ -29,7 +29,7 @@ export function withoutParticipant({ nodes, count }: Absence): string | null {
   return aborted > 0 ? `${says}: {${coordinator.id}} has aborted ${counted(aborted, 'transaction')}` : says;
 }
 
-export function coordinatorBack({ gone }: Absence): string | null {
+export function coordinatorBack({ gone }: DowntimeContext): string | null {
   // With three phases the participants have decided among themselves.
   if (gone.params.protocol === 'threePhase') return null;
   return 'transactions without a decision were aborted, which freed their locks';

@@ -1,5 +1,5 @@
 /** The messages and timers of coordinators and participants in words. */
-import type { Letter, Sent, StepWords } from '../../kernel/index';
+import type { MessageDescription, Sent, StepDescriptions } from '../../kernel/index';
 import { reaches } from '../serving/step-words';
 import type { CommitMessage } from '../../patterns/two-phase-commit/index';
 import { isCommitNote } from './committing';
@@ -27,13 +27,13 @@ const EVENTS = {
   flush: '{me} saves the log records that nobody waits for',
 };
 
-export const coordinatorSteps: StepWords<Said> = {
+export const coordinatorSteps: StepDescriptions<Said> = {
   isProtocol: true,
   events: { ...EVENTS, patience: 'the wait of {me} for an answer runs out' },
   letter: (message) => letterOf(message, 'a trip'),
 };
 
-export const participantSteps: StepWords<Said> = {
+export const participantSteps: StepDescriptions<Said> = {
   isProtocol: true,
   events: {
     ...EVENTS,
@@ -45,7 +45,7 @@ export const participantSteps: StepWords<Said> = {
 };
 
 /** @param wish what a client of this kind of node asks for */
-function letterOf(message: Said, wish: string): Letter | null {
+function letterOf(message: Said, wish: string): MessageDescription | null {
   const [from, to] = [`{${message.from}}`, `{${message.to}}`];
   if (message.role === 'reply') {
     if (typeof message.body !== 'object' || message.body === null || !('transaction' in message.body))
@@ -72,7 +72,7 @@ function letterOf(message: Said, wish: string): Letter | null {
   };
 }
 
-function noteLetter({ transaction, says, terms }: CommitNote, from: string, to: string): Letter {
+function noteLetter({ transaction, says, terms }: CommitNote, from: string, to: string): MessageDescription {
   const trip = `trip ${transaction}`;
   const wants: Record<CommitMessage, string> = {
     begin: `votes yes for ${trip}, and asks ${to} to get the other votes`,

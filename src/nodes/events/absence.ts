@@ -1,23 +1,23 @@
 /** What the narration says about events while a node is gone. */
-import { diskOf, type Absence } from '../../kernel/index';
+import { diskOf, type DowntimeContext } from '../../kernel/index';
 import { counted } from '../serving/phrases';
 import { storedIn } from './behind';
 import { READ_MODEL } from './kinds';
 
-export function withoutService({ gone }: Absence): string | null {
+export function withoutService({ gone }: DowntimeContext): string | null {
   return gone.up
     ? null
     : 'its accounts are gone from memory and cannot change, but the store has all their events';
 }
 
-export function serviceIsBack({ gone, count }: Absence): string | null {
+export function serviceIsBack({ gone, count }: DowntimeContext): string | null {
   const loads = count(gone, 'loads');
   return loads > 0 && gone.params.keepsInMemory === true
     ? `it has rebuilt ${counted(loads, 'account')} from the stored events, each when it was first needed`
     : null;
 }
 
-export function withoutBus({ nodes, count }: Absence): string | null {
+export function withoutBus({ nodes, count }: DowntimeContext): string | null {
   const taken = nodes.flatMap((node) => diskOf(node, READ_MODEL)?.model.taken ?? []);
   const behind = storedIn(nodes) - Math.min(...taken);
   if (behind <= 0) return null;

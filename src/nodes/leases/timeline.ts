@@ -1,6 +1,6 @@
 /** What an observer knows of leases: those that a lock service has granted, and those that a holder believes in. */
 import { diskOf, US_PER_MS } from '../../kernel/index';
-import type { LifeEntry, Message, StateChange, SeenNode } from '../../kernel/index';
+import type { LifecycleEntry, Message, StateChange, SeenNode } from '../../kernel/index';
 import { majorityOf, type Grant, type Lease as Believed } from '../../patterns/lease/index';
 import type { Watched } from '../serving/details/contract';
 import type { Lease, LeaseSpan } from '../serving/details/lease';
@@ -25,7 +25,7 @@ export const CASE_SEC = 6;
 const LENGTHS_KEPT = 3;
 
 function goesDown(entry: unknown): boolean {
-  return ['crashes', 'dies', 'leaves'].includes((entry as LifeEntry).change);
+  return ['crashes', 'dies', 'leaves'].includes((entry as LifecycleEntry).change);
 }
 
 /** The leases of a lock service, the oldest first. */

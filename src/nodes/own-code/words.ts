@@ -1,5 +1,11 @@
 /** A learner's values and messages as short, plain text. They may be JSON of any size and depth. */
-import { unlinked, type Letter, type Message, type NoteMeaning, type StepWords } from '../../kernel/index';
+import {
+  escapeBraces,
+  type MessageDescription,
+  type Message,
+  type NoteMeaning,
+  type StepDescriptions,
+} from '../../kernel/index';
 import { reaches } from '../serving/step-words';
 import { shortened } from './guest/limits';
 import { envelopeIn } from './messages';
@@ -87,10 +93,10 @@ export function endsOf(json: string): string[] {
 
 /** A node is a link in a step. A single client has no card. */
 export const linked = (id: string): string => (/^c\d+$/.test(id) ? id : `{${id}}`);
-export const quoted = (body: Body): string => `“${unlinked(labelOf(body))}”`;
+export const quoted = (body: Body): string => `“${escapeBraces(labelOf(body))}”`;
 export const inLine = (line: number): string => (line > 0 ? ` (line ${line})` : '');
 
-function letter(message: Message): Letter | null {
+function letter(message: Message): MessageDescription | null {
   const json = jsonOf(message);
   if (json === '') return null;
   const [body, [from, to]] = [bodyOf(json), endsOf(json)];
@@ -104,7 +110,7 @@ function letter(message: Message): Letter | null {
   };
 }
 
-export const messageWords: StepWords<Message> = {
+export const messageWords: StepDescriptions<Message> = {
   letter,
   quote: (message) => {
     const note = envelopeIn(message.body);

@@ -1,10 +1,10 @@
 /** What the narration says about partitions while a consumer or a broker is gone. */
-import { diskOf, type Absence } from '../../kernel/index';
+import { diskOf, type DowntimeContext } from '../../kernel/index';
 import { ownedBy } from '../../patterns/partitioned-log/index';
 import { counted, linked, listed } from '../serving/phrases';
 import { GROUP_COORDINATOR, LOG_CONTROLLER, RESULTS } from './kinds';
 
-export function withoutConsumer({ gone, nodes, count }: Absence): string | null {
+export function withoutConsumer({ gone, nodes, count }: DowntimeContext): string | null {
   const coordinator = nodes.find(({ id }) => id === gone.params.coordinator);
   const group = coordinator && diskOf(coordinator, GROUP_COORDINATOR)?.group;
   if (!group || group.members.length === 0) return null;
@@ -26,7 +26,7 @@ export function withoutConsumer({ gone, nodes, count }: Absence): string | null 
   return `${tookOver}. ${counted(repeats, 'record was', 'records were')} read twice, because {${gone.id}} had not committed its last reads`;
 }
 
-export function withoutBroker({ gone, nodes }: Absence): string | null {
+export function withoutBroker({ gone, nodes }: DowntimeContext): string | null {
   const controller = nodes.find(({ id }) => id === gone.params.controller);
   const partitions = (controller && diskOf(controller, LOG_CONTROLLER)?.map.partitions) ?? [];
   const led = partitions.flatMap(({ leader }, i) => (leader === gone.id ? [`p${i}`] : []));

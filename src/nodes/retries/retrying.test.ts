@@ -1,7 +1,7 @@
 /** Tests the policies of callers with real services: retry, deadline, throttling and cancelling. */
 import { describe, expect, it } from 'vitest';
 import type { ParamValue } from '../../kernel/params';
-import { findImpurities } from '../../kernel/plain';
+import { findNonPlainData } from '../../kernel/plain';
 import { Simulation } from '../../kernel/simulation';
 import { conservationProblems, counted } from '../../kernel/testing/conservation';
 import { at, SEC } from '../../kernel/testing/tiny';
@@ -40,7 +40,7 @@ function run(
   sim.setInputs(inputs);
   sim.advance(untilSec * SEC);
   expect(conservationProblems(sim)).toEqual([]);
-  expect(findImpurities(sim.world)).toEqual([]);
+  expect(findNonPlainData(sim.world)).toEqual([]);
   return sim;
 }
 

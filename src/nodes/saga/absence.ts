@@ -1,10 +1,10 @@
 /** What the narration says about orders while a node is gone. */
-import { diskOf, stateOf, type Absence } from '../../kernel/index';
+import { diskOf, stateOf, type DowntimeContext } from '../../kernel/index';
 import { counted } from '../serving/phrases';
 import { SAGA_ORCHESTRATOR, SAGA_PARTICIPANT } from './kinds';
 import { createState } from './saga-orchestrator/state';
 
-export function withoutOrchestrator({ gone, nodes }: Absence): string | null {
+export function withoutOrchestrator({ gone, nodes }: DowntimeContext): string | null {
   const log = diskOf(gone, SAGA_ORCHESTRATOR)?.log;
   const state = stateOf(gone, SAGA_ORCHESTRATOR) ?? (log && createState(log));
   if (!state) return 'it keeps no log, so its open orders are forgotten';
@@ -19,12 +19,12 @@ export function withoutOrchestrator({ gone, nodes }: Absence): string | null {
   return `${stuck}, ${paid === open.length ? '' : `${paid} `}with the customer’s money held or taken`;
 }
 
-export function orchestratorIsBack({ gone, count }: Absence): string | null {
+export function orchestratorIsBack({ gone, count }: DowntimeContext): string | null {
   const resumed = count(gone, 'sagasResumed');
   return resumed > 0 ? `it found ${counted(resumed, 'open order')} in its log, and went on from there` : null;
 }
 
-export function withoutService({ nodes }: Absence): string {
+export function withoutService({ nodes }: DowntimeContext): string {
   const sagas = nodes.flatMap((node) => [...(stateOf(node, SAGA_ORCHESTRATOR)?.sagas.values() ?? [])]);
   const undoing = sagas.filter(({ mode }) => mode === 'compensating').length;
   const stuck = 'even orders that were answered get stuck at its step';

@@ -1,6 +1,6 @@
 /** The steps and messages of an order in words. Each order is a case of its own. */
-import { isClosed, isGood } from '../../kernel/index';
-import type { CallEnd, Letter, NodeId, SeenNode, Sent } from '../../kernel/index';
+import { isConnectionError, isGood } from '../../kernel/index';
+import type { CallEnd, MessageDescription, NodeId, SeenNode, Sent } from '../../kernel/index';
 import { ORDER_SAGA, type Ask } from '../../patterns/saga/index';
 import { downAmong } from '../serving/phrases';
 import { reaches } from '../serving/step-words';
@@ -53,7 +53,7 @@ export function failureWords(
   me: NodeId,
   nodes: readonly SeenNode[],
 ): string {
-  const got = isClosed(end)
+  const got = isConnectionError(end)
     ? 'no connection to'
     : end.status === 'timedOut'
       ? 'no answer from'
@@ -64,7 +64,7 @@ export function failureWords(
   return `{${me}} gets ${got} {${end.to}} for ${orderName(saga)}, in attempt ${made} of ${most}.${down && ` ${down}.`}`;
 }
 
-export function sagaLetter(message: Sent<SagaMessages>): Letter | null {
+export function sagaLetter(message: Sent<SagaMessages>): MessageDescription | null {
   const [from, to] = [`{${message.from}}`, `{${message.to}}`];
   if (message.role === 'reply') return message.connection ? null : answerLetter(message, from, to);
   if (message.type === 'write') {
@@ -97,7 +97,7 @@ function answerLetter(
   { type, status, request }: Sent<SagaMessages>,
   from: string,
   to: string,
-): Letter | null {
+): MessageDescription | null {
   if (type === 'read' || status === null) return null;
   const good = type === 'command' ? 'done' : type === 'event' ? 'received' : 'accepted';
   const result = isGood(status) ? good : status === 'rejected' ? 'refused' : 'error';

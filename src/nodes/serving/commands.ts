@@ -1,6 +1,14 @@
 /** The commands that a `raft-client` sends to a cluster with a leader, and how a server of any protocol answers them. */
 import { counter, histogram, US_PER_MS } from '../../kernel/index';
-import type { Asked, Context, Letter, MetricSpec, OtherType, Sent, Shared } from '../../kernel/index';
+import type {
+  Asked,
+  Context,
+  MessageDescription,
+  MetricSpec,
+  OtherType,
+  Sent,
+  Shared,
+} from '../../kernel/index';
 import type { Answer, Operation } from '../../patterns/raft/index';
 
 type Command = { question: CommandBody; answer: CommandAnswer; refusal: CommandAnswer };
@@ -118,7 +126,7 @@ function isCommand(
 }
 
 /** A command, or its answer, as a letter. */
-export function commandLetter(message: Sent<CommandMessages>): Letter | null {
+export function commandLetter(message: Sent<CommandMessages>): MessageDescription | null {
   if (!isCommand(message)) return null;
   const [from, to] = [`{${message.from}}`, `{${message.to}}`];
   if (message.role !== 'reply') {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findImpurities } from '../../kernel/plain';
+import { findNonPlainData } from '../../kernel/plain';
 import { createDisk, holdBack, onWritten } from './disk';
 
 it('holds the messages of a broadcast as plain data, and sends them in order', () => {
@@ -9,7 +9,7 @@ it('holds the messages of a broadcast as plain data, and sends them in order', (
   const disk = createDisk<object>();
   holdBack(ctx, disk, first, true);
   holdBack(ctx, disk, second, false);
-  expect(findImpurities(disk)).toEqual([]);
+  expect(findNonPlainData(disk)).toEqual([]);
 
   const sent: object[] = [];
   onWritten(ctx, disk, (effect) => sent.push(effect));

@@ -13,7 +13,7 @@ import { defaultParams } from '../../kernel/params';
 import { Simulation } from '../../kernel/simulation';
 import { conservationProblems } from '../../kernel/testing/conservation';
 import { samples } from '../../kernel/testing/effort';
-import { at, entriesOf, mesh, MS, plannedKind, type Moment } from '../../kernel/testing/tiny';
+import { at, entriesOf, mesh, MS, plannedKind, type PlannedAction } from '../../kernel/testing/tiny';
 import type { Input } from '../../kernel/input';
 import { createRecorder } from '../../kernel/trace';
 import { kind as service } from './service/index';
@@ -36,7 +36,7 @@ const measure: typeof measureAnew = (...run) => {
 function exactly(arrivalsMs: readonly number[], params: object, inputs: readonly Input[], untilMs: number) {
   const departures: number[] = [];
   const waits = new Map<number, number>();
-  const plan = arrivalsMs.map((ms): Moment => [
+  const plan = arrivalsMs.map((ms): PlannedAction => [
     ms,
     (ctx) => ctx.call('server', 'read', null, { request: ctx.beginRequest() }),
   ]);

@@ -1,6 +1,6 @@
-import type { DataWay } from '../../kernel/index';
+import type { DataFlow } from '../../kernel/index';
 
 /** For a source that mixes reads and writes by a ratio. */
-export const READS_AND_WRITES: DataWay<{ writeRatio: number }> = {
+export const READS_AND_WRITES: DataFlow<{ writeRatio: number }> = {
   onlyWrites: ({ writeRatio }) => writeRatio === 1,
 };

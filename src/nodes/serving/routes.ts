@@ -1,5 +1,5 @@
 /** Routes of a balancer or an API gateway: some requests go to other parts than its usual servers. */
-import type { Context, DataWay, Message } from '../../kernel/index';
+import type { Context, DataFlow, Message } from '../../kernel/index';
 import { clientFields } from './client-fields';
 import { httpRequestIn } from './http';
 import { routeShares, type ServiceTables } from './operations';
@@ -24,4 +24,4 @@ export function chooseRoute(ctx: Routing, message: Message, lot?: number): strin
 }
 
 /** Reads and writes also end behind the routes. */
-export const routedWay: Pick<DataWay, 'alsoTo'> = { alsoTo: (tables = {}) => routedBy({ tables }) };
+export const routedWay: Pick<DataFlow, 'alsoTo'> = { alsoTo: (tables = {}) => routedBy({ tables }) };

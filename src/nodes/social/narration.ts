@@ -1,5 +1,11 @@
 /** What the narration says of the whole feed: while one of its nodes is gone, and after an action of the celebrity. */
-import { diskOf, type Absence, type Acted, type SeenNode, type KindNarration } from '../../kernel/index';
+import {
+  diskOf,
+  type DowntimeContext,
+  type NodeActionContext,
+  type SeenNode,
+  type KindNarration,
+} from '../../kernel/index';
 import { heldUp, writerOf, type Spread } from '../../patterns/feed/backlog';
 import { CELEBRITY } from '../../patterns/feed/follows';
 import { counted, grouped } from '../serving/phrases';
@@ -18,20 +24,20 @@ function writersIn(nodes: readonly SeenNode[]): SeenNode[] {
   return nodes.filter(({ kind }) => kind === FEED_WRITER);
 }
 
-export function withoutWriter({ gone, nodes }: Absence): string {
+export function withoutWriter({ gone, nodes }: DowntimeContext): string {
   const writers = writersIn(nodes);
   const own = outboxOf(nodes).filter(({ author }) => writers[writerOf(author, writers.length)] === gone);
   const waiting = own.length > 0 ? `. ${counted(own.length, 'post')} ${waits(own.length)} for it` : '';
   return `new posts of its authors reach no feed, so readers get old feeds${waiting}`;
 }
 
-export function withoutCopy({ gone, nodes }: Absence): string | null {
+export function withoutCopy({ gone, nodes }: DowntimeContext): string | null {
   if (!nodes.some((node) => node.kind === gone.kind && node.up && node !== gone)) return null;
   if (outboxOf(nodes).length === 0) return null;
   return 'other copies answer the reads, but feeds get old: the writers wait until each copy has each post';
 }
 
-export function afterAction(acted: Acted): Sentence {
+export function afterAction(acted: NodeActionContext): Sentence {
   const { action, nodes } = acted;
   if (action === 'delete') return afterDeletion(acted);
   if (action === 'answer') return afterAnswer(acted);
@@ -43,7 +49,7 @@ export function afterAction(acted: Acted): Sentence {
   return { says: 'her new photo waits for its four sizes', tone: 'calm' };
 }
 
-function afterPush({ nodes, count }: Acted, { id, pushed }: Post): Sentence {
+function afterPush({ nodes, count }: NodeActionContext, { id, pushed }: Post): Sentence {
   const feeds = `${grouped(pushed)} feeds`;
   if (!outboxOf(nodes).some(({ post }) => post === id)) {
     const waited = `${counted(count('postsHeldUp'), 'post')} of others had to wait`;
@@ -60,7 +66,7 @@ function afterPush({ nodes, count }: Acted, { id, pushed }: Post): Sentence {
   return { says: `writer {${writer.id}} copies it into ${feeds}${behind}`, tone: 'bad' };
 }
 
-function afterPull({ nodes, count }: Acted): Sentence {
+function afterPull({ nodes, count }: NodeActionContext): Sentence {
   const seen = `${counted(count('celebritySeen'), 'reader')} got it so far`;
   const says = `${count('celebrityPosted') > 0 ? 'her new photo' : 'it'} needs no writer, and ${seen}`;
   return isWell(nodes) ? { says: `${says}. No post is late`, tone: 'good' } : { says, tone: 'calm' };
@@ -70,7 +76,7 @@ function isWell(nodes: readonly SeenNode[]): boolean {
   return nodes.every((node) => node.up && (diskOf(node, POST_STORE)?.late ?? 0) === 0);
 }
 
-function afterDeletion({ nodes, count }: Acted): Sentence {
+function afterDeletion({ nodes, count }: NodeActionContext): Sentence {
   const [shown, hidden] = [count('deletedShown'), count('deletedHidden')];
   if (shown > 0)
     return {
@@ -86,7 +92,7 @@ function afterDeletion({ nodes, count }: Acted): Sentence {
   return { says: `nobody sees it any more${left}`, tone: 'good' };
 }
 
-function afterAnswer({ count }: Acted): Sentence {
+function afterAnswer({ count }: NodeActionContext): Sentence {
   const [shown, held] = [count('answersEarly'), count('answersHeld')];
   if (shown > 0) return { says: `${counted(shown, 'reader')} saw the answer without the photo`, tone: 'bad' };
   if (held === 0) return { says: 'no reader has got the answer before the photo', tone: 'calm' };

@@ -1,9 +1,9 @@
 /** What stays wrong when a database or a shard is back. */
-import type { Absence } from '../../kernel/index';
+import type { DowntimeContext } from '../../kernel/index';
 import { counted } from '../serving/phrases';
 import { TASK_CLIENT } from './kinds';
 
-export function untilBack({ nodes, count }: Absence): string | null {
+export function untilBack({ nodes, count }: DowntimeContext): string | null {
   const clients = nodes.filter(({ kind }) => kind === TASK_CLIENT);
   const halfDone = clients.reduce((sum, node) => sum + count(node, 'halfTransfers'), 0);
   return halfDone > 0

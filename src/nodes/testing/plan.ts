@@ -6,7 +6,7 @@ import type { Status } from '../../kernel/message';
 import { defaultParams, type ParamValue } from '../../kernel/params';
 import type { Plain } from '../../kernel/plain';
 import type { Simulation } from '../../kernel/simulation';
-import { mesh, MS, nodeIn, plannedKind, tinyRun, type Moment } from '../../kernel/testing/tiny';
+import { mesh, MS, nodeIn, plannedKind, tinyRun, type PlannedAction } from '../../kernel/testing/tiny';
 import { counted } from '../../kernel/testing/conservation';
 import { nodeKinds, policyKinds } from '../index';
 import { TRAFFIC_SOURCE } from '../serving/kinds';
@@ -43,7 +43,7 @@ type CallerState = {
 };
 
 function callerOf(asks: readonly Ask[], told: Told[], standard: string): AnyNodeKind {
-  const plan = asks.map(({ atMs, type, key = 0, body, to = standard }, ask): Moment<CallerState> => {
+  const plan = asks.map(({ atMs, type, key = 0, body, to = standard }, ask): PlannedAction<CallerState> => {
     const act = (ctx: Context, state: CallerState): void => {
       const data = { ask, key, atLeast: state.acknowledged.get(key) ?? 0 };
       ctx.call(to, type, { key, ...body }, { data });

@@ -4,7 +4,7 @@ import { US_PER_S } from '../../kernel/time';
 import { inputsOf, problemsOf } from '../../labs/testing/runs';
 import { createLog } from '../../run/history/log';
 import { Session } from '../../run/session';
-import { viewOf } from '../../run/metrics/view';
+import { runViewOf } from '../../run/metrics/view';
 import { LATENCY_KNOB } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
 import type { RunView, Scenario, ScenarioNode } from '../../scenario/types';
@@ -37,7 +37,7 @@ export function runSketch(parts: Record<string, Part>, seconds = 20, inputs: rea
   session.advance(seconds * US_PER_S);
   const problems = [...session.refusals.take().map(({ sentence }) => sentence), ...problemsOf(session)];
   if (problems.length > 0) throw new Error(problems.join(' '));
-  const view = viewOf(session);
+  const view = runViewOf(session);
   const answered = (fromSec = 0): number => {
     const good = view.count('requests.completed', fromSec);
     return good / (good + view.count('errorsPerSec', fromSec));

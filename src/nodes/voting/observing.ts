@@ -1,5 +1,5 @@
 /** What an observer of all nodes knows about a vote: for the narration and the invariants. */
-import { diskOf, stateOf, type Absence, type SeenNode } from '../../kernel/index';
+import { diskOf, stateOf, type DowntimeContext, type SeenNode } from '../../kernel/index';
 import type { PartitionLog } from '../../patterns/partitioned-log/index';
 import type { Tally } from '../../patterns/tally/index';
 import { LOG_BROKER } from '../partitioned-log/kinds';
@@ -29,7 +29,7 @@ export function talliesOf(node: SeenNode): { partition: number; tally: Tally }[]
   }));
 }
 
-export function withoutTally({ gone }: Absence): string | null {
+export function withoutTally({ gone }: DowntimeContext): string | null {
   const open = talliesOf(gone).filter(({ tally }) => !tally.isClosed);
   if (open.length === 0) return null;
   const names = namesOf(open.map(({ partition }) => partition));

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { copyPlain, findImpurities } from '../../kernel/plain';
+import { copyPlain, findNonPlainData } from '../../kernel/plain';
 import { createBalancer, observe, pick, STRATEGIES, type Candidate } from './index';
 import { randomOf, idleServers, noRandom, pickId, server } from './testing/servers';
 
@@ -60,7 +60,7 @@ describe('every strategy', () => {
         );
         expect(other).toEqual(one);
         expect(list).toEqual(before);
-        expect(findImpurities(one)).toEqual([]);
+        expect(findNonPlainData(one)).toEqual([]);
       }),
     );
   });

@@ -1,7 +1,7 @@
 /** Races of all rules, the optimum, and the highest possible number of hits. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { copyPlain, findImpurities } from '../../kernel/plain';
+import { copyPlain, findNonPlainData } from '../../kernel/plain';
 import {
   createHindsight,
   createRace,
@@ -71,7 +71,7 @@ describe('the optimum', () => {
           expect(Math.max(...race.runners.map(({ hits }) => hits))).toBeLessThanOrEqual(possible.hits);
         }
         expect(hitsOf(race).optimum).toBe(possible.hits);
-        expect(findImpurities([race, possible])).toEqual([]);
+        expect(findNonPlainData([race, possible])).toEqual([]);
       }),
       { numRuns: 60 },
     );

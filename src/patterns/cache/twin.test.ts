@@ -1,7 +1,7 @@
 /** Compares every eviction rule with a simple reference cache that sorts a plain list, over random operations. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { copyPlain, findImpurities } from '../../kernel/plain';
+import { copyPlain, findNonPlainData } from '../../kernel/plain';
 import {
   EVICTION_POLICIES,
   clear,
@@ -228,7 +228,7 @@ describe.each(EVICTION_POLICIES)('%s and its naive twin', (policy) => {
           pair.apply(op);
           pair.compare();
           if (index % 13 === 0) {
-            expect(findImpurities(pair.state)).toEqual([]);
+            expect(findNonPlainData(pair.state)).toEqual([]);
             pair.state = copyPlain(pair.state);
           }
         }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { copyPlain, findImpurities } from '../../kernel/plain';
+import { copyPlain, findNonPlainData } from '../../kernel/plain';
 import {
   addWrite,
   confirmBatch,
@@ -128,7 +128,7 @@ describe('flushing', () => {
   it('is plain data', () => {
     const buffer = bufferOf([1, 2, 1], false);
     takeBatch(buffer, 1);
-    expect(findImpurities(buffer)).toEqual([]);
+    expect(findNonPlainData(buffer)).toEqual([]);
     const copy = copyPlain(buffer);
     confirmBatch(copy);
     expect(versions(buffer.flushing)).toEqual([1]);

@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { findImpurities } from '../../kernel/plain';
+import { findNonPlainData } from '../../kernel/plain';
 import {
   admitCall,
   breakerChart,
@@ -247,7 +247,7 @@ function live(settings: BreakerSettings, life: readonly Input[]): string[] {
       agree('permits', breaker.permitsUsed, settings.permitsReturn ? twin.out : twin.trials);
     }
   }
-  expect(findImpurities(breaker)).toEqual([]);
+  expect(findNonPlainData(breaker)).toEqual([]);
   return pair.edges;
 }
 

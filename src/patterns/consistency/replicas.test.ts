@@ -1,7 +1,7 @@
 /** Copies and tokens in small worlds without a network, with random orders of events. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { findImpurities } from '../../kernel/plain';
+import { findNonPlainData } from '../../kernel/plain';
 import {
   accept,
   beyond,
@@ -175,7 +175,7 @@ describe('copies', () => {
     expect(receive(third.copy, third.held, [answer], SITES, RIGHT)).toEqual([]);
     expect(heardOf(third.copy, third.held)).toEqual({ s2: answer.stamp });
     expect(receive(third.copy, third.held, [answer, question], SITES, RIGHT)).toEqual([question, answer]);
-    expect(findImpurities(third)).toEqual([]);
+    expect(findNonPlainData(third)).toEqual([]);
   });
 
   it('[CM16] nobody waits for the writes of a site that is gone', () => {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { findImpurities } from '../../kernel/plain';
+import { findNonPlainData } from '../../kernel/plain';
 import {
   firstFrom,
   firstThatTakes,
@@ -24,7 +24,7 @@ describe.each(SCHEMES)('%s', (name) => {
 
   it('[CH2] gives the same owner again, and is plain data', () => {
     expect(homes(nodes(7), few, options)).toEqual(homes(nodes(7), few, options));
-    expect(findImpurities(placementOf(nodes(7), options))).toEqual([]);
+    expect(findNonPlainData(placementOf(nodes(7), options))).toEqual([]);
   });
 
   it('[CH2] [CH4] without nodes there is no owner', () => {

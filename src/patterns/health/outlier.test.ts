@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { findImpurities } from '../../kernel/plain';
+import { findNonPlainData } from '../../kernel/plain';
 import {
   checkTime,
   createServerHealth,
@@ -380,7 +380,7 @@ describe('random lives', () => {
           );
           for (const one of fleet) expect(nextCheckAtUs(one, rules) ?? Infinity).toBeGreaterThan(nowUs);
         }
-        expect(findImpurities(fleet)).toEqual([]);
+        expect(findNonPlainData(fleet)).toEqual([]);
       }),
     );
   });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findImpurities } from '../../kernel/plain';
+import { findNonPlainData } from '../../kernel/plain';
 import {
   ask,
   createKeyStore,
@@ -31,7 +31,7 @@ describe('the life of a key', () => {
     keepAnswer(store, 'a', PAY, 'first', 10);
     expect(ask(store, RULES, 'a', PAY, 20)).toEqual({ do: 'repeat', answer: 'first' });
     expect(ask(store, RULES, 'b', PAY, 20)).toEqual({ do: 'work' });
-    expect(findImpurities(store)).toEqual([]);
+    expect(findNonPlainData(store)).toEqual([]);
   });
 
   it('[IK2] while the first is in flight another has to wait; without a lock it is worked on too', () => {

@@ -1,6 +1,6 @@
 /** Tests the details of each verdict, and the behaviour of models that no recorded history covers. */
 import { describe, expect, it } from 'vitest';
-import { findImpurities } from '../../kernel/plain';
+import { findNonPlainData } from '../../kernel/plain';
 import {
   checkHistory,
   keyValueModel,
@@ -120,7 +120,7 @@ describe('explanations', () => {
     const before = structuredClone(stale);
     const verdict = checkHistory(registerModel(0), stale);
     expect(checkHistory(registerModel(0), stale)).toEqual(verdict);
-    expect(findImpurities(verdict)).toEqual([]);
+    expect(findNonPlainData(verdict)).toEqual([]);
     expect(stale).toEqual(before);
   });
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { copyPlain, findImpurities } from '../../kernel/plain';
+import { copyPlain, findNonPlainData } from '../../kernel/plain';
 import { headersOf } from './headers';
 import { admit, charge, createLimiter, resetUs, waitUs } from './limiter';
 import type { LimiterAlgorithm, LimiterSettings } from './settings';
@@ -123,7 +123,7 @@ describe.each(ALGORITHMS)('%s', (algorithm) => {
     const own = settingsOf(algorithm);
     const limiter = createLimiter(own, 0);
     for (let i = 0; i < 200; i++) admit(limiter, own, i * 30 * MS);
-    expect(findImpurities(limiter)).toEqual([]);
+    expect(findNonPlainData(limiter)).toEqual([]);
     expect(structuredClone(limiter)).toEqual(limiter);
   });
 });

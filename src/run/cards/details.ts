@@ -24,7 +24,7 @@ export type {
   Wire,
 } from '../../nodes/serving/details/widgets';
 
-export interface DetailsAsk {
+export interface DetailsRequest {
   /** The expanded cards: the id of a node, or of a group drawn as one card, and the names of the sections to show. */
   cards: readonly { id: string; shows?: readonly string[] }[];
   names: Names;
@@ -48,26 +48,26 @@ export interface DetailsView {
 /** How many recent events a detail can read. A count, unlike a duration, bounds the work under any traffic. */
 const RECENT_EVENTS = 6_000;
 /** Rates and means are averaged over this many wall-clock seconds at the lab's playback speed. */
-const STEADY_SEC = 2;
+const AVERAGING_SEC = 2;
 /** The number of sections that a card shows when its lab does not choose them. */
-const PARTS = 2;
+const DEFAULT_SECTIONS = 2;
 /** A wire shows the first message of each time step, for the last `steps` steps. */
 const SAMPLE = { stepsASecond: 4, steps: 5 };
 
 /** The nodes currently present under a node id or group name. */
-function named({ model, sim }: Session, name: string): SimNode[] {
+function presentNodesNamed({ model, sim }: Session, name: string): SimNode[] {
   return (model.groups.get(name) ?? [])
     .map((index) => sim.world.nodes[index])
     .filter(({ present }) => present);
 }
 
-function troubleOf({ branch, playheadUs }: Session): number | null {
+function lastInputUs({ branch, playheadUs }: Session): number | null {
   const times = branch.inputs.map(({ atUs }) => atUs).filter((us) => us <= playheadUs);
   return times.length > 0 ? Math.max(...times) : null;
 }
 
 /** Builds the read-only context from which a node's kind draws its detail. */
-function watch(
+function detailContext(
   session: Session,
   node: SimNode,
   shared: Pick<Watched, 'names' | 'recent' | 'shows' | 'members' | 'asked' | 'finding'>,
@@ -75,72 +75,74 @@ function watch(
   const { model, sim, playheadUs: nowUs, spec } = session;
   const { metrics } = sim.world;
   const secondUs = spec.scenario.pace * US_PER_S;
-  const full = (name: string): string =>
+  const qualifiedName = (name: string): string =>
     model.catalog.places.has(`${node.id}.${name}`) ? `${node.id}.${name}` : name;
   const sum = (name: string, of: (metric: string) => number): number =>
-    full(name) === name ? of(name) : shared.members.reduce((all, { id }) => all + of(`${id}.${name}`), 0);
+    qualifiedName(name) === name
+      ? of(name)
+      : shared.members.reduce((all, { id }) => all + of(`${id}.${name}`), 0);
   const since = (us: number): number => Math.max(0, nowUs - us);
-  const steadySec = STEADY_SEC * Math.max(1, spec.scenario.pace);
+  const steadySec = AVERAGING_SEC * Math.max(1, spec.scenario.pace);
   const steadyUs = since(steadySec * US_PER_S);
   return {
     ...shared,
     node,
-    named: (name) => named(session, name),
+    named: (name) => presentNodesNamed(session, name),
     params: node.params,
     world: sim.world,
     nowUs,
     secondUs,
     steadySec,
-    troubleUs: troubleOf(session),
+    troubleUs: lastInputUs(session),
     count: (name, overUs) => sum(name, (one) => countOf(model, metrics, one, since(overUs), nowUs, nowUs)),
     rate: (name) => sum(name, (one) => rateOf(model, metrics, one, steadyUs, nowUs, nowUs) || 0),
-    mean: (name) => meanOf(model, metrics, full(name), steadyUs, nowUs, nowUs),
+    mean: (name) => meanOf(model, metrics, qualifiedName(name), steadyUs, nowUs, nowUs),
   };
 }
 
 /** Samples a few recent messages on each link to and from the node. They are chosen by send time, not by outcome. */
-function sampledWires({ item }: KindDetail, seen: Watched): Wire[] {
+function sampledWires({ item }: KindDetail, context: Watched): Wire[] {
   if (!item) return [];
-  const stepUs = seen.secondUs / SAMPLE.stepsASecond;
-  const firstStep = Math.floor(seen.nowUs / stepUs) - SAMPLE.steps + 1;
-  const ways = new Map<number, { from: string; to: string; items: Item[]; step: number }>();
-  for (const { kind, subject, atUs } of seen.recent()) {
+  const stepUs = context.secondUs / SAMPLE.stepsASecond;
+  const firstStep = Math.floor(context.nowUs / stepUs) - SAMPLE.steps + 1;
+  const byLink = new Map<number, { from: string; to: string; items: Item[]; step: number }>();
+  for (const { kind, subject, atUs } of context.recent()) {
     const step = Math.floor(atUs / stepUs);
     if (kind !== 'send' || step < firstStep) continue;
     const message = subject as Message;
     const { from, to, link, number } = message;
-    if ((from !== seen.node.id && to !== seen.node.id) || ways.get(link)?.step === step) continue;
-    const shown = item(message, seen);
+    if ((from !== context.node.id && to !== context.node.id) || byLink.get(link)?.step === step) continue;
+    const shown = item(message, context);
     if (shown)
-      ways.set(link, {
+      byLink.set(link, {
         from,
         to,
         step,
-        items: [...(ways.get(link)?.items ?? []), { ...shown, id: number }],
+        items: [...(byLink.get(link)?.items ?? []), { ...shown, id: number }],
       });
   }
-  return [...ways.values()].map(({ from, to, items }) => ({ from, to, items }));
+  return [...byLink.values()].map(({ from, to, items }) => ({ from, to, items }));
 }
 
 /** The widgets of the sections named in `shows`, or else of the first sections that have something to draw. */
-function partsOf(kind: KindDetail, node: SimNode, seen: Watched): Map<string, readonly Widget[]> {
+function drawSections(kind: KindDetail, node: SimNode, context: Watched): Map<string, readonly Widget[]> {
   const { parts = {}, lasting = {} } = kind;
   const draw = (name: string): ReturnType<(typeof parts)[string]> => {
-    if (Object.hasOwn(lasting, name)) return lasting[name](seen);
+    if (Object.hasOwn(lasting, name)) return lasting[name](context);
     if (!Object.hasOwn(parts, name))
-      throw new Error(`The inside of ${node.kind} has no part called ${name}.`);
-    return node.up ? parts[name]({ ...seen, state: node.state as object }) : null;
+      throw new Error(`The detail of ${node.kind} has no part called ${name}.`);
+    return node.up ? parts[name]({ ...context, state: node.state as object }) : null;
   };
-  const isChosen = seen.shows.length > 0;
+  const isChosen = context.shows.length > 0;
   const shown = new Map<string, readonly Widget[]>();
-  for (const name of isChosen ? seen.shows : Object.keys({ ...parts, ...lasting })) {
-    const drawn = isChosen || shown.size < PARTS ? draw(name) : null;
+  for (const name of isChosen ? context.shows : Object.keys({ ...parts, ...lasting })) {
+    const drawn = isChosen || shown.size < DEFAULT_SECTIONS ? draw(name) : null;
     if (drawn) shown.set(name, [drawn].flat());
   }
   return shown;
 }
 
-function recentOf(session: Session): TraceEntry[] {
+function recentEntries(session: Session): TraceEntry[] {
   const [found, { events }] = [[] as TraceEntry[], session.sim.world];
   if (events > 0)
     new PastTrace(session).visit(Math.max(1, events - RECENT_EVENTS), events, (entry) => found.push(entry));
@@ -157,41 +159,41 @@ function hasFault({ model, sim }: Session, { from, to }: Wire | Arrow): boolean 
  * A card can borrow its detail from another kind, with an entry `kind:name` in `shows`. Returns that kind and name, or
  * two empty strings for a card that uses its own detail.
  */
-export function lentIn(shows: readonly string[] = []): string[] {
+export function parseBorrowedDetail(shows: readonly string[] = []): string[] {
   return shows.find((name) => name.includes(':'))?.split(':') ?? ['', ''];
 }
 
 /** The catalogue must have loaded the kinds' details first. Nodes that are absent or have no detail are left out. */
-export function viewOfDetails(session: Session, { cards, ...wish }: DetailsAsk): DetailsView {
+export function viewOfDetails(session: Session, { cards, ...options }: DetailsRequest): DetailsView {
   let entries: TraceEntry[] | undefined;
-  const recent = (): TraceEntry[] => (entries ??= recentOf(session));
-  const finding = forCases.parts?.foundIn(session) ?? null;
+  const recent = (): TraceEntry[] => (entries ??= recentEntries(session));
+  const finding = forCases.parts?.failureIn(session) ?? null;
   const shown: Record<string, CardDetail> = {};
   const wires: DetailsView['wires'][number][] = [];
   const arrows: DetailsView['arrows'][number][] = [];
   for (const { id, shows = [] } of cards) {
-    const members = named(session, id);
+    const members = presentNodesNamed(session, id);
     const node = members.find(({ up }) => up) ?? members.at(0);
     const kind = node && session.catalogue.detail?.(node.kind);
     if (!node || !kind) continue;
-    const asked = watch(session, node, { ...wish, recent, shows, members, finding });
-    const [lender, name] = lentIn(shows);
-    const lent = session.catalogue.detail?.(lender)?.lends?.[name];
-    if (lent) {
-      const { arrows: own = [], ...detail } = lent(asked);
+    const baseContext = detailContext(session, node, { ...options, recent, shows, members, finding });
+    const [lender, name] = parseBorrowedDetail(shows);
+    const drawBorrowed = session.catalogue.detail?.(lender)?.lends?.[name];
+    if (drawBorrowed) {
+      const { arrows: own = [], ...detail } = drawBorrowed(baseContext);
       shown[id] = detail;
       arrows.push(...own.map((arrow) => ({ ...arrow, isFaulty: hasFault(session, arrow) })));
       continue;
     }
-    const parts = partsOf(kind, node, asked);
-    const seen = shows.length > 0 ? asked : { ...asked, shows: [...parts.keys()] };
-    const head = node.up ? kind.head?.({ ...seen, state: node.state as object }) : null;
-    const follows = kind.follows?.(seen);
+    const parts = drawSections(kind, node, baseContext);
+    const context = shows.length > 0 ? baseContext : { ...baseContext, shows: [...parts.keys()] };
+    const head = node.up ? kind.head?.({ ...context, state: node.state as object }) : null;
+    const follows = kind.follows?.(context);
     shown[id] = { ...head, ...(follows && { follows }), widgets: [...parts.values()].flat() };
-    for (const arrow of kind.arrows?.(seen) ?? [])
+    for (const arrow of kind.arrows?.(context) ?? [])
       arrows.push({ ...arrow, isFaulty: hasFault(session, arrow) });
-    const sampled = sampledWires(kind, seen);
-    for (const wire of kind.wires?.(sampled, seen) ?? sampled)
+    const sampled = sampledWires(kind, context);
+    for (const wire of kind.wires?.(sampled, context) ?? sampled)
       if (!wires.some(({ from, to }) => from === wire.from && to === wire.to))
         wires.push({ ...wire, isFaulty: hasFault(session, wire) });
   }

@@ -7,20 +7,29 @@ import type { Simulation } from '../../kernel/simulation';
 import { valueAt } from '../../kernel/sparse';
 import type { SimNode } from '../../kernel/world';
 import { machinesOf, offeredActions, viewOfSummary, type NodeDetails } from './summaries';
-import { placeOf } from '../metrics/metrics-of';
+import { metricPlace } from '../metrics/metrics-of';
 
 /** The state of a running node, as its kind presents it to the inspector. */
-function insideOf(sim: Simulation, node: SimNode): Plain {
+function inspectState(sim: Simulation, node: SimNode): Plain {
   return sim.kindOf(node).inspect(node.state, node.params, localTimeUs(node, sim.world.nowUs));
 }
 
-const COUNTED = ['arrived', 'completed', 'degraded', 'failed', 'rejected', 'timedOut', 'dropped', 'lost'];
+const REQUEST_COUNTERS = [
+  'arrived',
+  'completed',
+  'degraded',
+  'failed',
+  'rejected',
+  'timedOut',
+  'dropped',
+  'lost',
+];
 
 export function inspectNode(sim: Simulation, node: SimNode, playheadUs: number): NodeDetails {
   const kind = sim.kindOf(node);
   const { params: original } = sim.model.nodes[node.index];
   const { metrics } = sim.world;
-  const state = node.up ? insideOf(sim, node) : null;
+  const state = node.up ? inspectState(sim, node) : null;
   const policies = policyDetails(sim, node);
   return {
     id: node.id,
@@ -37,8 +46,8 @@ export function inspectNode(sim: Simulation, node: SimNode, playheadUs: number):
     main: node.up ? mainValues(sim, node, state, policies) : [],
     policies,
     machines: machinesOf(sim, node),
-    counters: COUNTED.map((name) => {
-      const { index } = placeOf(sim.model, `${node.id}.requests.${name}`);
+    counters: REQUEST_COUNTERS.map((name) => {
+      const { index } = metricPlace(sim.model, `${node.id}.requests.${name}`);
       const total = metrics.fast.reduce(
         (sum, window) => sum + valueAt(window.counters, index),
         metrics.counters[index],
@@ -55,7 +64,7 @@ export function inspectNode(sim: Simulation, node: SimNode, playheadUs: number):
   };
 }
 
-const MAIN_FIELDS = 5;
+const MAX_MAIN_FIELDS = 5;
 
 /**
  * The most important fields: the `mainFields` of a policy or of the kind, or else the first scalar fields of the state.
@@ -63,18 +72,18 @@ const MAIN_FIELDS = 5;
 function mainValues(
   sim: Simulation,
   node: SimNode,
-  own: Plain,
+  nodeState: Plain,
   policies: NodeDetails['policies'],
 ): NodeDetails['main'] {
   const policy = policies.find(({ id }) => policyKind(sim, id).mainFields);
   const { mainFields } = policy ? policyKind(sim, policy.id) : sim.kindOf(node);
-  const state = policy ? policy.state : own;
+  const state = policy ? policy.state : nodeState;
   const isRecord = typeof state === 'object' && state?.constructor === Object;
   const fields = (isRecord ? state : {}) as Record<string, Plain>;
   if (mainFields) return mainFields.filter((name) => name in fields).map((name) => [name, fields[name]]);
   return Object.entries(fields)
     .filter(([name, value]) => !name.startsWith('$') && (typeof value !== 'object' || value === null))
-    .slice(0, MAIN_FIELDS);
+    .slice(0, MAX_MAIN_FIELDS);
 }
 
 function policyDetails(sim: Simulation, node: SimNode): NodeDetails['policies'] {

@@ -1,6 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeSummary } from '../../kernel/contract';
-import { at, during, MS, nodeIn, plannedKind, SEC, tinyRun, type Moment } from '../../kernel/testing/tiny';
+import {
+  at,
+  during,
+  MS,
+  nodeIn,
+  plannedKind,
+  SEC,
+  tinyRun,
+  type PlannedAction,
+} from '../../kernel/testing/tiny';
 import { parseInput } from '../../scenario/read-input';
 import { machinesOf, viewOfSummary } from './summaries';
 import { inspectNode } from './inspecting';
@@ -25,7 +34,7 @@ function shown(
   untilMs: number,
   inputs: Parameters<typeof tinyRun>[1] = [],
 ) {
-  const plan = Array.from({ length: 100 }, (_, i): Moment => [
+  const plan = Array.from({ length: 100 }, (_, i): PlannedAction => [
     i * 100 + 1,
     (ctx) => {
       ctx.count('all', 2);

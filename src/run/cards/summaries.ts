@@ -14,11 +14,11 @@ import type { Simulation } from '../../kernel/simulation';
 import type { SimNode } from '../../kernel/world';
 import { gridAt, type StepGrid } from '../../scenario/signals';
 import { measure } from '../metrics/measure';
-import { placeOf } from '../metrics/metrics-of';
+import { metricPlace } from '../metrics/metrics-of';
 import { signalsNow, type Signals } from '../metrics/signals';
 
 /** The window over which a summary's metrics are computed. It is long enough to give steady numbers. */
-const READING_US = 2_500_000;
+const READING_WINDOW_US = 2_500_000;
 
 /** A client's signals in the charts' current window. The values of several clients can be summed. */
 export interface ClientSignals extends Pick<Signals, 'throughput' | 'errors' | 'inFlight' | 'waitingMs'> {
@@ -105,16 +105,18 @@ export function viewOfSummary(
     ...(kind.isSource && { signals: clientSignals(now()) }),
     ...(kind.isSource &&
       !kind.data?.onlyWrites?.(node.params) &&
-      isOldServed(sim, node) && { getsOld: true }),
+      readsStaleData(sim, node) && { getsOld: true }),
   };
 }
 
-function isOldServed(sim: Simulation, reader: SimNode): boolean {
+function readsStaleData(sim: Simulation, reader: SimNode): boolean {
   const { nodes } = sim.world;
-  const old = nodes.filter((node) => node.up && sim.kindOf(node).narration?.servesOld?.(node.state) === true);
-  if (old.length === 0 || !reader.up) return false;
+  const staleNodes = nodes.filter(
+    (node) => node.up && sim.kindOf(node).narration?.servesOld?.(node.state) === true,
+  );
+  if (staleNodes.length === 0 || !reader.up) return false;
   const reached = sim.context.observer.reachedByReads(reader);
-  return old.some((node) => reached.includes(node));
+  return staleNodes.some((node) => reached.includes(node));
 }
 
 function clientSignals({ throughput, errors, inFlight, waitingMs, fromUs, toUs }: Signals): ClientSignals {
@@ -143,17 +145,19 @@ function readMetric(sim: Simulation, id: string, reading: Reading, playheadUs: n
 function statOf(sim: Simulation, id: string, reading: Reading, playheadUs: number): number {
   const { model } = sim;
   const { metric, stat, over = '' } = reading;
-  const full = (name: string): string => (model.catalog.places.has(`${id}.${name}`) ? `${id}.${name}` : name);
-  const fromUs = Math.max(0, playheadUs - READING_US);
+  const qualifiedName = (name: string): string =>
+    model.catalog.places.has(`${id}.${name}`) ? `${id}.${name}` : name;
+  const fromUs = Math.max(0, playheadUs - READING_WINDOW_US);
   const read = (name: string): number =>
-    measure({ model, sim, playheadUs }, stat === 'ratio' ? 'count' : stat, [full(name)], fromUs);
-  if (stat !== 'ratio') return stat === 'mean' && isUnknown(sim, full(metric)) ? NaN : read(metric);
+    measure({ model, sim, playheadUs }, stat === 'ratio' ? 'count' : stat, [qualifiedName(name)], fromUs);
+  if (stat !== 'ratio')
+    return stat === 'mean' && isUnknownGauge(sim, qualifiedName(metric)) ? NaN : read(metric);
   const base = read(over);
   return base > 0 ? read(metric) / base : NaN;
 }
 
-function isUnknown({ model, world }: Simulation, name: string): boolean {
-  const { type, index } = placeOf(model, name);
+function isUnknownGauge({ model, world }: Simulation, name: string): boolean {
+  const { type, index } = metricPlace(model, name);
   return type === 'gauge' && Number.isNaN(world.metrics.gauges[index]);
 }
 
@@ -191,7 +195,7 @@ export interface NodeDetails {
 }
 
 /** What a view of many nodes, such as the hash ring, reads of one node. */
-export interface Glance<V extends NodeView = NodeView> {
+export interface NodeSnapshot<V extends NodeView = NodeView> {
   id: string;
   up: boolean;
   /** The current state of the node's first state machine; null when it has none, or is down. */
@@ -203,18 +207,18 @@ export interface Glance<V extends NodeView = NodeView> {
 }
 
 /** The name of a view, and the arguments (`ask`) with which its data is requested. */
-export type PictureAsk = Pick<NodeView, 'name' | 'ask'>;
+export type ViewRequest = Pick<NodeView, 'name' | 'ask'>;
 
 /** Whether nodes of this kind provide data for the view with this name. */
-export function givesPicture({ pictures = [] }: AnyNodeKind, name: string): boolean {
+export function providesView({ pictures = [] }: AnyNodeKind, name: string): boolean {
   return pictures.some((picture) => picture.name === name);
 }
 
-export function glanceAt<V extends NodeView = NodeView>(
+export function snapshotNode<V extends NodeView = NodeView>(
   sim: Simulation,
   node: SimNode,
   of: Pick<V, 'name' | 'ask'> | null,
-): Glance<V> {
+): NodeSnapshot<V> {
   const machine = machinesOf(sim, node).at(0);
   const mode = machine && {
     id: machine.mode,
@@ -222,17 +226,17 @@ export function glanceAt<V extends NodeView = NodeView>(
     sinceUs: machine.sinceUs,
   };
   // Each module declares the data type of its views by name, so the cast is safe.
-  const picture = of && (pictureOf(sim, node, of) as V['picture'] | null);
+  const picture = of && (viewDataOf(sim, node, of) as V['picture'] | null);
   return { id: node.id, up: node.up, mode: mode ?? null, dial: dialOf(sim, node), picture };
 }
 
-function pictureOf(sim: Simulation, node: SimNode, { name, ask }: PictureAsk): Plain {
+function viewDataOf(sim: Simulation, node: SimNode, { name, ask }: ViewRequest): Plain {
   const picture = sim.kindOf(node).pictures?.find((one) => one.name === name);
   return picture && node.state !== null ? picture.draw(node.state, node.params, ask, sim.world) : null;
 }
 
 /** The node's countdown timer, converted from its local clock to simulated time. */
-export function dialOf(sim: Simulation, node: SimNode): Glance['dial'] {
+export function dialOf(sim: Simulation, node: SimNode): NodeSnapshot['dial'] {
   const { queue } = sim.world;
   const dial = node.up ? (sim.kindOf(node).dial?.(node.state) ?? null) : null;
   const slot = dial === null ? -1 : slotOf(queue, dial.timer);

@@ -6,18 +6,18 @@ import { part, systemOf } from '../../labs/testing/own-system';
 import { builtIn } from '../../scenario/parts';
 import type { Scenario } from '../../scenario/types';
 import type { Failure } from '../resilience/findings';
-import type { BreakingPlan } from '../resilience/jobs';
+import type { ResiliencePlan } from '../resilience/jobs';
 import { makeReport } from '../resilience/report';
-import { askOf, drawn, planOf, resultOf } from '../testing/breaking';
+import { inThreadRunner, buildScenario, planOf, resultOf } from '../testing/breaking';
 import { FIX_KINDS } from './kinds';
 import { findFixes, type FixOptions } from './find-fixes';
 import { fixesText } from './words';
 
 vi.setConfig({ testTimeout: 300_000 });
 
-async function fixed(scenario: Scenario, options: FixOptions = {}, more: Partial<BreakingPlan> = {}) {
+async function fixed(scenario: Scenario, options: FixOptions = {}, more: Partial<ResiliencePlan> = {}) {
   const plan = planOf(scenario, more);
-  const ask = askOf(plan);
+  const ask = inThreadRunner(plan);
   const report = resultOf(await makeReport(plan, ask, { budgetEvents: 300_000 }));
   return { report, ...(await findFixes(builtIn, report, ask, options)) };
 }
@@ -67,7 +67,7 @@ it('cannot double the service of somebody else, and names the catch of what it d
 
 it('gives workers that fall behind enough servers', async () => {
   const { mends: fixes } = await fixed(
-    drawn('clients service queue worker clients>api api>jobs jobs>worker', {
+    buildScenario('clients service queue worker clients>api api>jobs jobs>worker', {
       'clients.ratePerSec': 20,
       'clients.writeRatio': 1,
       'worker.workers': 2,
@@ -84,7 +84,7 @@ it('says what it tried when nothing helps', async () => {
   const steps = 'clients service database clients>api api>db';
   // The challenge offers no other store, and api cannot do without its data.
   const limits = { offers: ['clients', 'service', 'database'], given: { api: {} } };
-  const fixSearch = await fixed(drawn(steps, { 'clients.ratePerSec': 15 }), { limits });
+  const fixSearch = await fixed(buildScenario(steps, { 'clients.ratePerSec': 15 }), { limits });
   expect(fixSearch.mends.filter(({ cures }) => cures.includes('crashes'))).toEqual([]);
   expect(fixesText(fixSearch)).toMatch(
     /Nothing helps much when db crashes silently\. Tried: a shorter timeout/,
@@ -103,8 +103,10 @@ it('never does without the only way to the data', () => {
 });
 
 it('mends a slow part that does much harm before a crash that does little', async () => {
-  const plan = planOf(drawn('clients service database clients>api api>db', { 'clients.ratePerSec': 15 }));
-  const ask = askOf(plan);
+  const plan = planOf(
+    buildScenario('clients service database clients>api api>db', { 'clients.ratePerSec': 15 }),
+  );
+  const ask = inThreadRunner(plan);
   const report = resultOf(await makeReport(plan, ask, { budgetEvents: 300_000 }));
   const leftWith = async (crash: number): Promise<string | undefined> => {
     const failures = report.failures
@@ -121,7 +123,7 @@ it('mends a slow part that does much harm before a crash that does little', asyn
 });
 
 it('keeps the budget of a challenge', async () => {
-  const design = drawn('clients service database clients>api api>db', { 'clients.ratePerSec': 15 });
+  const design = buildScenario('clients service database clients>api api>db', { 'clients.ratePerSec': 15 });
   // The design costs 205 €. A second server fits, and a replica for 165 € does not.
   const limits = { offers: ['balancer', 'service', 'database', 'replica'], given: {}, budget: 300 };
   const { mends: fixes } = await fixed(design, { limits });

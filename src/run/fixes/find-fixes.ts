@@ -9,33 +9,33 @@ import type { Kinds } from '../../builder/kinds';
 import { breachOf, type Limits } from '../../builder/limits';
 import { candidatesFor, type Candidate } from '../../builder/remedies';
 import type { Scenario } from '../../scenario/types';
-import { alsoOf, rangeOf, TOO_MUCH, type Compared } from '../resilience/comparing';
+import { describeSideEffect, rangeOf, IMPACT_THRESHOLD, type TrialComparison } from '../resilience/comparing';
 import { faultOf } from '../resilience/failures';
 import type { Failure, Range, Report } from '../resilience/findings';
-import type { Ask, Effort, Trial } from '../resilience/jobs';
-import { listed } from '../resilience/verdict';
-import { baselinePrice, mean, moneyWords, worseRows } from './price';
-import { Tries } from './tries';
+import type { RunJob, WorkOptions, Trial } from '../resilience/jobs';
+import { joinWithConjunction } from '../resilience/verdict';
+import { describeBaselineTradeOffs, mean, formatMonthlyCost, findRegressions } from './trade-offs';
+import { TrialRunner } from './trial-runner';
 import type { Fix, FixSearch } from './types';
 
 /** The budget of simulator events. Once it is spent, no further failure is taken up. */
 export const FIX_EVENTS = 3_000_000;
 /** An edit helps when it removes this fraction of the impact, and at least `IMPACT_THRESHOLD` of all requests. */
-const LEAST_GAIN = 0.3;
+const MIN_GAIN = 0.3;
 /** A later candidate is preferred only when its impact is lower by more than this. */
 const CLEARLY_LESS = 0.04;
 /** A slow component is fixed before a lost one only when it has four times the impact. */
 const SLOW_WEIGHT = 1 / 4;
 /** How many fixes are shown for the loss of a component, and for other failures. */
-const SHOWN = { lost: 2, other: 1 };
+const MAX_FIXES = { lost: 2, other: 1 };
 
-export interface FixOptions extends Effort {
+export interface FixOptions extends WorkOptions {
   /** The restrictions of a challenge, which the edits must respect. */
   limits?: Limits;
 }
 
 /** A failure to find fixes for. */
-interface Target {
+interface FixTarget {
   part: string;
   title: string;
   fault: NonNullable<Trial['fault']>;
@@ -45,37 +45,37 @@ interface Target {
   needs: number | null;
 }
 
-interface Bench extends FixOptions {
+interface SearchContext extends FixOptions {
   kinds: Kinds;
   scenario: Scenario;
   report: Report;
-  tries: Tries;
+  runner: TrialRunner;
 }
 
 export async function findFixes(
   kinds: Kinds,
   report: Report,
-  ask: Ask,
+  runJob: RunJob,
   options: FixOptions = {},
 ): Promise<FixSearch> {
   const { budgetEvents = FIX_EVENTS, onProgress } = options;
   const targets = targetsOf(report);
   const found: FixSearch = { mends: [], unmended: [] };
   if (targets.length === 0) return found;
-  const tries = new Tries(ask, report);
-  const [scenario] = await Promise.all([ask({ does: 'turned' }), tries.begin(budgetEvents / 50)]);
-  const bench: Bench = { ...options, kinds, scenario, report, tries };
-  for (const [nth, target] of targets.entries()) {
-    if (nth > 0 && tries.events > budgetEvents) {
-      const left = targets.slice(nth).map(({ title }) => title);
+  const runner = new TrialRunner(runJob, report);
+  const [scenario] = await Promise.all([runJob({ does: 'turned' }), runner.runBaselines(budgetEvents / 50)]);
+  const context: SearchContext = { ...options, kinds, scenario, report, runner };
+  for (const [index, target] of targets.entries()) {
+    if (index > 0 && runner.events > budgetEvents) {
+      const left = targets.slice(index).map(({ title }) => title);
       found.unmended.push(`To save time, nothing was tried for these: ${left.join('; ')}.`);
       break;
     }
     onProgress?.(
-      Math.min(0.99, Math.max(nth / targets.length, tries.events / budgetEvents)),
+      Math.min(0.99, Math.max(index / targets.length, runner.events / budgetEvents)),
       `Mending ${target.part}`,
     );
-    const fixed = await fixOne(bench, target, found.mends);
+    const fixed = await fixOne(context, target, found.mends);
     if (typeof fixed === 'string') found.unmended.push(fixed);
     else found.mends.push(...fixed);
   }
@@ -83,19 +83,20 @@ export async function findFixes(
 }
 
 /** An overload first. Then, ordered by impact, each component's worse loss (crash or kill) and its slowdown. */
-function targetsOf({ failures, calm: baseline, load }: Report): Target[] {
+function targetsOf({ failures, calm: baseline, load }: Report): FixTarget[] {
   const isSlow = ({ fault }: Failure): number => Number(fault === 'slow');
   const weight = (one: Failure): number => mean(one.harmed) * (isSlow(one) ? SLOW_WEIGHT : 1);
   const rows = failures
     .filter(
-      ({ harms: impacts, harmed: impacted }) => impacts && mean(impacted) > mean(baseline.harmed) + TOO_MUCH,
+      ({ harms: impacts, harmed: impacted }) =>
+        impacts && mean(impacted) > mean(baseline.harmed) + IMPACT_THRESHOLD,
     )
     .filter(
       (one, i, all) =>
         all.findIndex((other) => other.part === one.part && isSlow(other) === isSlow(one)) === i,
     )
     .sort((a, b) => weight(b) - weight(a))
-    .map((row): Target => ({ part: row.part, title: row.title, fault: faultOf(row), row, needs: null }));
+    .map((row): FixTarget => ({ part: row.part, title: row.title, fault: faultOf(row), row, needs: null }));
   const part = load?.full.at(0);
   if (!load || part === undefined || load.times[1] >= 1) return rows;
   const title = `${part} ${load.fallsBehind ? 'falls behind' : 'is overloaded'}`;
@@ -106,16 +107,20 @@ function targetsOf({ failures, calm: baseline, load }: Report): Target[] {
 }
 
 /** A run that hit the limit on events before it counted any request has full impact, so that it shows no gain. */
-function impactOf({ run, tried }: Compared): number {
+function impactOf({ run, tried }: TrialComparison): number {
   return run.toUs > run.fromUs ? Math.max(run.share, tried.backlog?.share ?? 0) : 1;
 }
 
 const helps = (before: number, after: number): boolean =>
-  before - after >= Math.max(TOO_MUCH, LEAST_GAIN * before);
+  before - after >= Math.max(IMPACT_THRESHOLD, MIN_GAIN * before);
 
 /** @returns the fixes that are not in `known` yet, or a sentence that explains why there are none */
-async function fixOne(bench: Bench, target: Target, known: readonly Fix[]): Promise<Fix[] | string> {
-  const { kinds, scenario, report, tries, limits } = bench;
+async function fixOne(
+  context: SearchContext,
+  target: FixTarget,
+  known: readonly Fix[],
+): Promise<Fix[] | string> {
+  const { kinds, scenario, report, runner, limits } = context;
   const { fault, row, needs, title } = target;
   const card = cardOf(scenario, target.part);
   const isLost = fault.action === 'crash' || fault.action === 'kill';
@@ -126,55 +131,62 @@ async function fixOne(bench: Bench, target: Target, known: readonly Fix[]): Prom
   const budget = Math.max(limits?.budget ?? Infinity, costOf(scenario));
   const candidates = allowed.filter((one) => costOf(one.scenario) <= budget);
   if (candidates.length === 0) return `The budget allows no edit for when ${title}.`;
-  const before = row?.harmed ?? rangeOf((await tries.all(null, fault)).map(impactOf));
-  const nth = row ? report.seeds.indexOf(row.run.seed) : 0;
+  const before = row?.harmed ?? rangeOf((await runner.runAllSeeds(null, fault)).map(impactOf));
+  const index = row ? report.seeds.indexOf(row.run.seed) : 0;
   const tried = await Promise.all(
-    candidates.map(async (one) => ({ ...one, impact: impactOf(await tries.one(one.scenario, fault, nth)) })),
+    candidates.map(async (one) => ({
+      ...one,
+      impact: impactOf(await runner.runSeed(one.scenario, fault, index)),
+    })),
   );
   let left = tried.filter(({ impact }) => helps(before[1], impact));
   const fixes: Fix[] = [];
-  while (left.length > 0 && fixes.length < (isLost ? SHOWN.lost : SHOWN.other)) {
+  while (left.length > 0 && fixes.length < (isLost ? MAX_FIXES.lost : MAX_FIXES.other)) {
     const least = Math.min(...left.map(({ impact }) => impact));
     const best = left.filter(({ impact }) => impact <= least + CLEARLY_LESS)[0];
     const fix =
-      known.find(({ says }) => says === best.says) ?? (await proven(bench, target, best, before, nth));
+      known.find(({ says }) => says === best.says) ??
+      (await verifyCandidate(context, target, best, before, index));
     if (fix) fixes.push(fix);
     left = left.filter((one) => (fix ? one.means !== best.means : one !== best));
   }
   if (fixes.length > 0) return fixes.filter((one) => !known.includes(one));
   const means = [...new Set(candidates.map((one) => one.means))];
-  return `Nothing helps much when ${title}. Tried: ${listed(means, 'and')}.`;
+  return `Nothing helps much when ${title}. Tried: ${joinWithConjunction(means, 'and')}.`;
 }
 
 /**
  * Runs a candidate with all seeds, with the fault and without it. Null when it does not help, or hurts the baseline.
  */
-async function proven(
-  { kinds, scenario, report, tries }: Bench,
-  { part, title, fault }: Target,
+async function verifyCandidate(
+  { kinds, scenario, report, runner }: SearchContext,
+  { part, title, fault }: FixTarget,
   candidate: Candidate,
   before: Range,
-  nth: number,
+  index: number,
 ): Promise<Fix | null> {
   const changed = candidate.scenario;
-  const [runs, baselines] = await Promise.all([tries.all(changed, fault), tries.all(changed, null)]);
+  const [runs, baselines] = await Promise.all([
+    runner.runAllSeeds(changed, fault),
+    runner.runAllSeeds(changed, null),
+  ]);
   const after = rangeOf(runs.map(impactOf));
-  const baselineImpacts = mean(baselines.map(({ added }) => added)) > TOO_MUCH;
-  if (baselineImpacts || after[1] >= before[0] || !helps(mean(before), mean(after))) return null;
+  const hurtsBaseline = mean(baselines.map(({ added }) => added)) > IMPACT_THRESHOLD;
+  if (hurtsBaseline || after[1] >= before[0] || !helps(mean(before), mean(after))) return null;
   const euros = costOf(changed, scenario.prices) - costOf(scenario, scenario.prices);
-  const also = alsoOf(runs[nth]);
-  const worse = await worseRows(tries, report, [scenario, changed], title);
+  const also = describeSideEffect(runs[index]);
+  const worse = await findRegressions(runner, report, [scenario, changed], title);
   const causes = worse.length > 0 ? growthWords(kinds, changed) : [];
   const costs = [
-    moneyWords(euros),
-    ...baselinePrice(baselines),
+    formatMonthlyCost(euros),
+    ...describeBaselineTradeOffs(baselines),
     ...worse,
     ...causes.filter((words) => !report.growth.includes(words)),
     candidate.catch ?? [],
     also === null ? [] : `In the failure, ${also}.`,
   ];
   const { says, why } = candidate;
-  const { run } = runs[nth];
+  const { run } = runs[index];
   return {
     says,
     why,

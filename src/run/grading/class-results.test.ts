@@ -6,8 +6,8 @@ import { markOf, resultCode, type Work } from '../../scenario/guide-result';
 import { pack } from '../../scenario/pack';
 import { builtIn, loadParts } from '../../scenario/parts';
 import { ENGINE_REVISION, labRevision } from '../../scenario/revision';
-import { gather, judgePile, type Source } from './class-results';
-import { judgeOf } from './at-once';
+import { collectResults, gradeSubmissions, type ResultSource } from './class-results';
+import { createSyncJudge } from './sync-judge';
 
 const own: OwnGuide = {
   lab: 'load-balancing',
@@ -44,8 +44,8 @@ async function linkOf(name: string, tries: Work['tries'] = {}, atSec = 1e9, guid
   return `${await guideLink(guide)}/r/${await resultCode({ mark: markOf(guide), name, atSec, answers: '2n0n', tries })}`;
 }
 
-async function read(...sources: (string | Source)[]) {
-  const all = await gather(
+async function read(...sources: (string | ResultSource)[]) {
+  const all = await collectResults(
     sources.map((one) => (typeof one === 'string' ? { name: 'mail', text: one } : one)),
   );
   return { ...all, names: all.piles.flatMap(({ handed }) => handed.map(({ name }) => name)) };
@@ -54,7 +54,7 @@ async function read(...sources: (string | Source)[]) {
 async function tableFor(text: string) {
   const [pile] = (await read(text)).piles;
   await loadParts(lab.scenario, lab.invariants);
-  return tableOf(await judgePile(pile, judgeOf(builtIn, pile.lab, pile.guide)));
+  return tableOf(await gradeSubmissions(pile, createSyncJudge(builtIn, pile.lab, pile.guide)));
 }
 
 const wrap = (text: string, width: number, between: string): string =>

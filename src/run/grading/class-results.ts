@@ -20,15 +20,17 @@ import { ENGINE_REVISION } from '../../scenario/revision';
 import { readText } from '../../patterns/reading/text';
 import { CODE_LAB, OUTAGE_LAB } from '../../scenario/types';
 import { counted } from '../../scenario/wording';
-import { labNamedIn, labMadeWith, OTHER_VERSION } from '../history/made-with';
+import { labNamedIn, labAtRevision, OTHER_VERSION } from '../history/saved-moment';
 
 export const CLASS_LIMITS = { bytes: 20_000_000, links: 3_000 };
 
 /** A pasted text, the bytes of a file, or the reason why a file could not be read. */
-export type Source = { name: string } & ({ text: string } | { bytes: Uint8Array } | { problem: string });
+export type ResultSource = { name: string } & (
+  { text: string } | { bytes: Uint8Array } | { problem: string }
+);
 
 /** All results for one guide, not yet graded. `handed` has the submissions. */
-export interface Pile {
+export interface GuideSubmissions {
   lab: GuideLab;
   guide: Guide;
   handed: Handed[];
@@ -36,8 +38,8 @@ export interface Pile {
   copies: string[];
 }
 
-export interface Gathered {
-  piles: Pile[];
+export interface CollectedResults {
+  piles: GuideSubmissions[];
   /** Links and files for challenges. They are only collected here, and graded elsewhere. */
   challenges: { links: (FoundLink & { place: string })[]; files: { name: string; bytes: Uint8Array }[] };
   /** Links for exercises, which are also graded elsewhere. */
@@ -48,7 +50,7 @@ export interface Gathered {
 }
 
 /** A guide that a link or file has supplied. `mark` is the fingerprint by which results refer to it. */
-interface Known {
+interface ResolvedGuide {
   labId: string;
   guide: Guide | OwnGuide;
   mark: string;
@@ -57,23 +59,23 @@ interface Known {
 }
 
 /** A link with the place where it was found, and its guide (`known`) if it names one. */
-interface Sighted extends FoundLink {
-  source: Source;
+interface LocatedLink extends FoundLink {
+  source: ResultSource;
   place: string;
-  known: Checked<Known> | null;
+  known: Checked<ResolvedGuide> | null;
 }
 
-const refused = (problem: string): Checked<never> => ({ ok: false, problem });
+const failure = (problem: string): Checked<never> => ({ ok: false, problem });
 
-export async function gather(sources: readonly Source[]): Promise<Gathered> {
-  const all: Gathered = {
+export async function collectResults(sources: readonly ResultSource[]): Promise<CollectedResults> {
+  const all: CollectedResults = {
     piles: [],
     challenges: { links: [], files: [] },
     exercises: [],
     unread: [],
     notes: [],
   };
-  const files: Known[] = [];
+  const files: ResolvedGuide[] = [];
   const found = sources.flatMap((source) => linksIn(source, files, all));
   if (found.length > CLASS_LIMITS.links) {
     const [first, ...rest] = found.splice(CLASS_LIMITS.links);
@@ -84,19 +86,19 @@ export async function gather(sources: readonly Source[]): Promise<Gathered> {
   all.challenges.links = found.filter(({ lab }) => lab === 'challenges');
   all.exercises = found.filter(({ lab }) => lab.startsWith(CODE_LAB));
   const links = found.filter(({ lab }) => lab !== 'challenges' && !lab.startsWith(CODE_LAB));
-  const guides = new Map<string, Checked<Known> | null>();
+  const guides = new Map<string, Checked<ResolvedGuide> | null>();
   for (const link of links) {
     const key = JSON.stringify([link.guide, typeof link.guide === 'string' && link.lab]);
     if (!guides.has(key)) guides.set(key, await guideOf(link));
     link.known = guides.get(key) ?? null;
   }
   const known = [...[...guides.values()].flatMap((one) => (one?.ok ? [one.value] : [])), ...files];
-  const piles = new Piles(all, known);
-  const problems: [Sighted, string | null][] = [];
+  const piles = new SubmissionGrouper(all, known);
+  const problems: [LocatedLink, string | null][] = [];
   for (const link of links) problems.push([link, await piles.add(link)]);
   const names = all.piles.flatMap(({ handed }) => handed.map(({ name }) => name)).filter(Boolean);
   for (const [link, problem] of problems)
-    if (problem !== null) all.unread.push(unreadWords(link, problem, names));
+    if (problem !== null) all.unread.push(describeUnreadLink(link, problem, names));
   const quoted = links.filter((link) => isBareGuide(link) && link.isQuoted).length;
   if (quoted > 0) all.notes.push(`The link to the guide itself is quoted ${counted(quoted, 'time')}.`);
   all.piles.sort((a, b) => b.handed.length - a.handed.length);
@@ -109,25 +111,25 @@ const ASK_AGAIN = 'Ask for it again.';
  * Explains why a link was not read, and points out if the same student seems to have sent an intact one too.
  * @param names the names in the results that were read
  */
-function unreadWords({ place, near }: Sighted, problem: string, names: readonly string[]): string {
-  const wordsOf = (text: string): string =>
+function describeUnreadLink({ place, near }: LocatedLink, problem: string, names: readonly string[]): string {
+  const normalise = (text: string): string =>
     ` ${text
       .toLowerCase()
       .split(/[^\p{L}\p{N}]+/u)
       .join(' ')
       .trim()} `;
-  const name = near === '' ? undefined : names.find((one) => wordsOf(near).includes(wordsOf(one)));
+  const name = near === '' ? undefined : names.find((one) => normalise(near).includes(normalise(one)));
   const advice = name === undefined ? ASK_AGAIN : `Another result of ${name} was read.`;
   return `${place}: ${oneLine(problem).replace(ASK_AGAIN, () => advice)}`;
 }
 
-function placeOf({ name }: Source, { line, near }: Pick<FoundLink, 'line' | 'near'>): string {
+function describeLocation({ name }: ResultSource, { line, near }: Pick<FoundLink, 'line' | 'near'>): string {
   return `${oneLine(name)}, line ${line}${near === '' ? '' : `, at “${near}”`}`;
 }
 
-function textOf(source: Source): Checked<string> {
-  if ('problem' in source) return refused(source.problem);
-  if (('text' in source ? source.text : source.bytes).length > CLASS_LIMITS.bytes) return refused(TOO_LARGE);
+function textOf(source: ResultSource): Checked<string> {
+  if ('problem' in source) return failure(source.problem);
+  if (('text' in source ? source.text : source.bytes).length > CLASS_LIMITS.bytes) return failure(TOO_LARGE);
   if ('text' in source) return { ok: true, value: source.text };
   const read = readText(source.bytes);
   return read.ok ? { ok: true, value: read.value.text } : read;
@@ -135,7 +137,11 @@ function textOf(source: Source): Checked<string> {
 
 export const TOO_LARGE = `it has more than ${CLASS_LIMITS.bytes / 1e6} MB`;
 
-function linksIn(source: Source, files: Known[], { unread, challenges }: Gathered): Sighted[] {
+function linksIn(
+  source: ResultSource,
+  files: ResolvedGuide[],
+  { unread, challenges }: CollectedResults,
+): LocatedLink[] {
   const name = oneLine(source.name);
   const text = textOf(source);
   if (!text.ok) {
@@ -145,7 +151,7 @@ function linksIn(source: Source, files: Known[], { unread, challenges }: Gathere
   if ('bytes' in source && /^\s*\{/.test(text.value) && /"faultline"\s*:\s*"guide"/.test(text.value)) {
     const read = readFile(name, source.bytes);
     if (!read.ok) unread.push(read.problem);
-    else if ('guide' in read.value) files.push(ownKnown(read.value.guide, null));
+    else if ('guide' in read.value) files.push(resolveOwnGuide(read.value.guide, null));
     return [];
   }
   if ('bytes' in source && isChallenge(source.bytes)) {
@@ -164,10 +170,10 @@ function linksIn(source: Source, files: Known[], { unread, challenges }: Gathere
         labEntries.some(({ id }) => lab.startsWith(id)),
     );
   for (const one of found.worded)
-    unread.push(`${placeOf(source, one)}: a result in words, without its link. Ask for the link.`);
+    unread.push(`${describeLocation(source, one)}: a result in words, without its link. Ask for the link.`);
   if (links.length + found.worded.length === 0 && text.value.trim() !== '')
     unread.push(`${name}: there is no link to a result in it.`);
-  return links.map((link) => ({ ...link, source, place: placeOf(source, link), known: null }));
+  return links.map((link) => ({ ...link, source, place: describeLocation(source, link), known: null }));
 }
 
 /** A link to an outage with neither guide nor result refers to the outage's guide. */
@@ -176,55 +182,56 @@ function withOutageGuide(link: FoundLink): FoundLink {
   return isBare ? { ...link, guide: 'tour' } : link;
 }
 
-function ownKnown(guide: OwnGuide, path: string | null): Known {
+function resolveOwnGuide(guide: OwnGuide, path: string | null): ResolvedGuide {
   return { labId: guide.lab, guide, mark: markOf(guide), path };
 }
 
-async function guideOf({ lab, guide }: FoundLink): Promise<Checked<Known> | null> {
+async function guideOf({ lab, guide }: FoundLink): Promise<Checked<ResolvedGuide> | null> {
   if (guide === null) return null;
   if (typeof guide !== 'string') return ownGuideOf(guide);
   const loaded = await loadGuide(lab, guide);
-  if (!loaded) return refused(`there is no ${guide} of a lab called ${lab}.`);
+  if (!loaded) return failure(`there is no ${guide} of a lab called ${lab}.`);
   return {
     ok: true,
     value: { labId: lab, guide: loaded, mark: markOf(loaded), path: `/${lab}/guide/${guide}` },
   };
 }
 
-async function ownGuideOf({ version, packed }: Packed): Promise<Checked<Known>> {
+async function ownGuideOf({ version, packed }: Packed): Promise<Checked<ResolvedGuide>> {
   const text = await unpack(packed);
   try {
     const own = text.ok ? checkGuide(JSON.parse(text.value)) : null;
-    if (own?.ok === false) return refused(`its guide cannot be read. ${own.problem}`);
-    if (own) return { ok: true, value: ownKnown(own.value, `/${own.value.lab}/g/${version}.${packed}.e`) };
+    if (own?.ok === false) return failure(`its guide cannot be read. ${own.problem}`);
+    if (own)
+      return { ok: true, value: resolveOwnGuide(own.value, `/${own.value.lab}/g/${version}.${packed}.e`) };
   } catch {
     // Invalid JSON is reported below as a damaged link.
   }
-  return refused(`the link is cut off or damaged. ${ASK_AGAIN}`);
+  return failure(`the link is cut off or damaged. ${ASK_AGAIN}`);
 }
 
-function isBareGuide({ known, result, answers }: Sighted): boolean {
+function isBareGuide({ known, result, answers }: LocatedLink): boolean {
   return known?.ok === true && result === null && answers === null;
 }
 
-const OLDER = 'the answers are for an older version of this lab’s guide, so they were not judged.';
-const UNFIT = 'the answers are cut off, or do not fit their guide.';
+const OLDER_VERSION = 'the answers are for an older version of this lab’s guide, so they were not judged.';
+const ANSWERS_MISMATCH = 'the answers are cut off, or do not fit their guide.';
 
 /** Groups results by guide, and detects duplicates. */
-class Piles {
-  private readonly all: Gathered;
-  private readonly known: readonly Known[];
-  private readonly byGuide = new Map<string, Pile>();
+class SubmissionGrouper {
+  private readonly all: CollectedResults;
+  private readonly known: readonly ResolvedGuide[];
+  private readonly byGuide = new Map<string, GuideSubmissions>();
   /** The most recent link for each distinct result. */
-  private readonly seen = new Map<string, Sighted>();
+  private readonly seen = new Map<string, LocatedLink>();
 
-  constructor(all: Gathered, known: readonly Known[]) {
+  constructor(all: CollectedResults, known: readonly ResolvedGuide[]) {
     this.all = all;
     this.known = known;
   }
 
   /** Adds the result that a link carries. @returns why the link is unusable, or null */
-  async add(link: Sighted): Promise<string | null> {
+  async add(link: LocatedLink): Promise<string | null> {
     const { known, result, answers } = link;
     if (result) return this.addNamed(link, result);
     if (!known) return 'a link to a lab, without a result. Ask for the link under “Your result”.';
@@ -235,42 +242,42 @@ class Piles {
         : 'the link to the guide itself, without answers. If a student has sent it, ask for the link under “Your result”.';
     const { labId, guide, mark } = known.value;
     const [, code, revision] = /^([\dyn]*)(?:\.(.*))?/.exec(answers) as (string | undefined)[];
-    if ('id' in guide && (revision ?? FIRST_REVISIONS[`${labId}/${guide.id}`]) !== mark) return OLDER;
+    if ('id' in guide && (revision ?? FIRST_REVISIONS[`${labId}/${guide.id}`]) !== mark) return OLDER_VERSION;
     // Text that follows the link may look like more answers, so cut the code to the guide's length.
     const own = (code ?? '').slice(0, 2 * guide.stops.length);
     const path = 'id' in guide ? `${own}.${mark}` : own;
     return this.put(link, known.value, { name: '', atSec: null, answers: own, tries: {} }, path);
   }
 
-  private async addNamed(link: Sighted, { version, packed }: Packed): Promise<string | null> {
+  private async addNamed(link: LocatedLink, { version, packed }: Packed): Promise<string | null> {
     const read = await readResult(version, packed);
     if (!read.ok) return `the result was not read: ${read.problem} ${ASK_AGAIN}`;
     const { known } = link;
-    const fits = ({ mark }: Known): boolean => mark === read.value.mark;
+    const fits = ({ mark }: ResolvedGuide): boolean => mark === read.value.mark;
     // If the guide in this link is damaged, look for it among the guides from other links and files.
     const guide = known?.ok && fits(known.value) ? known.value : this.known.find(fits);
     if (guide) return this.put(link, guide, read.value, `${version}.${packed}.e`);
     const who = `the result of “${read.value.name}”`;
-    if (known?.ok && 'id' in known.value.guide) return `${who}: ${OLDER}`;
+    if (known?.ok && 'id' in known.value.guide) return `${who}: ${OLDER_VERSION}`;
     return `${who} has no whole guide in its link. Add the file of its guide, or the link to it.`;
   }
 
   private async put(
-    link: Sighted,
-    known: Known,
+    link: LocatedLink,
+    known: ResolvedGuide,
     { name, atSec, answers, tries, acts }: Omit<Result, 'mark' | 'atSec'> & { atSec: number | null },
     code: string,
   ): Promise<string | null> {
     const work = readWork(known.guide, answers, tries, acts);
-    if (!work) return UNFIT;
-    const pile = await this.pileOf(known);
+    if (!work) return ANSWERS_MISMATCH;
+    const pile = await this.submissionsFor(known);
     if (!pile) return `there is no lab called ${known.labId}.`;
     const key = `${known.labId} ${known.mark} ${code}`;
     const before = this.seen.get(key);
     this.seen.set(key, link);
     // Anonymous results with the same answers have the same link, so a repeat is not always a duplicate.
-    const isBeside = before?.source === link.source && link.line <= before.lastLine;
-    if (before && (atSec !== null || link.isQuoted || before.isQuoted || isBeside)) pile.copies.push(name);
+    const isAdjacent = before?.source === link.source && link.line <= before.lastLine;
+    if (before && (atSec !== null || link.isQuoted || before.isQuoted || isAdjacent)) pile.copies.push(name);
     else
       pile.handed.push({
         name,
@@ -282,14 +289,14 @@ class Piles {
     return null;
   }
 
-  private async pileOf({ labId, guide, mark }: Known): Promise<Pile | null> {
+  private async submissionsFor({ labId, guide, mark }: ResolvedGuide): Promise<GuideSubmissions | null> {
     const key = `${labId} ${mark}`;
-    const today = await ('id' in guide ? loadLab(labId) : labNamedIn(guide));
-    if (!today || this.byGuide.has(key)) return this.byGuide.get(key) ?? null;
-    const made = 'id' in guide ? today : await labMadeWith(guide, today);
-    if (!made || ('engine' in guide && guide.engine !== ENGINE_REVISION))
+    const currentLab = await ('id' in guide ? loadLab(labId) : labNamedIn(guide));
+    if (!currentLab || this.byGuide.has(key)) return this.byGuide.get(key) ?? null;
+    const originalLab = 'id' in guide ? currentLab : await labAtRevision(guide, currentLab);
+    if (!originalLab || ('engine' in guide && guide.engine !== ENGINE_REVISION))
       this.all.notes.push(`“${oneLine(guide.title)}”: ${OTHER_VERSION}`);
-    const { scenario, invariants, knobs } = made ?? today;
+    const { scenario, invariants, knobs } = originalLab ?? currentLab;
     const { title, stops } = guide;
     const pile = {
       lab: { scenario, invariants, knobs },
@@ -314,10 +321,10 @@ export interface Judge {
  * @param onProgress called with the fraction that is done
  * @throws Error when the guide cannot be run
  */
-export async function judgePile(
-  { guide, handed, copies }: Pile,
+export async function gradeSubmissions(
+  { guide, handed, copies }: GuideSubmissions,
   judge: Judge,
-  onWay: (share: number) => void = () => undefined,
+  onProgress: (share: number) => void = () => undefined,
 ): Promise<ClassResults> {
   const rights = await judge.rights();
   const marked = handed.map((one): Marked & { judged: Record<number, Judged> } => ({ ...one, judged: {} }));
@@ -329,14 +336,14 @@ export async function judgePile(
       const key = JSON.stringify(work.tries[index]);
       judged[index] = known.get(key) ?? (await judge.tryGoal(index, work.tries[index]));
       known.set(key, judged[index]);
-      onWay((k + (i + 1) / marked.length) / goals.length);
+      onProgress((k + (i + 1) / marked.length) / goals.length);
     }
   }
   return { guide, rights, marked, copies };
 }
 
 /** The error message for a guide that could not be run. It lists the results left ungraded. */
-export function unjudged({ guide, handed }: Pile, error: unknown): string {
+export function describeUngraded({ guide, handed }: GuideSubmissions, error: unknown): string {
   const names = handed.map(({ name, place }) => name || place).join('; ');
   const why = error instanceof Error ? error.message : String(error);
   return oneLine(`“${guide.title}” cannot be run, so these results were not judged: ${names}. ${why}`);

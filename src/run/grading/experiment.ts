@@ -5,10 +5,10 @@ import { experimentSetup } from '../../scenario/experiment';
 import type { Claims, Experiment, Lab } from '../../scenario/types';
 import { createLog } from '../history/log';
 import { Session } from '../session';
-import { viewOf } from '../metrics/view';
+import { runViewOf } from '../metrics/view';
 
 /** Runs an experiment to its end. @param beside runs its comparison setup instead */
-export function experimentRun(
+export function runExperiment(
   catalogue: Catalogue,
   lab: Lab,
   experiment: Experiment,
@@ -31,7 +31,7 @@ export function judgeExperiment(
   experiment: Experiment,
   claims: Claims,
 ): { held: boolean; says: string } {
-  const run = viewOf(experimentRun(catalogue, lab, experiment));
-  const other = experiment.beside ? viewOf(experimentRun(catalogue, lab, experiment, true)) : run;
+  const run = runViewOf(runExperiment(catalogue, lab, experiment));
+  const other = experiment.beside ? runViewOf(runExperiment(catalogue, lab, experiment, true)) : run;
   return claims[experiment.id](run, other);
 }

@@ -5,10 +5,10 @@ import type { Fact } from '../../scenario/guide';
 import { machinesOf } from '../cards/summaries';
 import { measure } from '../metrics/measure';
 import type { Session } from '../session';
-import { viewOf } from '../metrics/view';
+import { runViewOf } from '../metrics/view';
 
 /** The value that a fact about a metric asserts bounds on. @throws Error when the run lacks the metric */
-export function figureOf(session: Session, fact: Extract<Fact, { metric: string }>): number {
+export function measureFact(session: Session, fact: Extract<Fact, { metric: string }>): number {
   const { metric, stat, over, fromSec = 0 } = fact;
   const of = (names: readonly string[]): number =>
     measure(session, stat === 'now' ? 'last' : stat, names, fromSec * US_PER_S);
@@ -16,11 +16,11 @@ export function figureOf(session: Session, fact: Extract<Fact, { metric: string 
 }
 
 /** Tells whether a fact holds at the playhead. @throws Error when the run lacks what the fact names */
-export function holds(session: Session, fact: Fact): boolean {
+export function factHolds(session: Session, fact: Fact): boolean {
   if ('isRight' in fact) return fact.isRight;
-  if ('promise' in fact) return viewOf(session).held(fact.promise) === fact.held;
+  if ('promise' in fact) return runViewOf(session).held(fact.promise) === fact.held;
   if ('metric' in fact) {
-    const figure = figureOf(session, fact);
+    const figure = measureFact(session, fact);
     return figure >= (fact.atLeast ?? -Infinity) && figure <= (fact.atMost ?? Infinity);
   }
   const node = nodeOf(session.sim.world, fact.node);

@@ -2,7 +2,7 @@
  * Grades a student's attempt at a goal of a guide. It runs the guide's scenario with the student's knob values,
  * measures the goal's targets (`aims`), and compares with the baseline: the same run with the guide's own values.
  */
-import { askedBetween } from '../../kernel/asked';
+import { cohortsBetween } from '../../kernel/request-cohorts';
 import type { Input } from '../../kernel/input';
 import { RunStopped } from '../../kernel/stopped';
 import { US_PER_S } from '../../kernel/time';
@@ -19,21 +19,21 @@ import {
   type Trouble,
 } from '../../scenario/guide-goal';
 import { inputWords } from '../../scenario/words';
-import { beginFigure } from '../lesson/figure';
+import { startMeasuringFigure } from '../lesson/figure';
 import { machinesOf, viewOfSummary } from '../cards/summaries';
 import type { Session } from '../session';
-import { viewOf } from '../metrics/view';
-import { advance, runTo, type Steps } from './walk';
+import { runViewOf } from '../metrics/view';
+import { advanceInSlices, createSessionFor, type Resumable } from './run-guide';
 
-const PATIENCE_US = PATIENCE_SEC * US_PER_S;
+const GRACE_PERIOD_US = PATIENCE_SEC * US_PER_S;
 /** Requests are counted in the time window in which they were sent. */
 const WINDOW_US = 100_000;
 /** An attempt must keep at least this fraction of the baseline's successful responses. */
-const LEAST_ANSWERS = 0.5;
+const MIN_SUCCESS_SHARE = 0.5;
 /** The event limit of an attempt: `times` the baseline's events, but at least `always`. */
-const MOST_EVENTS = { times: 20, always: 1_000_000 };
+const MAX_EVENTS = { times: 20, always: 1_000_000 };
 
-interface Measured extends Pick<Judged, 'figures' | 'hung'> {
+interface GoalMeasurement extends Pick<Judged, 'figures' | 'hung'> {
   answers: number;
   events: number;
   /** For each input, the status of its target nodes just before it: `absent`, `present` or `leads`, comma-separated. */
@@ -47,34 +47,36 @@ export class GoalJudge {
   private readonly lab: GuideLab;
   private readonly goal: Goal;
   private readonly untilUs: number;
-  private own: { measured: Measured; trouble: Trouble; inputs: readonly Input[] } | null = null;
+  private baseline: { measured: GoalMeasurement; trouble: Trouble; inputs: readonly Input[] } | null = null;
 
   /** @throws Error when the stop has no goal */
   constructor(catalogue: Catalogue, lab: GuideLab, guide: Guide, index: number) {
     const stop = guide.stops.at(index);
     if (!stop?.goal) throw new Error(`Stop ${index + 1} has no goal.`);
-    this.begin = (knobs) => runTo(catalogue, lab, guide, index, knobs);
+    this.begin = (knobs) => createSessionFor(catalogue, lab, guide, index, knobs);
     this.lab = lab;
     this.goal = stop.goal;
     this.untilUs = stopUs(stop);
   }
 
   /** @throws Error when the baseline cannot be run, or lacks a metric or invariant that the goal names */
-  *judge(knobs: KnobValues): Steps<Judged> {
-    const own = (this.own ??= yield* this.ownRun());
+  *judge(knobs: KnobValues): Resumable<Judged> {
+    const baseline = (this.baseline ??= yield* this.runBaseline());
     const refused = (refusal: string): Judged => ({ isMet: false, figures: [], hung: 0, refusal });
-    const problem = knobsProblem(own.trouble, this.goal, knobs);
+    const problem = knobsProblem(baseline.trouble, this.goal, knobs);
     if (problem !== null) return refused(problem);
     try {
-      const most = Math.max(MOST_EVENTS.always, MOST_EVENTS.times * own.measured.events);
-      const tried =
-        Object.keys(knobs).length === 0 ? own.measured : yield* this.measure(this.begin(knobs), most);
-      if (!tried) return refused('With these knobs the run takes too long to compute.');
-      const { figures, hung } = tried;
-      const refusal = unfairness(own.measured, tried, own.inputs);
-      const { answers } = own.measured;
-      if (refusal === null && tried.answers < LEAST_ANSWERS * answers) {
-        const shortfall = `good answers fell from ${answers} to ${tried.answers}, and at least half must stay`;
+      const maxEvents = Math.max(MAX_EVENTS.always, MAX_EVENTS.times * baseline.measured.events);
+      const attempt =
+        Object.keys(knobs).length === 0
+          ? baseline.measured
+          : yield* this.measure(this.begin(knobs), maxEvents);
+      if (!attempt) return refused('With these knobs the run takes too long to compute.');
+      const { figures, hung } = attempt;
+      const refusal = findDodgedFault(baseline.measured, attempt, baseline.inputs);
+      const { answers } = baseline.measured;
+      if (refusal === null && attempt.answers < MIN_SUCCESS_SHARE * answers) {
+        const shortfall = `good answers fell from ${answers} to ${attempt.answers}, and at least half must stay`;
         return { isMet: false, figures, hung, refusal, shortfall };
       }
       const isMet = refusal === null && this.goal.aims.every((aim, i) => isWithin(aim, figures[i]));
@@ -85,7 +87,7 @@ export class GoalJudge {
     }
   }
 
-  private *ownRun(): Steps<NonNullable<GoalJudge['own']>> {
+  private *runBaseline(): Resumable<NonNullable<GoalJudge['baseline']>> {
     const session = this.begin({});
     const { inputs } = session.branch;
     const sources = session.model.nodes.filter(({ kind }) => kind.isSource).map(({ id }) => id);
@@ -95,7 +97,7 @@ export class GoalJudge {
   }
 
   /** @returns null when the run exceeds `maxEvents` */
-  private *measure(session: Session, most: number): Steps<Measured | null> {
+  private *measure(session: Session, maxEvents: number): Resumable<GoalMeasurement | null> {
     const { aims, fromSec } = this.goal;
     const { inputs } = session.branch;
     const fromUs = Math.round(fromSec * US_PER_S);
@@ -103,18 +105,23 @@ export class GoalJudge {
     let readers: (() => number)[] = [];
     const times = new Set([fromUs, ...inputs.map(({ atUs }) => Math.max(0, atUs - 1)), this.untilUs]);
     for (const us of [...times].sort((a, b) => a - b)) {
-      if (!(yield* advance(session, us, most))) return null;
-      if (us === fromUs) readers = [ANSWERS, ...aims].map((aim) => beginAim(session, aim));
-      for (const input of inputs) if (Math.max(0, input.atUs - 1) === us) hit.push(hitBy(session, input));
+      if (!(yield* advanceInSlices(session, us, maxEvents))) return null;
+      if (us === fromUs) readers = [SUCCESS_COUNT, ...aims].map((aim) => startMeasuringAim(session, aim));
+      for (const input of inputs)
+        if (Math.max(0, input.atUs - 1) === us) hit.push(targetStatuses(session, input));
     }
     const [answers, ...atStop] = readers.map((read) => read());
-    const waiting = aims.map((aim) => (aim.stat === 'failed' ? beginWaiting(session, aim.metric) : null));
-    for (let us = this.untilUs; us < this.untilUs + PATIENCE_US && waiting.some((one) => one?.().open);) {
-      us += PATIENCE_US / 20;
-      if (!(yield* advance(session, us, most))) return null;
+    const waiting = aims.map((aim) =>
+      aim.stat === 'failed' ? trackPendingRequests(session, aim.metric) : null,
+    );
+    for (let us = this.untilUs; us < this.untilUs + GRACE_PERIOD_US && waiting.some((one) => one?.().open);) {
+      us += GRACE_PERIOD_US / 20;
+      if (!(yield* advanceInSlices(session, us, maxEvents))) return null;
     }
-    const lates = waiting.map((one) => one?.().lost ?? 0);
-    const figures = atStop.map((figure, i) => (Number.isFinite(figure) ? rounded(figure) + lates[i] : null));
+    const lateFailures = waiting.map((one) => one?.().lost ?? 0);
+    const figures = atStop.map((figure, i) =>
+      Number.isFinite(figure) ? roundAsDisplayed(figure) + lateFailures[i] : null,
+    );
     const refused = session.refusals.take().map(({ input }) => input.id);
     return {
       figures,
@@ -127,29 +134,29 @@ export class GoalJudge {
   }
 }
 
-const ANSWERS: Aim = { says: '', metric: 'throughputPerSec', stat: 'count' };
+const SUCCESS_COUNT: Aim = { says: '', metric: 'throughputPerSec', stat: 'count' };
 
 /** Rounds a value as it is displayed, so that the grade agrees with what the student sees. */
-function rounded(figure: number): number {
+function roundAsDisplayed(figure: number): number {
   return Math.abs(figure) >= 100 ? Math.round(figure) : Number(figure.toPrecision(3));
 }
 
 /** Starts measuring a target at the playhead. @returns a function that reads its value so far */
-function beginAim(session: Session, { metric, stat }: Aim): () => number {
-  if (stat === 'broken') return () => Number(!viewOf(session).held(metric));
-  if (stat !== 'failed') return beginFigure(session, { metric, stat });
+function startMeasuringAim(session: Session, { metric, stat }: Aim): () => number {
+  if (stat === 'broken') return () => Number(!runViewOf(session).held(metric));
+  if (stat !== 'failed') return startMeasuringFigure(session, { metric, stat });
   const failures = metric === '*' ? 'errorsPerSec' : `${metric}.requests.{failed,rejected,timedOut,dropped}`;
-  return beginFigure(session, { metric: failures, stat: 'count' });
+  return startMeasuringFigure(session, { metric: failures, stat: 'count' });
 }
 
 /**
  * Tracks the requests in flight at the playhead. The returned function tells how many are still pending (`open`), and
  * how many are pending or have failed since (`lost`).
  */
-function beginWaiting(session: Session, source: string): () => { open: number; lost: number } {
+function trackPendingRequests(session: Session, source: string): () => { open: number; lost: number } {
   const toUs = session.playheadUs - (session.playheadUs % WINDOW_US);
   const sums = () =>
-    askedBetween(session.sim.world.metrics, 0, toUs, nodeOf(session.sim.world, source)?.index);
+    cohortsBetween(session.sim.world.metrics, 0, toUs, nodeOf(session.sim.world, source)?.index);
   const before = sums().givenUp;
   return () => {
     const { asked, answered, givenUp } = sums();
@@ -157,7 +164,7 @@ function beginWaiting(session: Session, source: string): () => { open: number; l
   };
 }
 
-function hitBy({ sim, playheadUs }: Session, { action, target }: Input): string {
+function targetStatuses({ sim, playheadUs }: Session, { action, target }: Input): string {
   const names = action === 'set' ? [target.slice(0, target.lastIndexOf('.'))] : target.split(/<?->|[ ,|#]+/);
   const states = names.map((name) => {
     const node = nodeOf(sim.world, name);
@@ -175,11 +182,15 @@ function hitBy({ sim, playheadUs }: Session, { action, target }: Input): string 
  * Detects knob values that dodge the guide's faults, for example by moving the leader.
  * @returns the reason to reject the attempt, or null
  */
-function unfairness(own: Measured, tried: Measured, inputs: readonly Input[]): string | null {
+function findDodgedFault(
+  baseline: GoalMeasurement,
+  attempt: GoalMeasurement,
+  inputs: readonly Input[],
+): string | null {
   for (const [i, input] of inputs.entries()) {
-    const [words, was, is] = [inputWords(input), own.hit[i].split(','), tried.hit[i].split(',')];
-    const isVoid = tried.refused.includes(input.id) && !own.refused.includes(input.id);
-    if (isVoid || was.some((one, k) => (one === 'absent') !== (is[k] === 'absent')))
+    const [words, was, is] = [inputWords(input), baseline.hit[i].split(','), attempt.hit[i].split(',')];
+    const isNewlyRejected = attempt.refused.includes(input.id) && !baseline.refused.includes(input.id);
+    if (isNewlyRejected || was.some((one, k) => (one === 'absent') !== (is[k] === 'absent')))
       return `With these knobs, “${words}” does not happen as in the task.`;
     if (was.some((one, k) => one === 'leads' && is[k] !== one))
       return `With these knobs another node leads, so “${words}” misses the leader.`;

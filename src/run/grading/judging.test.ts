@@ -7,8 +7,8 @@ import type { Goal, Guide } from '../../scenario/guide';
 import { builtIn, loadParts } from '../../scenario/parts';
 import { machinesOf } from '../cards/summaries';
 import { GoalJudge } from './goal';
-import { questionsOf } from './questions';
-import { finish, rightsOf, walk } from './walk';
+import { suggestQuestions } from './questions';
+import { runToCompletion, findCorrectAnswers, visitStops } from './run-guide';
 
 const NO_FAILURE = { says: 'requests failed', metric: '*', stat: 'failed', atMost: 0 } as const;
 
@@ -27,7 +27,7 @@ function guideOf(
 
 async function judged(knobs: KnobValues, guide = guideOf(['3s crash s2'])) {
   await loadParts(lab.scenario, lab.invariants);
-  return finish(new GoalJudge(builtIn, lab, guide, 1).judge(knobs));
+  return runToCompletion(new GoalJudge(builtIn, lab, guide, 1).judge(knobs));
 }
 
 describe('a goal', () => {
@@ -88,11 +88,11 @@ describe.each(labEntries.map(({ id }) => id).filter((id) => wanted?.includes(id)
     const { own } = await opened();
     const victim = own.scenario.nodes.findLast(({ present }) => present !== false)?.id ?? '';
     const guide = guideOf([`2100ms crash ${victim}`], {}, {}, 5);
-    const [offered] = finish(questionsOf(builtIn, own, guide));
+    const [offered] = runToCompletion(suggestQuestions(builtIn, own, guide));
     const roles = new Map<string, string>();
     const rights = offered.map(() => -1);
-    finish(
-      walk(builtIn, own, guide, ({ sim }, index) => {
+    runToCompletion(
+      visitStops(builtIn, own, guide, ({ sim }, index) => {
         if (index === 1)
           for (const node of sim.world.nodes) {
             const role = machinesOf(sim, node).find(({ chart }) => /role$|^replica$/.test(chart.id));
@@ -102,8 +102,11 @@ describe.each(labEntries.map(({ id }) => id).filter((id) => wanted?.includes(id)
       }),
     );
     const all = { asks: '', answers: offered.flatMap(({ answers }) => answers) };
-    const held = finish(
-      rightsOf(builtIn, own, { ...guide, stops: [{ ...guide.stops[0], question: all }, guide.stops[1]] }),
+    const held = runToCompletion(
+      findCorrectAnswers(builtIn, own, {
+        ...guide,
+        stops: [{ ...guide.stops[0], question: all }, guide.stops[1]],
+      }),
     )[0];
     let first = 0;
     for (const [i, { asks, answers, right }] of offered.entries()) {
@@ -120,7 +123,7 @@ describe.each(labEntries.map(({ id }) => id).filter((id) => wanted?.includes(id)
     const { own, lesson } = await opened();
     const cure = lesson && 'cure' in lesson ? (lesson.cure.knobs ?? {}) : {};
     const guide = guideOf([], { knobs: Object.keys(cure) }, lesson?.opening, 4);
-    const { refusal } = finish(new GoalJudge(builtIn, own, guide, 1).judge(cure));
+    const { refusal } = runToCompletion(new GoalJudge(builtIn, own, guide, 1).judge(cure));
     // That lab is fixed by sending its traffic the other way.
     expect(refusal).toBe(
       id === 'sync-vs-async' ? 'Turning sync.ratePerSec is not allowed: it is part of the traffic.' : null,
@@ -130,7 +133,7 @@ describe.each(labEntries.map(({ id }) => id).filter((id) => wanted?.includes(id)
 
 it('asks what a balancer thinks of a server, and not for its own state', async () => {
   await loadParts(lab.scenario, lab.invariants);
-  const [offered] = finish(questionsOf(builtIn, lab, guideOf(['3s crash s2'])));
+  const [offered] = runToCompletion(suggestQuestions(builtIn, lab, guideOf(['3s crash s2'])));
   const answers = Object.fromEntries(offered.map(({ asks, answers, right }) => [asks, answers[right].text]));
   expect(answers).toMatchObject({
     'Will any request fail?': 'Yes',

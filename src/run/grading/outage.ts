@@ -8,7 +8,7 @@ import { stopSetup, type Act, type Fact, type Guide } from '../../scenario/guide
 import type { GuideLab } from '../../scenario/guide-goal';
 import { createLog } from '../history/log';
 import { Session } from '../session';
-import { figureOf, holds } from './facts';
+import { measureFact, factHolds } from './facts';
 
 /** The number of seeds, including the scenario's own, which is the one that the page shows. */
 export const OUTAGE_SEEDS = 30;
@@ -26,44 +26,44 @@ interface Claim {
   atSec: number;
   facts: readonly Fact[];
   /** An extra check that facts cannot express, such as that exactly one answer is correct. */
-  also?: (session: Session) => boolean;
+  extraCheck?: (session: Session) => boolean;
 }
 
 /** One run, and the claims to check during it. */
-interface Way {
+interface ClaimedRun {
   index: number;
   act?: Act;
   claims: Claim[];
 }
 
-function waysOf({ stops }: Guide): Way[] {
+function claimedRunsOf({ stops }: Guide): ClaimedRun[] {
   const ofStops = stops.map(({ caption, atSec, shows = [] }, i): Claim => {
     const answers = i > 0 ? stops[i - 1].question?.answers : undefined;
-    const rights = new Set<string>();
+    const correctTexts = new Set<string>();
     // Exactly one answer must be correct, and it must be the same one for every seed.
     const also = (session: Session): boolean => {
-      const right = answers?.filter(({ when }) => when.every((fact) => holds(session, fact))) ?? [];
-      return !answers || (right.length === 1 && rights.add(right[0].text).size === 1);
+      const right = answers?.filter(({ when }) => when.every((fact) => factHolds(session, fact))) ?? [];
+      return !answers || (right.length === 1 && correctTexts.add(right[0].text).size === 1);
     };
-    return { id: `stop-${i + 1}`, title: caption, atSec, facts: shows, also };
+    return { id: `stop-${i + 1}`, title: caption, atSec, facts: shows, extraCheck: also };
   });
   const ofActs = stops.flatMap(({ onCall }, index) => {
     if (!onCall) return [];
     const { untilSec: atSec, over, acts } = onCall;
-    const isOver = (session: Session): boolean => over.every((fact) => holds(session, fact));
+    const isOver = (session: Session): boolean => over.every((fact) => factHolds(session, fact));
     const idle: Act = { title: 'Do nothing', inputs: [], says: '', ends: false, shows: [] };
-    return [idle, ...acts].map((act, i): Way => {
+    return [idle, ...acts].map((act, i): ClaimedRun => {
       const title = `${act.title}: the outage ${act.ends ? 'ends' : 'goes on'}`;
       const facts = act.ends ? [...over, ...act.shows] : act.shows;
       const also = (session: Session): boolean => isOver(session) === act.ends;
-      return { index, act, claims: [{ id: `act-${i}`, title, atSec, facts, also }] };
+      return { index, act, claims: [{ id: `act-${i}`, title, atSec, facts, extraCheck: also }] };
     });
   });
   return [{ index: stops.length - 1, claims: ofStops }, ...ofActs];
 }
 
 /** The range of a fact's metric over the seeds: `mean of db.queueLength 180 to 200`. */
-function rangeWords(fact: Fact, figures: readonly number[]): string[] {
+function describeRange(fact: Fact, figures: readonly number[]): string[] {
   if (!('metric' in fact)) return [];
   const [least, most] = [Math.min(...figures), Math.max(...figures)].map((one) => Number(one.toPrecision(3)));
   const what = `${fact.over ? 'share' : fact.stat} of ${fact.metric}`;
@@ -77,7 +77,7 @@ export function judgeOutage(
   guide: Guide,
   seeds = OUTAGE_SEEDS,
 ): JudgedFact[] {
-  return waysOf(guide).flatMap(({ index, act, claims }) => {
+  return claimedRunsOf(guide).flatMap(({ index, act, claims }) => {
     const { inputs, ...setup } = stopSetup(lab, guide, index, act);
     const tallies = claims.map(({ facts }) => ({
       missed: [] as number[],
@@ -86,18 +86,18 @@ export function judgeOutage(
     for (let seed = setup.seed; seed < setup.seed + seeds; seed++) {
       const spec = { ...setup, seed, log: createLog(inputs) };
       const session = new Session(catalogue, spec, { clockMs: () => 0, recorded: false });
-      for (const [i, { atSec, facts, also }] of claims.entries()) {
+      for (const [i, { atSec, facts, extraCheck: also }] of claims.entries()) {
         session.advance(Math.round(atSec * US_PER_S));
         for (const [k, fact] of facts.entries())
-          if ('metric' in fact) tallies[i].figures[k].push(figureOf(session, fact));
-        if (also?.(session) === false || !facts.every((fact) => holds(session, fact)))
+          if ('metric' in fact) tallies[i].figures[k].push(measureFact(session, fact));
+        if (also?.(session) === false || !facts.every((fact) => factHolds(session, fact)))
           tallies[i].missed.push(seed);
       }
     }
     return claims.map(({ id, title, facts }, i) => {
       const { missed, figures } = tallies[i];
       const count = `${seeds - missed.length} of ${seeds} seeds${missed.length > 0 ? `, not seed ${missed[0]}` : ''}`;
-      const says = `${[count, ...facts.flatMap((fact, k) => rangeWords(fact, figures[k]))].join('; ')}.`;
+      const says = `${[count, ...facts.flatMap((fact, k) => describeRange(fact, figures[k]))].join('; ')}.`;
       return { id, title, held: missed.length === 0, says };
     });
   });

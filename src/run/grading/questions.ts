@@ -8,20 +8,20 @@ import type { Guide, GuideAnswer, Stop } from '../../scenario/guide';
 import { GUIDE_LIMITS } from '../../scenario/guide-file';
 import type { GuideLab } from '../../scenario/guide-goal';
 import { machinesOf } from '../cards/summaries';
-import { holds } from './facts';
+import { factHolds } from './facts';
 import type { Session } from '../session';
-import { viewOf } from '../metrics/view';
-import { walk, type Steps } from './walk';
+import { runViewOf } from '../metrics/view';
+import { visitStops, type Resumable } from './run-guide';
 
 type Question = NonNullable<Stop['question']>;
 
-export interface AskedQuestion extends Question {
+export interface SuggestedQuestion extends Question {
   /** The index of the correct answer. */
   right: number;
 }
 
 /** A snapshot of the run at a slide. `held` lists the invariants not yet violated. */
-interface Seen {
+interface RunSnapshot {
   atSec: number;
   failed: number;
   answered: number;
@@ -29,20 +29,24 @@ interface Seen {
   nodes: { id: string; group: string; up: boolean; machines: MachineView[] }[];
 }
 
-export function* questionsOf(catalogue: Catalogue, lab: GuideLab, guide: Guide): Steps<AskedQuestion[][]> {
-  const all: AskedQuestion[][] = guide.stops.map(() => []);
-  let before: Seen | null = null;
-  yield* walk(catalogue, lab, guide, (session, index) => {
-    const now = seenIn(session, guide.stops[index]);
-    if (before && !guide.stops[index].run) all[index - 1] = between(before, now, session);
+export function* suggestQuestions(
+  catalogue: Catalogue,
+  lab: GuideLab,
+  guide: Guide,
+): Resumable<SuggestedQuestion[][]> {
+  const all: SuggestedQuestion[][] = guide.stops.map(() => []);
+  let before: RunSnapshot | null = null;
+  yield* visitStops(catalogue, lab, guide, (session, index) => {
+    const now = snapshotRun(session, guide.stops[index]);
+    if (before && !guide.stops[index].run) all[index - 1] = questionsBetween(before, now, session);
     before = now;
   });
   return all;
 }
 
-function seenIn(session: Session, { atSec }: Stop): Seen {
+function snapshotRun(session: Session, { atSec }: Stop): RunSnapshot {
   const { sim, model } = session;
-  const view = viewOf(session);
+  const view = runViewOf(session);
   return {
     atSec,
     failed: Math.round(view.count('errorsPerSec', 0)),
@@ -59,17 +63,19 @@ function seenIn(session: Session, { atSec }: Stop): Seen {
   };
 }
 
-function between(before: Seen, now: Seen, session: Session): AskedQuestion[] {
-  const judged = (question: Question): AskedQuestion[] => {
+function questionsBetween(before: RunSnapshot, now: RunSnapshot, session: Session): SuggestedQuestion[] {
+  const keepIfUnambiguous = (question: Question): SuggestedQuestion[] => {
     const { answers } = question;
-    const rights = answers.flatMap(({ when }, i) => (when.every((fact) => holds(session, fact)) ? [i] : []));
-    const fits = rights.length === 1 && answers.length > 1 && answers.length <= GUIDE_LIMITS.answers;
-    return fits ? [{ ...question, right: rights[0] }] : [];
+    const correctIndices = answers.flatMap(({ when }, i) =>
+      when.every((fact) => factHolds(session, fact)) ? [i] : [],
+    );
+    const fits = correctIndices.length === 1 && answers.length > 1 && answers.length <= GUIDE_LIMITS.answers;
+    return fits ? [{ ...question, right: correctIndices[0] }] : [];
   };
   const errors = { metric: 'errorsPerSec', stat: 'count', fromSec: before.atSec } as const;
   // A metrics window that straddles a slide is prorated, so the fact can disagree with the exact totals. The question
   // is dropped in that case.
-  const failing = judged({
+  const failing = keepIfUnambiguous({
     asks: 'Will any request fail?',
     answers: [
       { text: 'Yes', when: [{ ...errors, atLeast: 1 }] },
@@ -80,7 +86,10 @@ function between(before: Seen, now: Seen, session: Session): AskedQuestion[] {
     asks: `Will “${title}” hold?`,
     answers: [true, false].map((held) => ({ text: held ? 'Yes' : 'No', when: [{ promise: id, held }] })),
   }));
-  return [...failing, ...[...ofRoles(now), ...ofMachines(before, now), ...invariants].flatMap(judged)];
+  return [
+    ...failing,
+    ...[...roleQuestions(now), ...stateQuestions(before, now), ...invariants].flatMap(keepIfUnambiguous),
+  ];
 }
 
 /** Whether a state machine describes the node itself, not a peer, a call policy or one of many operations. */
@@ -89,7 +98,7 @@ function isRole({ title }: MachineView): boolean {
 }
 
 /** Questions such as `Which of the servers will be “Leader”?` */
-function ofRoles({ nodes }: Seen): Question[] {
+function roleQuestions({ nodes }: RunSnapshot): Question[] {
   return [...new Set(nodes.map(({ group }) => group))].flatMap((group) => {
     const members = nodes.filter((node) => node.group === group);
     const role = members.flatMap(({ machines }) => machines).find(isRole);
@@ -104,7 +113,7 @@ function ofRoles({ nodes }: Seen): Question[] {
   });
 }
 
-function ofMachines(before: Seen, now: Seen): Question[] {
+function stateQuestions(before: RunSnapshot, now: RunSnapshot): Question[] {
   const ids = now.nodes.map(({ id }) => id);
   return now.nodes.flatMap(({ id: node, up, machines }) => {
     const earlier = before.nodes.find(({ id }) => id === node);
@@ -120,12 +129,12 @@ function ofMachines(before: Seen, now: Seen): Question[] {
         when: [{ node, machine: machine.id, mode }],
       }));
       const down = isRole(machine) ? [{ text: 'Down', when: [{ node, up: false }] }] : [];
-      return { asks: askedOf(node, machine, ids), answers: [...modes, ...down] };
+      return { asks: stateQuestionText(node, machine, ids), answers: [...modes, ...down] };
     });
   });
 }
 
-function askedOf(node: string, machine: MachineView, nodes: readonly string[]): string {
+function stateQuestionText(node: string, machine: MachineView, nodes: readonly string[]): string {
   const { id, title } = machine;
   if (isRole(machine)) return `In which state will ${node} be?`;
   if (nodes.includes(id)) return `What will ${node} think of ${id}?`;

@@ -9,8 +9,8 @@ import { drawings, sketch } from '../../builder/testing/random';
 import { part, systemOf } from '../../labs/testing/own-system';
 import { withGuesses } from '../../scenario/guessed';
 import type { Scenario } from '../../scenario/types';
-import { drawn, planOf, resultOf } from '../testing/breaking';
-import { guessworkOf, untrueClaims } from '../testing/guessing';
+import { buildScenario, planOf, resultOf } from '../testing/breaking';
+import { guessworkOf, contradictedClaims } from '../testing/guessing';
 import type { GuessOptions } from './guesswork';
 import { guessesText } from './words';
 
@@ -25,7 +25,7 @@ function guessing(scenario: Scenario, marks: Partial<Record<string, string>>): S
 async function checked(scenario: Scenario, options: GuessOptions) {
   const found = await guessworkOf(planOf(scenario), options);
   const work = resultOf(found.work ?? 'There are no guesses.');
-  expect(await untrueClaims(scenario, found.report, work, options)).toEqual([]);
+  expect(await contradictedClaims(scenario, found.report, work, options)).toEqual([]);
   return work;
 }
 
@@ -74,7 +74,7 @@ describe('one server with 4 workers and 100 ms', { timeout }, () => {
 
 describe('a guess that changes the finding is named', { timeout }, () => {
   it('a count that decides whether there is a spare', async () => {
-    const shop = drawn('clients service*2 database clients>api api>db', { 'clients.ratePerSec': 15 });
+    const shop = buildScenario('clients service*2 database clients>api api>db', { 'clients.ratePerSec': 15 });
     const work = await checked(guessing(shop, { api: 'count' }), { ...ALL, limitMs: 500 });
     expect(work.says).toContain(
       'With the number of servers of api halved, the weakest parts are db and api.',
@@ -82,7 +82,7 @@ describe('a guess that changes the finding is named', { timeout }, () => {
   });
 
   it('a time with which workers fall behind', async () => {
-    const mails = drawn('clients service queue worker clients>api api>jobs jobs>worker', {
+    const mails = buildScenario('clients service queue worker clients>api api>jobs jobs>worker', {
       'clients.ratePerSec': 12,
       'clients.writeRatio': 1,
       'worker.serviceTimeMs': 500,

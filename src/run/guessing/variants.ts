@@ -14,7 +14,7 @@ export interface Variant {
   value: number;
   scenario: Scenario;
   /** Its headroom relative to that of the original system, calculated from utilisation without simulating. */
-  room: number;
+  headroom: number;
 }
 
 interface Candidate extends Guess {
@@ -29,15 +29,16 @@ const COUNT_RANGE = { min: 1, max: LIMITS.nodes, integer: true, unit: '' };
 const WEIGHT = { spare: 0.9, timeoutOfSpread: 0.5, timeout: 0.1, otherPart: 0.5 };
 
 function titleOf({ card, owner, spec }: GuessedValue): string {
-  const isOfOne = card.members.length > 1 && card.members.some(({ id }) => id === owner);
-  const of = isOfOne ? owner : card.name;
+  const isOfOneMember = card.members.length > 1 && card.members.some(({ id }) => id === owner);
+  const of = isOfOneMember ? owner : card.name;
   // Only numeric parameters have titles that are nouns, so the others are quoted.
   if (spec && spec.type !== 'number') return `“${spec.title}” of ${of}`;
   const what = spec?.title.replace(/^\p{Lu}(?!\p{Lu})/u, (letter) => letter.toLowerCase());
   return `the ${what ?? `number of ${unitOf(card.part)[1]}`} of ${of}`;
 }
 
-const fullest = (kinds: Kinds, scenario: Scenario): number => loadsOf(kinds, scenario).at(0)?.share ?? 0;
+const highestUtilisation = (kinds: Kinds, scenario: Scenario): number =>
+  loadsOf(kinds, scenario).at(0)?.share ?? 0;
 
 function variantOf(kinds: Kinds, scenario: Scenario, guess: GuessedValue, factor: number): Variant | null {
   const { owner, param, spec } = guess;
@@ -51,30 +52,30 @@ function variantOf(kinds: Kinds, scenario: Scenario, guess: GuessedValue, factor
       ? setCount(kinds, scenario, owner, value)
       : setParam(kinds, scenario, owner, param, value);
   if (!edit.ok) return null;
-  const [was, is] = [scenario, edit.value].map((one) => fullest(kinds, one));
-  return { value, scenario: edit.value, room: was > 0 && is > 0 ? was / is : 1 };
+  const [before, after] = [scenario, edit.value].map((one) => highestUtilisation(kinds, one));
+  return { value, scenario: edit.value, headroom: before > 0 && after > 0 ? before / after : 1 };
 }
 
 /** A heuristic for how much a guess matters. It decides only the order in which guesses are tested. */
 function weightOf(kinds: Kinds, scenario: Scenario, report: Report, candidate: Candidate): number {
   const { target, value, halved, doubled } = candidate;
-  const [less, more] = [halved, doubled].map((one) => one?.room ?? 1);
+  const [less, more] = [halved, doubled].map((one) => one?.headroom ?? 1);
   const [before, after] = [halved, doubled].map((one) => loadsOf(kinds, one?.scenario ?? scenario));
   const shifts = before.map(({ name, share }) =>
     Math.abs(share - (after.find((one) => one.name === name)?.share ?? 0)),
   );
-  const decidesSpare = target.endsWith(`.${COUNT}`) && value <= 2;
+  const decidesRedundancy = target.endsWith(`.${COUNT}`) && value <= 2;
   const timeout = report.failures[0].spreads ? WEIGHT.timeoutOfSpread : WEIGHT.timeout;
   return (
     Math.max(less / more, more / less) +
-    (WEIGHT.otherPart * Math.max(0, ...shifts)) / (fullest(kinds, scenario) || 1) +
-    (decidesSpare ? WEIGHT.spare : 0) +
+    (WEIGHT.otherPart * Math.max(0, ...shifts)) / (highestUtilisation(kinds, scenario) || 1) +
+    (decidesRedundancy ? WEIGHT.spare : 0) +
     (/timeout/i.test(target) ? timeout : 0)
   );
 }
 
 /** The guesses that can be varied, the most important first, and those that cannot (`fixed`). */
-export function candidatesOf(
+export function rankGuesses(
   kinds: Kinds,
   scenario: Scenario,
   report: Report,

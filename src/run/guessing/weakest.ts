@@ -3,18 +3,18 @@
  * report would make, or a prefix of one. Failures are ranked by ranges over the seeds, so one run with a low impact
  * is enough to show that a failure is not among the worst.
  */
-import { TOO_MUCH, type Compared, type Run } from '../resilience/comparing';
-import { failureOf, faultsOf, ranked, spreadsWidely } from '../resilience/failures';
+import { IMPACT_THRESHOLD, type TrialComparison, type RunTrial } from '../resilience/comparing';
+import { summarizeFailure, faultsToInject, rankFailures, spreadsWidely } from '../resilience/failures';
 import type { Failure, Report } from '../resilience/findings';
 import type { Fault, Part } from '../resilience/jobs';
-import type { Prepared } from '../resilience/report';
-import { isOver } from '../resilience/tipping';
-import { isBehind } from '../resilience/verdict';
+import type { ReportSetup } from '../resilience/report';
+import { isOverloadedAtBaseline } from '../resilience/capacity';
+import { lagsAtBaseline } from '../resilience/verdict';
 
 /** The fraction of a run that is enough to show whether a component stays lost, or enough requests succeed. */
-const BEGINNING = 1 / 6;
+const PREFIX_FRACTION = 1 / 6;
 /** A margin, since a run with a fault may have somewhat more requests than the baseline. */
-const ROOM = 1.2;
+const REQUEST_MARGIN = 1.2;
 /** A collateral impact this large is unlikely to fall below the threshold with another seed. */
 const CLEAR_SPREAD = 0.5;
 /** How much higher the impact may be with other seeds, on top of the width of the row's range in the report. */
@@ -26,7 +26,7 @@ interface Row {
   /** The same row in the report of the original system. */
   old: Failure | undefined;
   /** The runs so far, by seed index. */
-  runs: Compared[];
+  runs: TrialComparison[];
 }
 
 const middle = ({ harmed: [low, high] }: Failure): number => (low + high) / 2;
@@ -36,7 +36,7 @@ function worstParts(failures: readonly Failure[]): string[] {
   const first = failures.at(0);
   if (!first || !(first.harms || spreadsWidely(first))) return [];
   const isClose = (one: Failure): boolean =>
-    one.harmed[0] >= first.harmed[0] - TOO_MUCH || middle(one) >= middle(first) - 0.01;
+    one.harmed[0] >= first.harmed[0] - IMPACT_THRESHOLD || middle(one) >= middle(first) - 0.01;
   const rows = failures.filter(
     (one) => (spreadsWidely(first) ? spreadsWidely(one) : one.harms) && isClose(one),
   );
@@ -44,24 +44,24 @@ function worstParts(failures: readonly Failure[]): string[] {
 }
 
 /** The weakest component of a report, and those that are about as weak. */
-export const weakestOf = ({ load, failures }: Report): string[] =>
-  isBehind(load) ? load.full.slice(0, 1) : worstParts(failures);
+export const weakestParts = ({ load, failures }: Report): string[] =>
+  lagsAtBaseline(load) ? load.full.slice(0, 1) : worstParts(failures);
 
-const worstOf = (rows: readonly Row[]): string[] => worstParts(ranked(rows.map(failureOf), []));
+const worstOf = (rows: readonly Row[]): string[] => worstParts(rankFailures(rows.map(summarizeFailure), []));
 
-export class Search {
+export class WeakestPartSearch {
   private readonly rows: Row[];
   /** The worst failure of the original system. */
-  private readonly first: Failure;
-  private readonly prepared: Prepared;
-  private readonly run: Run;
+  private readonly worstFailure: Failure;
+  private readonly setup: ReportSetup;
+  private readonly run: RunTrial;
 
-  constructor({ failures }: Report, prepared: Prepared, run: Run) {
-    [this.first] = failures;
-    this.prepared = prepared;
+  constructor({ failures }: Report, setup: ReportSetup, run: RunTrial) {
+    [this.worstFailure] = failures;
+    this.setup = setup;
     this.run = run;
-    this.rows = prepared.size.parts.flatMap((part) =>
-      faultsOf(part).map((fault) => {
+    this.rows = setup.size.parts.flatMap((part) =>
+      faultsToInject(part).map((fault) => {
         const old = failures.find(
           (one) =>
             one.part === part.name && one.fault === fault.action && one.sparesLeader === fault.sparesLeader,
@@ -77,32 +77,32 @@ export class Search {
   }
 
   /** Runs further seeds of each row while it may still be among the worst. @returns the rows that remain so */
-  private async runWhile(rows: readonly Row[], isRival: (row: Row) => boolean, seeds = Infinity) {
-    const most = Math.min(seeds, this.prepared.size.seeds);
+  private async runWhile(rows: readonly Row[], isContender: (row: Row) => boolean, seeds = Infinity) {
+    const most = Math.min(seeds, this.setup.size.seeds);
     await Promise.all(
       rows.map(async (row) => {
-        while (row.runs.length === 0 || (row.runs.length < most && isRival(row)))
+        while (row.runs.length === 0 || (row.runs.length < most && isContender(row)))
           row.runs.push(await this.run(row.fault, row.runs.length));
       }),
     );
-    return rows.filter(isRival);
+    return rows.filter(isContender);
   }
 
-  private beginningOf({ fault }: Row): Promise<Compared> {
-    const [{ fromUs, toUs }] = this.prepared.trials;
-    return this.run(fault, 0, { toUs: fromUs + Math.round((toUs - fromUs) * BEGINNING) });
+  private runPrefix({ fault }: Row): Promise<TrialComparison> {
+    const [{ fromUs, toUs }] = this.setup.trials;
+    return this.run(fault, 0, { toUs: fromUs + Math.round((toUs - fromUs) * PREFIX_FRACTION) });
   }
 
   private async bySpread(): Promise<string[] | null> {
-    const isWide = (row: Row): boolean => spreadsWidely(failureOf(row));
+    const isWide = (row: Row): boolean => spreadsWidely(summarizeFailure(row));
     const all = this.rows.filter(({ part }) => part.notNeededBy.length > 0);
     // A killed component rejects at once and blocks no workers, so its impact seldom spreads unless a crash's does.
     const likely = all.filter(({ fault, old }) => fault.action !== 'kill' || old?.spreads);
     const first = await this.runWhile(likely, isWide, 1);
     // In a system that is overloaded without a fault, one seed says nothing about the next.
     const isClear = (row: Row): boolean =>
-      !isOver(row.runs[0].baseline) &&
-      (failureOf(row).spreads?.harmed[0] ?? 0) >= CLEAR_SPREAD &&
+      !isOverloadedAtBaseline(row.runs[0].baseline) &&
+      (summarizeFailure(row).spreads?.harmed[0] ?? 0) >= CLEAR_SPREAD &&
       row.old !== undefined &&
       spreadsWidely(row.old);
     const parts = new Set(first.map(({ part }) => part));
@@ -115,19 +115,25 @@ export class Search {
   }
 
   private async byLoss(): Promise<string[] | null> {
-    const vital = this.rows.filter(
+    const singlePoints = this.rows.filter(
       ({ part, fault, old }) =>
         part.members === 1 && fault.action === 'crash' && old?.harms === true && old.harmed[0] === 1,
     );
-    const begun = await Promise.all(vital.map((row) => this.beginningOf(row)));
-    const lost = vital.filter((_, i) => begun[i].run.share === 1 && begun[i].added > TOO_MUCH);
+    const prefixRuns = await Promise.all(singlePoints.map((row) => this.runPrefix(row)));
+    const lost = singlePoints.filter(
+      (_, i) => prefixRuns[i].run.share === 1 && prefixRuns[i].added > IMPACT_THRESHOLD,
+    );
     if (lost.length === 0) return null;
-    const isFatal = (row: Row): boolean => failureOf(row).harms && failureOf(row).harmed[0] >= 1 - TOO_MUCH;
-    const others = this.prepared.size.parts.filter((part) => !lost.some((row) => row.part === part));
+    const isFatal = (row: Row): boolean =>
+      summarizeFailure(row).harms && summarizeFailure(row).harmed[0] >= 1 - IMPACT_THRESHOLD;
+    const others = this.setup.size.parts.filter((part) => !lost.some((row) => row.part === part));
     const fatal = await Promise.all(
       others.map(async (part) => {
         for (const row of this.rows.filter((one) => one.part === part))
-          if (!(await this.isMild(row, 1 - TOO_MUCH)) && (await this.runWhile([row], isFatal)).length > 0)
+          if (
+            !(await this.isMild(row, 1 - IMPACT_THRESHOLD)) &&
+            (await this.runWhile([row], isFatal)).length > 0
+          )
             return part;
         return [];
       }),
@@ -137,29 +143,29 @@ export class Search {
 
   /** Whether a prefix of the row's run has so many good responses that the whole run's impact is below `share`. */
   private async isMild(row: Row, share: number): Promise<boolean> {
-    const good = ROOM * (1 - share);
-    if (row.runs.length > 0 || good > BEGINNING * (1 - (row.old?.harmed[0] ?? 0))) return false;
-    const { run, baseline } = await this.beginningOf(row);
+    const good = REQUEST_MARGIN * (1 - share);
+    if (row.runs.length > 0 || good > PREFIX_FRACTION * (1 - (row.old?.harmed[0] ?? 0))) return false;
+    const { run, baseline } = await this.runPrefix(row);
     return run.asked - run.harmed > good * baseline.asked;
   }
 
   private async byImpact(): Promise<string[]> {
-    const worst = this.rows.filter(({ old }) => old === this.first);
-    const leader = (await this.runWhile(worst, () => true)).map(failureOf).at(0);
-    const least = leader?.harms ? leader.harmed[0] - TOO_MUCH : 0;
+    const worst = this.rows.filter(({ old }) => old === this.worstFailure);
+    const leader = (await this.runWhile(worst, () => true)).map(summarizeFailure).at(0);
+    const least = leader?.harms ? leader.harmed[0] - IMPACT_THRESHOLD : 0;
     const areMild = await Promise.all(this.rows.map((row) => this.isMild(row, least)));
     const rows = this.rows.filter((_, i) => !areMild[i]);
     await this.runWhile(rows, () => true, 1);
     for (;;) {
-      const [first] = ranked(rows.map(failureOf), []);
-      const rivals = rows.filter((row) => {
-        const { harms: impacts, harmed: impacted } = failureOf(row);
+      const [first] = rankFailures(rows.map(summarizeFailure), []);
+      const contenders = rows.filter((row) => {
+        const { harms: impacts, harmed: impacted } = summarizeFailure(row);
         const [low, high] = row.old?.harmed ?? [0, 1];
-        const reach = NOISE.factor * impacted[1] + NOISE.share + high - low;
+        const upperBound = NOISE.factor * impacted[1] + NOISE.share + high - low;
         const mayHaveImpact = impacts || row.old?.harms !== false || row.runs.some(({ added }) => added > 0);
-        return mayHaveImpact && reach >= (first.harms ? first.harmed[0] - TOO_MUCH : 0);
+        return mayHaveImpact && upperBound >= (first.harms ? first.harmed[0] - IMPACT_THRESHOLD : 0);
       });
-      const unsure = rivals.filter(({ runs }) => runs.length < this.prepared.size.seeds);
+      const unsure = contenders.filter(({ runs }) => runs.length < this.setup.size.seeds);
       if (unsure.length === 0) return worstOf(rows);
       await this.runWhile(unsure, () => true);
     }

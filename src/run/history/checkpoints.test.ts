@@ -7,13 +7,13 @@ import {
   bytesOf,
   checkpointAtEvent,
   checkpointAtTime,
-  hasRoomAt,
+  isFarEnoughFromPrevious,
   takeCheckpoint,
-  thin,
+  thinCheckpoints,
   withCheckpoint,
   type Checkpoint,
 } from './checkpoints';
-import { livingBytes } from '../testing/memory';
+import { liveHeapBytes } from '../testing/memory';
 import { balancing, chain } from '../testing/sessions';
 
 const { world } = new Simulation(buildModel(builtIn, chain));
@@ -51,9 +51,9 @@ describe('checkpoints', () => {
       held.push(takeCheckpoint(sim.world));
     }
     const said = bytesOf(held);
-    const all = livingBytes();
+    const all = liveHeapBytes();
     held.length = 0;
-    const taken = all - livingBytes();
+    const taken = all - liveHeapBytes();
     expect(said / taken).toBeGreaterThan(0.8);
     expect(said / taken).toBeLessThan(1.25);
   });
@@ -62,9 +62,9 @@ describe('checkpoints', () => {
     const records = new Map(Array.from({ length: 200_000 }, (_, i) => [i, { atUs: i / 8, items: [i] }]));
     const [first, ...others] = world.nodes;
     const large = { ...world, nodes: [{ ...first, state: { records } }, ...others] };
-    const before = livingBytes();
+    const before = liveHeapBytes();
     const held = takeCheckpoint(large);
-    const taken = livingBytes() - before;
+    const taken = liveHeapBytes() - before;
     expect(taken).toBeGreaterThan(20_000_000);
     expect(held.bytes / taken).toBeGreaterThan(0.8);
     expect(held.bytes / taken).toBeLessThan(1.25);
@@ -83,8 +83,16 @@ describe('checkpoints', () => {
 
   it('are taken an eighth of their mean distance apart', () => {
     const list = listOf([0, 100, 200, 300, 400]);
-    expect([409, 410, 411].map((events) => hasRoomAt(list, events))).toEqual([false, false, true]);
-    expect([105, 110, 250].map((events) => hasRoomAt(list, events))).toEqual([false, true, true]);
+    expect([409, 410, 411].map((events) => isFarEnoughFromPrevious(list, events))).toEqual([
+      false,
+      false,
+      true,
+    ]);
+    expect([105, 110, 250].map((events) => isFarEnoughFromPrevious(list, events))).toEqual([
+      false,
+      true,
+      true,
+    ]);
   });
 
   it('are found by event and by time: the last that is not beyond', () => {
@@ -129,7 +137,7 @@ describe('checkpoints', () => {
         fc.integer({ min: 1_900, max: 9_000 }),
         (events, playhead, budget) => {
           const list = listOf([0, ...events]);
-          const kept = thin(list, playhead, budget);
+          const kept = thinCheckpoints(list, playhead, budget);
           const bytes = kept.length * 100;
           expect(bytes <= budget || kept.length <= 18).toBe(true);
           expect([kept[0], kept.at(-1)]).toEqual([list[0], list.at(-1)]);
@@ -140,13 +148,13 @@ describe('checkpoints', () => {
       ),
     );
     const list = listOf([0, 1, 2, 3]);
-    expect(thin(list, 0, 1_000)).toBe(list);
+    expect(thinCheckpoints(list, 0, 1_000)).toBe(list);
   });
 
   it('fewer stay around the playhead when worlds are too large for so many', () => {
     const list = listOf(Array.from({ length: 40 }, (_, i) => i));
     for (const playhead of [0, 20, 39]) {
-      const kept = thin(list, playhead, 600);
+      const kept = thinCheckpoints(list, playhead, 600);
       expect(kept.length).toBe(6);
       expect([kept[0], kept.at(-1)]).toEqual([list[0], list.at(-1)]);
       expect(kept).toContain(checkpointAtEvent(list, playhead));
@@ -156,7 +164,7 @@ describe('checkpoints', () => {
   it('the closest go first, so that those that stay are spread', () => {
     const crowd = Array.from({ length: 100 }, (_, i) => i);
     const far = Array.from({ length: 20 }, (_, i) => 1_000 + i * 100);
-    const kept = thin(listOf([...crowd, ...far]), 2_900, 4_000).map(({ events }) => events);
+    const kept = thinCheckpoints(listOf([...crowd, ...far]), 2_900, 4_000).map(({ events }) => events);
     for (const position of far) expect(kept).toContain(position);
     expect(kept.length).toBe(40);
   });

@@ -34,21 +34,21 @@ export function spacingMs(copyMs: number): number {
 }
 
 /** The minimum gap between a new checkpoint and the previous one, as a fraction of the mean gap. */
-const CLOSEST = 1 / 8;
+const MIN_GAP_SHARE = 1 / 8;
 
 /**
  * Tells whether a checkpoint at this event is far enough from the one before it. In a long run the remaining
  * checkpoints are far apart, and most new ones that are close together would be removed at once.
  */
-export function hasRoomAt(list: readonly Checkpoint[], events: number): boolean {
+export function isFarEnoughFromPrevious(list: readonly Checkpoint[], events: number): boolean {
   const reach = Math.max(events, list[list.length - 1].events);
-  return events - checkpointAtEvent(list, events).events >= (reach / list.length) * CLOSEST;
+  return events - checkpointAtEvent(list, events).events >= (reach / list.length) * MIN_GAP_SHARE;
 }
 
 /** Enough memory for seeks that take less than 50 ms, even in a run of several hours. */
 export const BUDGET_BYTES = 192 * 1024 * 1024;
-const WINDOWS_WEIGHED = 50;
-const ITEMS_WEIGHED = 1_000;
+const SAMPLED_WINDOWS = 50;
+const SAMPLED_ITEMS = 1_000;
 /** The number of checkpoints on each side of the playhead that are protected from thinning, if the budget allows. */
 const KEPT_AROUND = 8;
 
@@ -67,15 +67,15 @@ export function takeCheckpoint(world: World, reachedUs = world.nowUs): Checkpoin
 }
 
 /** Caches `addedBytes` by checkpoint and predecessor, because each new checkpoint needs the size of all others. */
-const weighed = new WeakMap<Checkpoint, WeakMap<Checkpoint, number>>();
+const addedBytesCache = new WeakMap<Checkpoint, WeakMap<Checkpoint, number>>();
 
 /**
  * The memory that a checkpoint adds to the one before it. Both share the windows that were closed before the earlier
  * one.
  */
 export function addedBytes(checkpoint: Checkpoint, before: Checkpoint): number {
-  const known = weighed.get(checkpoint)?.get(before);
-  if (known !== undefined) return known;
+  const cached = addedBytesCache.get(checkpoint)?.get(before);
+  if (cached !== undefined) return cached;
   const {
     bytes,
     windowBytes: [fast, slow],
@@ -88,7 +88,7 @@ export function addedBytes(checkpoint: Checkpoint, before: Checkpoint): number {
     fast * since(world.metrics.fast) +
     slow * since(world.metrics.slow) +
     pageBytes(checkpoint, before);
-  weighed.set(checkpoint, new WeakMap([[before, added]]));
+  addedBytesCache.set(checkpoint, new WeakMap([[before, added]]));
   return added;
 }
 
@@ -127,13 +127,13 @@ function worldBytes(world: World, paged: Paged[]): number {
     0,
   );
   const windows = (metrics.fast.length + metrics.slow.length) * 8 + metrics.counters.byteLength * 4;
-  const asked = metrics.asked.reduce((sum, counts) => sum + (counts?.byteLength ?? 0), 0);
+  const asked = metrics.cohorts.reduce((sum, counts) => sum + (counts?.byteLength ?? 0), 0);
   return (
     arrays +
     histograms +
     windows +
     asked +
-    8 * wordsOf([world.nodes, world.links, world.invariants], paged) +
+    8 * heapWordsOf([world.nodes, world.links, world.invariants], paged) +
     2_000
   );
 }
@@ -145,7 +145,7 @@ function windowBytes({ fast, slow }: Metrics): Checkpoint['windowBytes'] {
   return [
     256 +
       mean(
-        fast.slice(-WINDOWS_WEIGHED),
+        fast.slice(-SAMPLED_WINDOWS),
         (one) =>
           one.counters.length +
           one.gauges.length +
@@ -153,7 +153,7 @@ function windowBytes({ fast, slow }: Metrics): Checkpoint['windowBytes'] {
           one.latencies.length +
           one.oldestUs.length,
       ),
-    150 + mean(slow.slice(-WINDOWS_WEIGHED), ({ histograms }) => histograms.length),
+    150 + mean(slow.slice(-SAMPLED_WINDOWS), ({ histograms }) => histograms.length),
   ];
 }
 
@@ -161,36 +161,41 @@ function windowBytes({ fast, slow }: Metrics): Checkpoint['windowBytes'] {
  * The number of eight-byte words that plain data takes in V8. Numbers that are large or have a fraction take extra
  * words.
  */
-function wordsOf(value: unknown, paged: Paged[]): number {
+function heapWordsOf(value: unknown, paged: Paged[]): number {
   if (typeof value === 'number') return (value | 0) === value ? 1 : 3;
   if (typeof value !== 'object' || value === null) return 1;
   if (ArrayBuffer.isView(value)) return (ARRAY_BYTES + value.byteLength) / 8;
-  if (Array.isArray(value)) return 7 + wordsOfAll(value, value.length, paged);
+  if (Array.isArray(value)) return 7 + heapWordsOfItems(value, value.length, paged);
   if (value instanceof Set) return 16 + 4 * value.size;
   if (value instanceof Map) {
     const { size } = value;
-    return 16 + 4 * size + wordsOfAll(value.keys(), size, paged) + wordsOfAll(value.values(), size, paged);
+    return (
+      16 +
+      4 * size +
+      heapWordsOfItems(value.keys(), size, paged) +
+      heapWordsOfItems(value.values(), size, paged)
+    );
   }
-  return wordsOfObject(value as Record<string, unknown>, paged);
+  return heapWordsOfObject(value as Record<string, unknown>, paged);
 }
 
 /** Data shared between checkpoints is not counted again. */
-function wordsOfObject(value: Record<string, unknown>, paged: Paged[]): number {
+function heapWordsOfObject(value: Record<string, unknown>, paged: Paged[]): number {
   if (value.$shared === true) {
     if (value.$pages) paged.push(value as Paged);
     return 1;
   }
   let words = 5;
-  if (value.$log !== true) for (const field in value) words += wordsOf(value[field], paged);
+  if (value.$log !== true) for (const field in value) words += heapWordsOf(value[field], paged);
   return words;
 }
 
 /** Measures only an evenly spaced sample of a long collection, and extrapolates. */
-function wordsOfAll(items: Iterable<unknown>, size: number, paged: Paged[]): number {
-  const every = Math.ceil(size / ITEMS_WEIGHED);
+function heapWordsOfItems(items: Iterable<unknown>, size: number, paged: Paged[]): number {
+  const every = Math.ceil(size / SAMPLED_ITEMS);
   let words = 0;
   let place = 0;
-  for (const item of items) if (place++ % every === 0) words += wordsOf(item, paged);
+  for (const item of items) if (place++ % every === 0) words += heapWordsOf(item, paged);
   return size === 0 ? 0 : words * (size / Math.ceil(size / every));
 }
 
@@ -234,7 +239,7 @@ export function withCheckpoint(list: readonly Checkpoint[], added: Checkpoint): 
  * together, but never the first, the last or those around the playhead.
  * @param around number of checkpoints that stay on each side of the playhead
  */
-export function thin(
+export function thinCheckpoints(
   list: readonly Checkpoint[],
   playheadEvents: number,
   budget: number,
@@ -261,5 +266,5 @@ export function thin(
     kept.splice(victim, 1);
   }
   // When worlds hold much data, even the protected checkpoints can exceed the budget. Then fewer are protected.
-  return bytes > budget && around > 0 ? thin(kept, playheadEvents, budget, around >> 1) : kept;
+  return bytes > budget && around > 0 ? thinCheckpoints(kept, playheadEvents, budget, around >> 1) : kept;
 }

@@ -2,7 +2,7 @@
  * Finds the time at which two input histories diverge. Until then, the checkpoints and marks of one run are also valid
  * for the other.
  */
-import { edgesOf, type Edge } from '../../kernel/faults';
+import { edgesOf, type InputEdge } from '../../kernel/faults';
 import type { Input } from '../../kernel/input';
 
 /** The first time at which two lists of inputs have different effects. @returns Infinity when there is none */
@@ -21,7 +21,7 @@ export function firstDifferenceUs(before: readonly Input[], after: readonly Inpu
  * An edge is the start or the end of an input. Two start edges are equal even if their inputs end at different times,
  * but not if only one of the inputs ever ends.
  */
-function sameEdge(a: Edge, b: Edge): boolean {
+function sameEdge(a: InputEdge, b: InputEdge): boolean {
   return (
     a.atUs === b.atUs &&
     a.ends === b.ends &&

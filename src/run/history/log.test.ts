@@ -6,7 +6,7 @@ import { builtIn } from '../../scenario/parts';
 import { parseInput } from '../../scenario/read-input';
 import { formatInput } from '../../scenario/words';
 import { addInput, changeBranch, clipsOf, createLog, currentBranch, freshInputId, type Clip } from './log';
-import type { LifeTurn, Mark } from './marks';
+import type { LifecycleEffect, Mark } from './marks';
 import { balancing } from '../testing/sessions';
 
 const inputs = (...texts: string[]): Input[] =>
@@ -165,7 +165,7 @@ describe('clips', () => {
       '2s slow s1 3',
       '7s crash s1',
     ];
-    const mark = (atSec: number, life: LifeTurn): Mark => ({
+    const mark = (atSec: number, life: LifecycleEffect): Mark => ({
       atUs: atSec * 1e6,
       event: 1,
       kind: 'life',

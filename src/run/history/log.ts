@@ -5,7 +5,7 @@
  */
 import { actionSpec, type Input } from '../../kernel/input';
 import { inputWords } from '../../scenario/words';
-import type { LifeTurn, Mark } from './marks';
+import type { LifecycleEffect, Mark } from './marks';
 
 export interface Branch {
   id: string;
@@ -108,8 +108,8 @@ function freshTitle(log: InputLog, title: string): string {
 
 /** The time up to which two branches are the same. */
 export function sharedUntilUs(log: InputLog, a: string, b: string): number {
-  const limits = limitsOf(log, a);
-  for (const [id, limitUs] of limitsOf(log, b)) {
+  const limits = sharedTimesByAncestor(log, a);
+  for (const [id, limitUs] of sharedTimesByAncestor(log, b)) {
     const other = limits.get(id);
     if (other !== undefined) return Math.min(limitUs, other);
   }
@@ -117,7 +117,7 @@ export function sharedUntilUs(log: InputLog, a: string, b: string): number {
 }
 
 /** A branch and its ancestors, each with the time up to which the branch equals it. */
-function limitsOf(log: InputLog, id: string): Map<string, number> {
+function sharedTimesByAncestor(log: InputLog, id: string): Map<string, number> {
   const limits = new Map<string, number>();
   let limitUs = Infinity;
   let branch = log.branches.find((one) => one.id === id);
@@ -170,16 +170,16 @@ export function clipsOf(inputs: readonly Input[], marks: readonly Mark[] = []): 
     }
     clips.push(clipOf(input));
   }
-  for (const mark of marks) if (mark.life !== undefined) endWith(mark, mark.life, clips);
+  for (const mark of marks) if (mark.life !== undefined) closeClipsAtMark(mark, mark.life, clips);
   return clips;
 }
 
-const ENDED_BY: Readonly<Partial<Record<LifeTurn, readonly string[]>>> = {
+const ENDED_BY: Readonly<Partial<Record<LifecycleEffect, readonly string[]>>> = {
   begins: ['crash', 'kill'],
   resumes: ['pause'],
 };
 
-function endWith({ node, atUs }: Mark, life: LifeTurn, clips: readonly Clip[]): void {
+function closeClipsAtMark({ node, atUs }: Mark, life: LifecycleEffect, clips: readonly Clip[]): void {
   const actions = ENDED_BY[life];
   if (actions === undefined) return;
   for (const clip of clips) {
@@ -216,11 +216,11 @@ function closes(closer: Input, clip: Input): boolean {
 
 /** Tells whether two link targets have a one-way link in common. */
 function sharesLink(a: string, b: string): boolean {
-  const ways = (target: string): string[] => {
+  const directions = (target: string): string[] => {
     const [from, to] = target.split(/<?->/);
     return target.includes('<->') ? [`${from}>${to}`, `${to}>${from}`] : [`${from}>${to}`];
   };
-  return ways(a).some((way) => ways(b).includes(way));
+  return directions(a).some((way) => directions(b).includes(way));
 }
 
 /** The inputs of all branches. Shared inputs appear once per branch. */

@@ -3,7 +3,7 @@ import { createRecorder, ENTRY, writeEntry, type Recorder } from '../../kernel/t
 import { buildModel } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
 import { parseInput } from '../../scenario/read-input';
-import { collectMarks, createMarks, fewerMarks, forkMarks, type Mark } from './marks';
+import { collectMarks, createMarks, limitMarks, forkMarks, type Mark } from './marks';
 import { chain, logOf, openSession } from '../testing/sessions';
 
 const model = buildModel(builtIn, chain);
@@ -119,8 +119,8 @@ describe('marks', () => {
       return { atUs: i, event: i, kind: i === 33 ? 'broken' : 'mode', node: 'a', text: '' };
     });
     const list = { marks, upTo: 99 };
-    expect(fewerMarks(list, 100)).toBe(list);
-    const fewer = fewerMarks(list, 10);
+    expect(limitMarks(list, 100)).toBe(list);
+    const fewer = limitMarks(list, 10);
     expect(fewer.marks.map(({ event }) => event)).toEqual([0, 10, 20, 30, 33, 40, 50, 60, 70, 80, 90]);
     expect(fewer.upTo).toBe(99);
   });

@@ -3,15 +3,15 @@
  * restarts, log messages and invariant violations. Each branch has its own list.
  */
 import type { StateChange } from '../../kernel/contract';
-import type { LifeChange, LifeEntry } from '../../kernel/lifecycle';
+import type { LifecycleChange, LifecycleEntry } from '../../kernel/lifecycle';
 import { ENTRY, type Note, type Recorder } from '../../kernel/trace';
 import type { Model } from '../../kernel/model';
 import { moveWords } from '../../scenario/wording';
 
 /** A lifecycle change, reduced to its effect on whether the node is running. */
-export type LifeTurn = 'begins' | 'ends' | 'pauses' | 'resumes';
+export type LifecycleEffect = 'begins' | 'ends' | 'pauses' | 'resumes';
 
-const TURNS: Readonly<Record<LifeChange, LifeTurn>> = {
+const LIFECYCLE_EFFECTS: Readonly<Record<LifecycleChange, LifecycleEffect>> = {
   starts: 'begins',
   restarts: 'begins',
   crashes: 'ends',
@@ -34,7 +34,7 @@ export interface Mark {
   /** For `note`: the node that it is about, when another node logged it. */
   about?: string;
   /** For `life`: the node starts, stops, pauses or resumes. */
-  life?: LifeTurn;
+  life?: LifecycleEffect;
   /** For `mode`: the transition, and the id of its state machine, which is empty for the node's own state. */
   moved?: { machine: string; change: StateChange };
   /** For `mode` and `epoch`: the term, ballot or epoch of the node from here on. */
@@ -51,7 +51,7 @@ export interface MarkList {
 /**
  * The maximum number of marks. Beyond it, every second mark of the older half is removed, except invariant violations.
  */
-const MARKS_KEPT = 2_000;
+const MAX_MARKS = 2_000;
 
 /** An empty list of marks. */
 export function createMarks(): MarkList {
@@ -70,7 +70,7 @@ export function marksBefore(list: MarkList, us: number): MarkList {
 }
 
 /** Thins the marks evenly to about `most`. Invariant violations are always kept. */
-export function fewerMarks(list: MarkList, most: number): MarkList {
+export function limitMarks(list: MarkList, most: number): MarkList {
   const { marks, upTo } = list;
   if (marks.length <= most) return list;
   const every = Math.ceil(marks.length / most);
@@ -99,7 +99,7 @@ export function collectMarks(list: MarkList, recorder: Recorder, model: Model, s
   if (recorder.written > recorder.first) {
     list.upTo = Math.max(list.upTo, recorder.events[(recorder.written - 1) % recorder.size]);
   }
-  if (list.marks.length > MARKS_KEPT) list.marks = thinMarks(list.marks);
+  if (list.marks.length > MAX_MARKS) list.marks = thinMarks(list.marks);
   return recorder.written;
 }
 
@@ -116,8 +116,8 @@ function markOf(code: number, subject: unknown, node: string, before: readonly M
     return epoch === undefined ? mark : { ...mark, epoch };
   }
   if (code === ENTRY.node) {
-    const { change, what } = subject as LifeEntry;
-    return { kind: 'life', text: what, life: TURNS[change] };
+    const { change, what } = subject as LifecycleEntry;
+    return { kind: 'life', text: what, life: LIFECYCLE_EFFECTS[change] };
   }
   if (code === ENTRY.log) {
     const { text, about, detail } = subject as Note;
@@ -132,6 +132,6 @@ function epochMark(epoch: number, node: string, before: readonly Mark[]): MarkCo
 }
 
 function thinMarks(marks: readonly Mark[]): Mark[] {
-  const half = MARKS_KEPT / 2;
+  const half = MAX_MARKS / 2;
   return marks.filter((mark, index) => index >= half || index % 2 === 0 || mark.kind === 'broken');
 }

@@ -19,7 +19,7 @@ import { checkpointAtEvent, checkpointAtTime, type Checkpoint } from './checkpoi
 import type { Mark } from './marks';
 
 /** The parts of a session that are needed to read its past. */
-export interface Traced {
+export interface TraceSource {
   readonly model: Model;
   readonly sim: Simulation;
   readonly recorder: Recorder | null;
@@ -30,17 +30,17 @@ export interface Traced {
 }
 
 /** The maximum number of events in one replay, and in all replays of one `PastTrace` together. */
-const WINDOW_EVENTS = 100_000;
-const QUESTION_EVENTS = 400_000;
+const MAX_REPLAY_EVENTS = 100_000;
+const MAX_QUERY_EVENTS = 400_000;
 /** Number of events between two reads of the recorder during a replay. */
 const SLICE_EVENTS = 2_000;
 /** The maximum number of entries that one slice of a replay may write. */
 const SLICE_ENTRIES = 65_536;
 /** A replay's buffer has room for this many entries per event. */
-const ENTRIES_AN_EVENT = 4;
+const ENTRIES_PER_EVENT = 4;
 
 /** A range of events whose entries are all in the recorder. */
-interface Stretch {
+interface TraceSegment {
   recorder: Recorder;
   from: number;
   to: number;
@@ -48,7 +48,7 @@ interface Stretch {
 
 /** A separate run that begins at a checkpoint of a session. */
 export function replayFrom(
-  traced: Traced,
+  traced: TraceSource,
   checkpoint: Pick<Checkpoint, 'events' | 'world'>,
   recorder: Recorder,
 ): Simulation {
@@ -64,39 +64,39 @@ export function replayFrom(
 }
 
 /** Number of the first event whose entries are all in the ring. */
-function fullFrom(recorder: Recorder): number {
+function firstCompleteEvent(recorder: Recorder): number {
   const first = recorder.events[recorder.first % recorder.size];
   return recorder.first === 0 ? first : first + 1;
 }
 
 /** Reads a session's trace for one query, with a limited budget of replayed events. Replayed ranges are cached. */
 export class PastTrace {
-  readonly traced: Traced;
-  private readonly stretches: Stretch[] = [];
-  private left = QUESTION_EVENTS;
+  readonly traced: TraceSource;
+  private readonly segments: TraceSegment[] = [];
+  private eventsLeft = MAX_QUERY_EVENTS;
 
-  constructor(traced: Traced) {
+  constructor(traced: TraceSource) {
     this.traced = traced;
     const { recorder } = traced;
     if (recorder === null || entryCount(recorder) === 0) return;
     const to = recorder.events[(recorder.written - 1) % recorder.size];
-    this.stretches.push({ recorder, from: fullFrom(recorder), to });
+    this.segments.push({ recorder, from: firstCompleteEvent(recorder), to });
   }
 
   /** All entries of an event, in order; null when the event is too old for a replay. */
   entriesOf(event: number): TraceEntry[] | null {
-    const stretch = this.stretchOf(event, event);
-    if (stretch === null) return null;
+    const segment = this.segmentCovering(event, event);
+    if (segment === null) return null;
     const found: TraceEntry[] = [];
-    visitEntries(stretch.recorder, event, event, (entry) => found.push(entry));
+    visitEntries(segment.recorder, event, event, (entry) => found.push(entry));
     return found;
   }
 
   /** Visits the entries of events `from` to `to`, in order. @returns false when they are too old for a replay */
-  visit(from: number, to: number, look: (entry: TraceEntry) => void): boolean {
-    const stretch = this.stretchOf(from, to);
-    if (stretch === null) return false;
-    visitEntries(stretch.recorder, from, to, look);
+  visit(from: number, to: number, visit: (entry: TraceEntry) => void): boolean {
+    const segment = this.segmentCovering(from, to);
+    if (segment === null) return false;
+    visitEntries(segment.recorder, from, to, visit);
     return true;
   }
 
@@ -104,46 +104,46 @@ export class PastTrace {
    * The entry with which an input took effect. Null when it is too old for a replay, or the input never took effect.
    */
   entryOfInput(input: Input): TraceEntry | null {
-    const isIt = (entry: TraceEntry): boolean => {
+    const matches = (entry: TraceEntry): boolean => {
       if (entry.kind !== 'input') return false;
       const edge = entry.subject as { input: Input; ends: boolean };
       return edge.input.id === input.id && !edge.ends;
     };
-    for (const { recorder, from, to } of this.stretches) {
+    for (const { recorder, from, to } of this.segments) {
       if (recorder.times[recorder.first % recorder.size] > input.atUs) continue;
-      const found = findEntry(recorder, from, to, isIt);
+      const found = findEntry(recorder, from, to, matches);
       if (found !== null) return found;
     }
     const checkpoint = checkpointAtTime(this.traced.kept, input.atUs - 1);
-    const stretch = this.replay(checkpoint, WINDOW_EVENTS, (sim) => sim.nextUs() > input.atUs);
-    return stretch === null ? null : findEntry(stretch.recorder, stretch.from, stretch.to, isIt);
+    const segment = this.replay(checkpoint, MAX_REPLAY_EVENTS, (sim) => sim.nextUs() > input.atUs);
+    return segment === null ? null : findEntry(segment.recorder, segment.from, segment.to, matches);
   }
 
-  private stretchOf(from: number, to: number): Stretch | null {
-    const held = this.stretches.find((one) => one.from <= from && one.to >= to);
+  private segmentCovering(from: number, to: number): TraceSegment | null {
+    const held = this.segments.find((one) => one.from <= from && one.to >= to);
     if (held) return held;
     const checkpoint = checkpointAtEvent(this.traced.kept, from - 1);
     const events = to - checkpoint.events;
-    if (events > WINDOW_EVENTS) return null;
-    const stretch = this.replay(checkpoint, events, (sim) => sim.world.events >= to);
-    return stretch !== null && stretch.from <= from && stretch.to >= to ? stretch : null;
+    if (events > MAX_REPLAY_EVENTS) return null;
+    const segment = this.replay(checkpoint, events, (sim) => sim.world.events >= to);
+    return segment !== null && segment.from <= from && segment.to >= to ? segment : null;
   }
 
   /** Replays from a checkpoint until a condition is true; null when that needs too many events. */
   private replay(
     checkpoint: Checkpoint,
     events: number,
-    isThere: (sim: Simulation) => boolean,
-  ): Stretch | null {
-    const recorder = createRecorder(1_024 + ENTRIES_AN_EVENT * events);
+    isDone: (sim: Simulation) => boolean,
+  ): TraceSegment | null {
+    const recorder = createRecorder(1_024 + ENTRIES_PER_EVENT * events);
     const sim = replayFrom(this.traced, checkpoint, recorder);
-    while (!isThere(sim)) {
-      if (this.left-- <= 0 || !sim.step()) return null;
+    while (!isDone(sim)) {
+      if (this.eventsLeft-- <= 0 || !sim.step()) return null;
     }
     if (entryCount(recorder) === 0) return null;
-    const stretch = { recorder, from: fullFrom(recorder), to: sim.world.events };
-    this.stretches.push(stretch);
-    return stretch;
+    const segment = { recorder, from: firstCompleteEvent(recorder), to: sim.world.events };
+    this.segments.push(segment);
+    return segment;
   }
 }
 
@@ -159,11 +159,16 @@ export function entryInRing(recorder: Recorder, at: number): TraceEntry {
   };
 }
 
-function visitEntries(recorder: Recorder, from: number, to: number, look: (entry: TraceEntry) => void): void {
+function visitEntries(
+  recorder: Recorder,
+  from: number,
+  to: number,
+  visit: (entry: TraceEntry) => void,
+): void {
   const count = entryCount(recorder);
   for (let i = firstEntryOf(recorder, from); i < count; i++) {
     if (recorder.events[(recorder.first + i) % recorder.size] > to) return;
-    look(entryAt(recorder, i));
+    visit(entryAt(recorder, i));
   }
 }
 
@@ -171,11 +176,11 @@ function findEntry(
   recorder: Recorder,
   from: number,
   to: number,
-  isIt: (entry: TraceEntry) => boolean,
+  matches: (entry: TraceEntry) => boolean,
 ): TraceEntry | null {
   let found: TraceEntry | null = null;
   visitEntries(recorder, from, to, (entry) => {
-    if (found === null && isIt(entry)) found = entry;
+    if (found === null && matches(entry)) found = entry;
   });
   return found;
 }
@@ -186,27 +191,27 @@ function findEntry(
  * @param shouldStop called between slices; the replay stops when it returns true
  * @returns whether the end was reached
  */
-export function replayTime(
-  traced: Traced,
+export function replayTimeRange(
+  traced: TraceSource,
   fromUs: number,
   toUs: number,
   maxEvents: number,
-  look: (recorder: Recorder, at: number) => void,
-  isEnough = (): boolean => false,
+  visit: (recorder: Recorder, at: number) => void,
+  shouldStop = (): boolean => false,
 ): boolean {
   const recorder = createRecorder(SLICE_ENTRIES);
   const sim = replayFrom(traced, checkpointAtTime(traced.kept, fromUs - 1), recorder);
   let seen = 0;
-  const show = (): void => {
+  const visitNewEntries = (): void => {
     for (let i = Math.max(seen, recorder.first); i < recorder.written; i++) {
       const at = i % recorder.size;
-      if (recorder.times[at] >= fromUs) look(recorder, at);
+      if (recorder.times[at] >= fromUs) visit(recorder, at);
     }
     seen = recorder.written;
   };
-  for (let left = maxEvents; left > 0 && !isEnough(); left -= SLICE_EVENTS) {
+  for (let left = maxEvents; left > 0 && !shouldStop(); left -= SLICE_EVENTS) {
     const handled = sim.advance(toUs, Math.min(SLICE_EVENTS, left));
-    show();
+    visitNewEntries();
     if (handled < Math.min(SLICE_EVENTS, left)) return true;
   }
   return sim.nextUs() > toUs;

@@ -9,22 +9,22 @@ interface Refusal {
 
 /** A replay rejects the same inputs again, so each is reported only once. */
 export class Refusals {
-  private untold: Refusal[] = [];
-  private readonly told = new Set<string>();
+  private unreported: Refusal[] = [];
+  private readonly seenIds = new Set<string>();
 
   note(input: Input, sentence: string): void {
-    if (this.told.has(input.id)) return;
-    this.told.add(input.id);
-    this.untold.push({ input, sentence });
+    if (this.seenIds.has(input.id)) return;
+    this.seenIds.add(input.id);
+    this.unreported.push({ input, sentence });
   }
 
   /** Returns and clears the rejections since the last call. */
   take(): Refusal[] {
-    return this.untold.splice(0);
+    return this.unreported.splice(0);
   }
 
   /** Called when an input has been edited, so that a new rejection of it is reported. */
   forget(id: string): void {
-    this.told.delete(id);
+    this.seenIds.delete(id);
   }
 }

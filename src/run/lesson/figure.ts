@@ -1,26 +1,26 @@
 /** Measures the figure of a lesson step: the one number, such as failed requests, by which its claim is checked. */
 import type { Figure } from '../../scenario/lesson';
-import { isSampled, measure } from '../metrics/measure';
-import { metricsOf } from '../metrics/metrics-of';
+import { isHistogram, measure } from '../metrics/measure';
+import { requireMetrics } from '../metrics/metrics-of';
 import type { Session } from '../session';
 
 /** The current sum of the gauges that match a pattern. */
-export function gaugeOf(session: Session, pattern: string): number {
-  return measure(session, 'last', metricsOf(session.model, pattern));
+export function sumOfGauges(session: Session, pattern: string): number {
+  return measure(session, 'last', requireMetrics(session.model, pattern));
 }
 
 /**
  * Starts measuring a figure at the playhead.
  * @returns a function that gives its value so far. The `max` of a gauge is sampled at each call, so call it regularly
  */
-export function beginFigure(session: Session, { stat, metric }: Omit<Figure, 'says'>): () => number {
+export function startMeasuringFigure(session: Session, { stat, metric }: Omit<Figure, 'says'>): () => number {
   const { model, sim, playheadUs: fromUs } = session;
   if (stat === 'broken') {
     const index = model.invariants.findIndex(({ id }) => id === metric);
     return () => Number(sim.world.invariants[index].brokenAtUs >= fromUs);
   }
-  const names = metricsOf(model, metric);
-  if (stat === 'max' && !isSampled(session, names)) {
+  const names = requireMetrics(model, metric);
+  if (stat === 'max' && !isHistogram(session, names)) {
     let most = -Infinity;
     return () => (most = Math.max(most, measure(session, 'last', names)));
   }

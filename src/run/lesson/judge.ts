@@ -7,8 +7,8 @@ import { lessonStepsOf, type LessonStep, type Lesson, type Play } from '../../sc
 import type { Catalogue } from '../../scenario/catalogue';
 import type { Lab } from '../../scenario/types';
 import type { Session } from '../session';
-import { beginFigure } from './figure';
-import { play, type Played, type Press } from './play';
+import { startMeasuringFigure } from './figure';
+import { playLessonRun, type LessonRunResult, type LessonStepStart } from './play';
 
 export interface LessonStepVerdict extends Pick<LessonStep, 'id' | 'button'> {
   held: boolean;
@@ -19,28 +19,36 @@ export interface LessonStepVerdict extends Pick<LessonStep, 'id' | 'button'> {
  * A fault's impact must be at least this factor times the baseline, and by default at least this large. A fix must
  * reduce the impact by this factor.
  */
-const CLEARLY = 3;
+const MIN_IMPACT_FACTOR = 3;
 /** A trade-off must raise its figure by at least this factor over the run without the fix. */
-const DEARER = 1.2;
+const MIN_TRADE_OFF_FACTOR = 1.2;
 
-type Result = Pick<Played, 'value' | 'broken'>;
+type Result = Pick<LessonRunResult, 'value' | 'broken'>;
 
 /** Whether no safety invariant was violated. Liveness invariants are expected to fail while a protocol is stalled. */
 function isSafe({ broken }: Result): boolean {
   return broken.every((id) => id.endsWith('-in-time'));
 }
 
-type Claim = (now: Result, before: Result, least: number) => boolean;
+type Claim = (now: Result, before: Result, minImpact: number) => boolean;
 
 /** For each claim: its check, and the labels of the two runs in the verdict. */
 const CLAIMS: Readonly<Record<LessonStep['claim'], readonly [holds: Claim, before: string, now: string]>> = {
   harms: [
-    (now, baseline, least) => now.value >= Math.max(least, CLEARLY * baseline.value),
+    (now, baseline, minImpact) => now.value >= Math.max(minImpact, MIN_IMPACT_FACTOR * baseline.value),
     'when calm',
     'now',
   ],
-  cures: [(now, before) => before.value > 0 && CLEARLY * now.value <= before.value, 'before', 'now'],
-  costs: [(now, before) => now.value > 0 && now.value >= DEARER * before.value, 'before', 'now'],
+  cures: [
+    (now, before) => before.value > 0 && MIN_IMPACT_FACTOR * now.value <= before.value,
+    'before',
+    'now',
+  ],
+  costs: [
+    (now, before) => now.value > 0 && now.value >= MIN_TRADE_OFF_FACTOR * before.value,
+    'before',
+    'now',
+  ],
   remains: [(now) => now.value > 0, 'without the cure', 'with it'],
   goesOn: [(now) => now.value > 0 && isSafe(now), 'when calm', 'now'],
   stops: [(now) => now.value === 0 && isSafe(now), 'before', 'now'],
@@ -52,21 +60,32 @@ const CLAIMS: Readonly<Record<LessonStep['claim'], readonly [holds: Claim, befor
 };
 
 /** Whether the figures of the two runs support the lesson step's claim. */
-export function bearsOut(lesson: Lesson, { claim }: LessonStep, now: Result, before: Result): boolean {
-  return CLAIMS[claim][0](now, before, ('impact' in lesson ? lesson.impact.atLeast : undefined) ?? CLEARLY);
+export function supportsClaim(lesson: Lesson, { claim }: LessonStep, now: Result, before: Result): boolean {
+  return CLAIMS[claim][0](
+    now,
+    before,
+    ('impact' in lesson ? lesson.impact.atLeast : undefined) ?? MIN_IMPACT_FACTOR,
+  );
 }
 
-type Watched = Played & { at: (sec: number) => Played };
+type RecordedRun = LessonRunResult & { at: (sec: number) => LessonRunResult };
 
 /** Plays a run and records its figure over time. `at` takes seconds since the step began. */
-function watched(catalogue: Catalogue, lab: Lab, one: Play, press: Press, like?: Played): Watched {
+function playAndRecord(
+  catalogue: Catalogue,
+  lab: Lab,
+  one: Play,
+  press: LessonStepStart,
+  like?: LessonRunResult,
+): RecordedRun {
   const values = new Map<number, number>();
   let read = (): number => NaN;
   const watch = (session: Session, us: number | null): void => {
-    if (us === Math.round((one.figure.fromSec ?? 0) * US_PER_S)) read = beginFigure(session, one.figure);
+    if (us === Math.round((one.figure.fromSec ?? 0) * US_PER_S))
+      read = startMeasuringFigure(session, one.figure);
     if (us !== null) values.set(us, read());
   };
-  const run = play(catalogue, lab, one, press, { like, watch });
+  const run = playLessonRun(catalogue, lab, one, press, { like, watch });
   return { ...run, at: (sec) => ({ ...run, value: values.get(Math.round(sec * US_PER_S)) ?? run.value }) };
 }
 
@@ -74,12 +93,12 @@ export function judgeLesson(
   catalogue: Catalogue,
   lab: Lab,
   lesson: Lesson,
-  press: Press,
+  press: LessonStepStart,
 ): LessonStepVerdict[] {
-  const known = new Map<Play, Watched>();
-  const played = (one: Play): Watched => {
-    const run = known.get(one) ?? watched(catalogue, lab, one, press, one.like && played(one.like));
-    known.set(one, run);
+  const cache = new Map<Play, RecordedRun>();
+  const played = (one: Play): RecordedRun => {
+    const run = cache.get(one) ?? playAndRecord(catalogue, lab, one, press, one.like && played(one.like));
+    cache.set(one, run);
     return run;
   };
   return lessonStepsOf(lesson).map((lessonStep) => {
@@ -92,19 +111,19 @@ export function judgeLesson(
       ),
     ];
     const atSec = lessonStep.words?.atSec;
-    if (atSec !== undefined && !bearsOut(lesson, lessonStep, now.at(atSec), before.at(atSec)))
+    if (atSec !== undefined && !supportsClaim(lesson, lessonStep, now.at(atSec), before.at(atSec)))
       flaws.push(`The claim does not hold after ${atSec} s, when it is told.`);
-    const held = bearsOut(lesson, lessonStep, now, before) && flaws.length === 0;
+    const held = supportsClaim(lesson, lessonStep, now, before) && flaws.length === 0;
     return {
       id: lessonStep.id,
       button: lessonStep.button,
       held,
-      says: [compared(lessonStep, now, before), ...new Set(flaws)].join(' '),
+      says: [describeComparison(lessonStep, now, before), ...new Set(flaws)].join(' '),
     };
   });
 }
 
-function compared(lessonStep: LessonStep, now: Played, before: Played): string {
+function describeComparison(lessonStep: LessonStep, now: LessonRunResult, before: LessonRunResult): string {
   const [, then, later] = CLAIMS[lessonStep.claim];
   const [was, is] = [before, now].map(({ value }) =>
     String(value >= 10 ? Math.round(value) : Number(value.toPrecision(2))),

@@ -12,15 +12,15 @@ import type { Lab } from '../../scenario/types';
 import { checkpointAtTime } from '../history/checkpoints';
 import { createLog, EditProblem } from '../history/log';
 import { Session } from '../session';
-import { beginFigure, gaugeOf } from './figure';
+import { startMeasuringFigure, sumOfGauges } from './figure';
 
 /** The seed of a run, and the simulated time at which the user starts the lesson step. */
-export interface Press {
+export interface LessonStepStart {
   seed: number;
   atSec: number;
 }
 
-export interface Played {
+export interface LessonRunResult {
   value: number;
   /** The time at which the faults began, and their inputs with roles such as `$leader` resolved to node ids. */
   atUs: number;
@@ -35,86 +35,86 @@ export interface Played {
 }
 
 /** Optional settings for `playLessonRun`. */
-export interface Watched {
+export interface PlayOptions {
   /** An earlier run whose start time and resolved inputs are reused, for a play that has `like`. */
-  like?: Played;
+  like?: LessonRunResult;
   /** A session with the same start, whose checkpoints save computing the run up to the press. */
   from?: Session;
   /** Called regularly during the run, with the time since the step began, or null before that. */
   watch?: (session: Session, us: number | null) => void;
 }
 
-const WAITS_US = 3 * US_PER_S;
-const WAITS_FOR_LEADER_US = 10 * US_PER_S;
-export const LOOK_EVERY_US = 100 * US_PER_MS;
+const GAUGE_TIMEOUT_US = 3 * US_PER_S;
+const LEADER_TIMEOUT_US = 10 * US_PER_S;
+export const SAMPLE_INTERVAL_US = 100 * US_PER_MS;
 
-export function play(
+export function playLessonRun(
   catalogue: Catalogue,
   lab: Pick<Lab, 'scenario' | 'invariants'>,
   { knobs, turned = {}, when, figure, ...own }: Play,
-  press: Press,
-  { like, from, watch }: Watched = {},
-): Played {
+  press: LessonStepStart,
+  { like, from, watch }: PlayOptions = {},
+): LessonRunResult {
   const { scenario, invariants } = lab;
   const spec = { scenario, knobs, seed: press.seed, invariants, log: createLog() };
   const session = new Session(catalogue, spec, { clockMs: () => 0, recorded: false });
   const pressUs = like?.atUs ?? Math.round(press.atSec * US_PER_S);
-  if (from) takePast(session, from, pressUs);
+  if (from) fastForwardFrom(session, from, pressUs);
   while (!session.advance(Math.min(pressUs, session.playheadUs + US_PER_S)) || session.playheadUs < pressUs)
     watch?.(session, null);
   if (!like && own.inputs.some((text) => text.includes('$'))) waitForLeader(session);
   for (const [target, value] of Object.entries(turned)) session.act({ action: 'set', target, args: [value] });
-  if (when && !like) waitFor(session, when);
-  const [atUs, brokenBefore] = [session.playheadUs, brokenIn(session)];
-  const inputs = like?.inputs ?? own.inputs.map((text) => withRoles(session, text));
+  if (when && !like) waitForGauge(session, when);
+  const [atUs, brokenBefore] = [session.playheadUs, violatedInvariants(session)];
+  const inputs = like?.inputs ?? own.inputs.map((text) => resolveRoles(session, text));
   const due = experimentSetup(lab, { inputs }, false).inputs;
   const [fromUs, toUs] = [figure.fromSec ?? 0, figure.toSec ?? WATCHED_SEC * scenario.pace].map((sec) =>
     Math.round(sec * US_PER_S),
   );
   let [read, value] = [(): number => NaN, NaN];
-  for (let us = 0; us <= toUs; us += LOOK_EVERY_US) {
+  for (let us = 0; us <= toUs; us += SAMPLE_INTERVAL_US) {
     session.advance(atUs + us);
-    if (us === fromUs) read = beginFigure(session, figure);
+    if (us === fromUs) read = startMeasuringFigure(session, figure);
     if (figure.stat === 'max' || us === toUs) value = read();
     watch?.(session, us);
-    for (const input of due) if (input.atUs === us) give(session, input);
+    for (const input of due) if (input.atUs === us) injectInput(session, input);
   }
   const refusals = session.refusals.take().map(({ sentence }) => sentence);
-  return { value, atUs, inputs, brokenBefore, broken: brokenIn(session), refusals, session };
+  return { value, atUs, inputs, brokenBefore, broken: violatedInvariants(session), refusals, session };
 }
 
 /** Fast-forwards to another session's last checkpoint before both `us` and that session's first input. */
-function takePast(session: Session, { model, kept, branch }: Session, us: number): void {
+function fastForwardFrom(session: Session, { model, kept, branch }: Session, us: number): void {
   // Inputs can add links to a model.
   if (model.links.length !== session.model.links.length) return;
   const { world, nowUs } = checkpointAtTime(kept, Math.min(us, ...branch.inputs.map(({ atUs }) => atUs - 1)));
   session.sim.restore(copyWorld(world));
   session.advance(nowUs);
   // The charts replay up to the press from the last checkpoint, so take one here.
-  session.remember();
+  session.saveCheckpoint();
 }
 
 function waitForLeader(session: Session): void {
-  const lastUs = session.playheadUs + WAITS_FOR_LEADER_US;
+  const lastUs = session.playheadUs + LEADER_TIMEOUT_US;
   while (!leaderOf(session) && session.playheadUs < lastUs)
-    session.advance(session.playheadUs + LOOK_EVERY_US);
+    session.advance(session.playheadUs + SAMPLE_INTERVAL_US);
 }
 
 function leaderOf({ sim }: Session): SimNode | undefined {
   return sim.world.nodes.find((node) => node.up && node.mode === sim.kindOf(node).narration?.leads?.mode);
 }
 
-function waitFor(session: Session, { gauge, above }: NonNullable<Play['when']>): void {
-  const lastUs = session.playheadUs + WAITS_US;
-  while (gaugeOf(session, gauge) <= above && session.playheadUs < lastUs)
+function waitForGauge(session: Session, { gauge, above }: NonNullable<Play['when']>): void {
+  const lastUs = session.playheadUs + GAUGE_TIMEOUT_US;
+  while (sumOfGauges(session, gauge) <= above && session.playheadUs < lastUs)
     session.advance(session.playheadUs + US_PER_MS);
 }
 
-function give(session: Session, { action, target, args, atUs, untilUs }: Input): void {
+function injectInput(session: Session, { action, target, args, atUs, untilUs }: Input): void {
   session.act({ action, target, args, lastsUs: untilUs === null ? undefined : untilUs - atUs });
 }
 
-function brokenIn({ model, sim }: Session): string[] {
+function violatedInvariants({ model, sim }: Session): string[] {
   return model.invariants.flatMap(({ id }, index) =>
     sim.world.invariants[index].brokenAtUs < 0 ? [] : [id],
   );
@@ -124,7 +124,7 @@ function brokenIn({ model, sim }: Session): string[] {
  * Replaces `$leader` with the leader's id, and `$1`, `$2`, … with the other running members of its group.
  * @throws EditProblem when the input names a role and there is no leader
  */
-function withRoles(session: Session, text: string): string {
+function resolveRoles(session: Session, text: string): string {
   const { model, sim } = session;
   if (!text.includes('$')) return text;
   const running = sim.world.nodes.filter(({ up }) => up);

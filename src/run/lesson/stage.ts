@@ -14,20 +14,20 @@ import {
 } from '../../scenario/lesson';
 import type { KnobValues } from '../../scenario/build';
 import type { Session } from '../session';
-import { done } from '../narration/action-words';
+import { describeInput } from '../narration/action-words';
 import { textOf } from '../narration/parts';
-import { beginFigure } from './figure';
-import { bearsOut } from './judge';
-import { LOOK_EVERY_US, play, type Played, type Press } from './play';
+import { startMeasuringFigure } from './figure';
+import { supportsClaim } from './judge';
+import { SAMPLE_INTERVAL_US, playLessonRun, type LessonRunResult, type LessonStepStart } from './play';
 
-export interface LessonStepAsk {
+export interface LessonStepRequest {
   lesson: Lesson;
   index: number;
-  press: Press;
+  press: LessonStepStart;
 }
 
 /** One run of a lesson step. */
-export interface Track {
+export interface LessonRunSeries {
   knobs: KnobValues;
   inputs: readonly Input[];
   /** The time at which the faults begin. */
@@ -38,9 +38,9 @@ export interface Track {
   numbers: Readonly<Record<string, readonly number[]>>;
 }
 
-export interface StagedLessonStep extends Omit<LessonStepAsk, 'lesson'> {
-  now: Track;
-  before: Track;
+export interface StagedLessonStep extends Omit<LessonStepRequest, 'lesson'> {
+  now: LessonRunSeries;
+  before: LessonRunSeries;
   everyUs: number;
   /** The times at which the outcome is narrated, and at which the measurement window ends. */
   toldUs: number;
@@ -53,45 +53,46 @@ export interface StagedLessonStep extends Omit<LessonStepAsk, 'lesson'> {
   roles: Readonly<Record<string, string>>;
 }
 
-type Traced = Played & Pick<Track, 'numbers'>;
+type SampledRun = LessonRunResult & Pick<LessonRunSeries, 'numbers'>;
 
 /** An LRU cache of runs: the faulty run of one lesson step is the comparison run of the next. */
-const known = new Map<string, Traced>();
-const KEPT = 4;
+const runCache = new Map<string, SampledRun>();
+const CACHED_RUNS = 4;
 
 /**
  * Returns a function that plays either run of a lesson step, or takes it from the cache.
  * @param shown the session on screen, which supplies the scenario
  * @param heartbeat called regularly during a run
  */
-export function runsOf(
+export function createStepRunner(
   shown: Session,
-  { lesson, index, press }: LessonStepAsk,
-  alive: () => void,
-): (which: 'now' | 'before') => Traced {
+  { lesson, index, press }: LessonStepRequest,
+  heartbeat: () => void,
+): (which: 'now' | 'before') => SampledRun {
   const lessonStep = lessonStepsOf(lesson)[index];
-  const traced = (one: Play, id: LessonStep['id']): Traced => {
+  const cachedRun = (one: Play, id: LessonStep['id']): SampledRun => {
     const total = countedOf(lesson, id, one.figure) ?? one.figure;
     const figures = { ...lesson.figures, figure: one.figure, total };
     const key = JSON.stringify([shown.spec.scenario, one, press, figures]);
     const run =
-      known.get(key) ?? trace(shown, one, press, figures, one.like && traced(one.like, 'break'), alive);
-    known.delete(key);
-    known.set(key, run);
-    for (const old of [...known.keys()].slice(0, -KEPT)) known.delete(old);
+      runCache.get(key) ??
+      playAndSample(shown, one, press, figures, one.like && cachedRun(one.like, 'break'), heartbeat);
+    runCache.delete(key);
+    runCache.set(key, run);
+    for (const old of [...runCache.keys()].slice(0, -CACHED_RUNS)) runCache.delete(old);
     return run;
   };
-  return (which) => traced(lessonStep[which], lessonStep.id);
+  return (which) => cachedRun(lessonStep[which], lessonStep.id);
 }
 
-function trace(
+function playAndSample(
   shown: Session,
   one: Play,
-  press: Press,
+  press: LessonStepStart,
   figures: Readonly<Record<string, Figure>>,
-  like: Played | undefined,
-  alive: () => void,
-): Traced {
+  like: LessonRunResult | undefined,
+  heartbeat: () => void,
+): SampledRun {
   const readers = Object.entries(figures).map(([name, figure]) => ({
     name,
     figure,
@@ -99,53 +100,64 @@ function trace(
     values: [] as number[],
   }));
   const watch = (session: Session, us: number | null): void => {
-    alive();
+    heartbeat();
     if (us === null) return;
     for (const reader of readers) {
       const { fromSec = 0, toSec = Infinity } = reader.figure;
-      if (us === Math.round(fromSec * US_PER_S)) reader.read = beginFigure(session, reader.figure);
+      if (us === Math.round(fromSec * US_PER_S)) reader.read = startMeasuringFigure(session, reader.figure);
       reader.values.push(us > Math.round(toSec * US_PER_S) ? (reader.values.at(-1) ?? NaN) : reader.read());
     }
   };
   const { spec } = shown;
   const isSame = spec.seed === press.seed && JSON.stringify(spec.knobs) === JSON.stringify(one.knobs);
-  const played = play(shown.catalogue, spec, one, press, { like, watch, from: isSame ? shown : undefined });
+  const played = playLessonRun(shown.catalogue, spec, one, press, {
+    like,
+    watch,
+    from: isSame ? shown : undefined,
+  });
   return { ...played, numbers: Object.fromEntries(readers.map(({ name, values }) => [name, values])) };
 }
 
-export function stageLessonStep(shown: Session, ask: LessonStepAsk, alive: () => void): StagedLessonStep {
-  const { lesson, index, press } = ask;
+export function stageLessonStep(
+  shown: Session,
+  request: LessonStepRequest,
+  heartbeat: () => void,
+): StagedLessonStep {
+  const { lesson, index, press } = request;
   const lessonStep = lessonStepsOf(lesson)[index];
-  const [now, before] = (['now', 'before'] as const).map(runsOf(shown, ask, alive));
+  const [now, before] = (['now', 'before'] as const).map(createStepRunner(shown, request, heartbeat));
   const last = now.numbers.figure.length - 1;
-  const told = Math.min(last, Math.round(((lessonStep.words?.atSec ?? Infinity) * US_PER_S) / LOOK_EVERY_US));
-  const then = (run: Traced): Traced => ({ ...run, value: run.numbers.figure[told] });
+  const outcomeIndex = Math.min(
+    last,
+    Math.round(((lessonStep.words?.atSec ?? Infinity) * US_PER_S) / SAMPLE_INTERVAL_US),
+  );
+  const atOutcome = (run: SampledRun): SampledRun => ({ ...run, value: run.numbers.figure[outcomeIndex] });
   const { model, branch } = now.session;
   return {
     index,
     press,
-    now: trackOf(now),
-    before: trackOf(before),
-    everyUs: LOOK_EVERY_US,
-    toldUs: now.atUs + told * LOOK_EVERY_US,
-    endUs: now.atUs + last * LOOK_EVERY_US,
+    now: seriesOf(now),
+    before: seriesOf(before),
+    everyUs: SAMPLE_INTERVAL_US,
+    toldUs: now.atUs + outcomeIndex * SAMPLE_INTERVAL_US,
+    endUs: now.atUs + last * SAMPLE_INTERVAL_US,
     held:
-      bearsOut(lesson, lessonStep, now, before) &&
-      bearsOut(lesson, lessonStep, then(now), then(before)) &&
+      supportsClaim(lesson, lessonStep, now, before) &&
+      supportsClaim(lesson, lessonStep, atOutcome(now), atOutcome(before)) &&
       now.refusals.length + before.refusals.length === 0,
     trouble:
       branch.inputs.length === 1 && branch.inputs[0].action !== 'set'
-        ? textOf(done(model, branch.inputs[0]))
+        ? textOf(describeInput(model, branch.inputs[0]))
         : '',
-    roles: rolesIn(lessonStep.now.inputs, now.inputs),
+    roles: resolvedRoles(lessonStep.now.inputs, now.inputs),
   };
 }
 
-function trackOf({ session, atUs, numbers }: Traced): Track {
+function seriesOf({ session, atUs, numbers }: SampledRun): LessonRunSeries {
   return { knobs: session.spec.knobs, inputs: session.branch.inputs, atUs, numbers };
 }
 
-function rolesIn(written: readonly string[], given: readonly string[]): Record<string, string> {
+function resolvedRoles(written: readonly string[], given: readonly string[]): Record<string, string> {
   const [roles, names] = [written, given].map((texts) => texts.join(' ').split(/<?->|[ ,.]/));
   return Object.fromEntries(roles.flatMap((role, i) => (role.startsWith('$') ? [[role, names[i]]] : [])));
 }

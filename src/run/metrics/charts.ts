@@ -1,13 +1,13 @@
 /** Computes the lines of a lab's own charts from the metrics of a run. */
 import { addClosed, addHistogram, createHistogram, meanOf, quantile } from '../../kernel/histogram';
-import type { FastWindow, MetricPlace, Metrics } from '../../kernel/metrics';
+import type { FastWindow, RegisteredMetric, Metrics } from '../../kernel/metrics';
 import type { Model } from '../../kernel/model';
 import { firstWindowAfter } from '../../kernel/first-window';
 import { meanOver, windowsBetween } from '../../kernel/readings';
 import { sparse, valueAt, type Sparse } from '../../kernel/sparse';
 import { US_PER_S } from '../../kernel/time';
 import { isLevel, type ChartSeries, type ChartSpec, type Level } from '../../scenario/types';
-import { DERIVED, metricsOf, placeOf } from './metrics-of';
+import { DERIVED_METRICS, requireMetrics, metricPlace } from './metrics-of';
 
 /** Length of the trailing window for percentiles, means of samples and ratios. */
 function trailingUs({ overSec = 5 }: ChartSeries): number {
@@ -42,7 +42,7 @@ export function chartData(
     return names.map(({ label, metrics: parts, id }) => {
       const colour = series.colour ?? '';
       if (placeOfFirst(model, parts)?.type === 'histogram')
-        return sampleLine(model, metrics, label, colour, parts, series, fromUs, toUs);
+        return histogramLine(model, metrics, label, colour, parts, series, fromUs, toUs);
       return windowLine(model, metrics, { label, colour, parts, id, series }, fromUs, toUs, stepUs);
     });
   });
@@ -50,11 +50,11 @@ export function chartData(
 }
 
 /** Where the first of these metrics is stored; undefined for a derived metric, which is not stored. */
-function placeOfFirst(model: Model, parts: readonly string[]): MetricPlace | undefined {
+function placeOfFirst(model: Model, parts: readonly string[]): RegisteredMetric | undefined {
   return model.catalog.places.get(parts[0]);
 }
 
-interface Line {
+interface LineSpec {
   label: string;
   colour: string;
   parts: readonly string[];
@@ -82,11 +82,11 @@ function countersOf(model: Model, names: readonly string[]): { plus: number[]; m
   const plus: number[] = [];
   const minus: number[] = [];
   for (const name of names) {
-    if (Object.hasOwn(DERIVED, name)) {
-      plus.push(...DERIVED[name].plus.map((part) => placeOf(model, part).index));
-      minus.push(...DERIVED[name].minus.map((part) => placeOf(model, part).index));
-    } else if (/[*{]/.test(name)) plus.push(...countersOf(model, metricsOf(model, name)).plus);
-    else plus.push(placeOf(model, name).index);
+    if (Object.hasOwn(DERIVED_METRICS, name)) {
+      plus.push(...DERIVED_METRICS[name].plus.map((part) => metricPlace(model, part).index));
+      minus.push(...DERIVED_METRICS[name].minus.map((part) => metricPlace(model, part).index));
+    } else if (/[*{]/.test(name)) plus.push(...countersOf(model, requireMetrics(model, name)).plus);
+    else plus.push(metricPlace(model, name).index);
   }
   return { plus, minus };
 }
@@ -107,22 +107,22 @@ function endsStep(windows: readonly FastWindow[], i: number, stepUs: number): bo
 function windowLine(
   model: Model,
   metrics: Metrics,
-  line: Line,
+  line: LineSpec,
   fromUs: number,
   toUs: number,
   stepUs: number,
 ): ChartLine {
   // A ratio is noisy at low request rates, so each of its points covers a longer trailing window.
-  const backUs = line.series.stat === 'ratio' ? trailingUs(line.series) : 0;
-  const windows = windowsBetween(metrics, fromUs - backUs, toUs, toUs);
-  const value = valueOf(model, line);
+  const lookbackUs = line.series.stat === 'ratio' ? trailingUs(line.series) : 0;
+  const windows = windowsBetween(metrics, fromUs - lookbackUs, toUs, toUs);
+  const value = pointCalculator(model, line);
   const shown = firstWindowAfter(windows, fromUs);
   const points: number[] = [];
   let from = shown;
   for (let i = shown; i < windows.length; i++) {
     const window = windows[i];
     if (!endsStep(windows, i, stepUs)) continue;
-    const back = backUs > 0 ? firstWindowAfter(windows, window.toUs - backUs) : from;
+    const back = lookbackUs > 0 ? firstWindowAfter(windows, window.toUs - lookbackUs) : from;
     // The latest point uses the gauges' current values, as the node cards do, not those of the last closed window.
     const isNow = isLevel(line.series.stat) && i === windows.length - 1 && window.toUs >= metrics.fromUs;
     const point = isNow
@@ -135,16 +135,16 @@ function windowLine(
 }
 
 /** Returns the function that computes the value of a point from its windows. */
-function valueOf(model: Model, line: Line): (windows: readonly FastWindow[]) => number {
+function pointCalculator(model: Model, line: LineSpec): (windows: readonly FastWindow[]) => number {
   const { series, parts } = line;
   const { stat } = series;
   if (stat === 'mean' || isLevel(stat)) {
-    const indices = parts.map((part) => placeOf(model, part).index);
+    const indices = parts.map((part) => metricPlace(model, part).index);
     const sum = (gauges: Sparse): number =>
       indices.reduce((total, index) => total + valueAt(gauges, index), 0);
     if (isLevel(stat))
       return (windows) =>
-        levelOf(
+        reduceGauge(
           stat,
           windows.map(({ ends }) => sum(ends)),
         );
@@ -156,7 +156,7 @@ function valueOf(model: Model, line: Line): (windows: readonly FastWindow[]) => 
   if (series.stat === 'rate') return (windows) => (count(windows, own) * US_PER_S) / spanOf(windows);
   const base =
     series.stat === 'share'
-      ? countersOf(model, shareBase(model, series))
+      ? countersOf(model, shareDenominator(model, series))
       : countersOf(model, [line.id === '' ? (series.over ?? '') : `${line.id}.${series.over ?? ''}`]);
   return (windows) => {
     const all = count(windows, base);
@@ -165,7 +165,7 @@ function valueOf(model: Model, line: Line): (windows: readonly FastWindow[]) => 
 }
 
 /** Reduces the values of a gauge to one: the last, highest or lowest. */
-function levelOf(stat: Level, values: readonly number[]): number {
+function reduceGauge(stat: Level, values: readonly number[]): number {
   if (stat === 'last') return values[values.length - 1];
   return stat === 'highest' ? Math.max(...values) : Math.min(...values);
 }
@@ -175,7 +175,7 @@ function spanOf(windows: readonly FastWindow[]): number {
 }
 
 /** The denominator of a share: the series' metrics for all members of its group. */
-function shareBase(model: Model, series: ChartSeries): string[] {
+function shareDenominator(model: Model, series: ChartSeries): string[] {
   const members = model.groups.get(series.of ?? '') ?? [];
   const parts = typeof series.metric === 'string' ? [series.metric] : series.metric;
   return members.flatMap((index) => parts.map((part) => `${model.nodes[index].id}.${part}`));
@@ -187,9 +187,9 @@ const QUANTILES: Partial<Record<ChartSeries['stat'], number>> = { p50: 0.5, p95:
  * A percentile, or the mean, of some histograms together over a trailing window.
  * There is one point per second of simulated time and one for now.
  */
-function sampleLine(
+function histogramLine(
   model: Model,
-  m: Metrics,
+  metrics: Metrics,
   label: string,
   colour: string,
   parts: readonly string[],
@@ -197,24 +197,28 @@ function sampleLine(
   fromUs: number,
   toUs: number,
 ): ChartLine {
-  const indices = parts.map((part) => placeOf(model, part).index);
+  const indices = parts.map((part) => metricPlace(model, part).index);
   const q = QUANTILES[series.stat];
-  const backUs = trailingUs(series);
+  const lookbackUs = trailingUs(series);
   const points: number[] = [];
   let samples = 0;
-  const at = (us: number, upTo: number, isNow: boolean): void => {
+  const addPoint = (us: number, upTo: number, isNow: boolean): void => {
     const all = createHistogram();
     for (const index of indices) {
-      for (let i = firstWindowAfter(m.slow, us - backUs); i < upTo; i++)
-        addClosed(all, m.slow[i].histograms, index);
-      if (isNow) addHistogram(all, m.histograms[index]);
+      for (let i = firstWindowAfter(metrics.slow, us - lookbackUs); i < upTo; i++)
+        addClosed(all, metrics.slow[i].histograms, index);
+      if (isNow) addHistogram(all, metrics.histograms[index]);
     }
     points.push(us / US_PER_S, q === undefined ? meanOf(all) : quantile(all, q));
     samples = all.count;
   };
-  for (let i = firstWindowAfter(m.slow, fromUs); i < m.slow.length && m.slow[i].toUs <= toUs; i++) {
-    at(m.slow[i].toUs, i + 1, false);
+  for (
+    let i = firstWindowAfter(metrics.slow, fromUs);
+    i < metrics.slow.length && metrics.slow[i].toUs <= toUs;
+    i++
+  ) {
+    addPoint(metrics.slow[i].toUs, i + 1, false);
   }
-  if (toUs > m.slowFromUs) at(toUs, m.slow.length, true);
+  if (toUs > metrics.slowFromUs) addPoint(toUs, metrics.slow.length, true);
   return { label, colour, points: Float64Array.from(points), samples };
 }

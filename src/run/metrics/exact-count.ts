@@ -30,31 +30,31 @@ export function totalsSince(
   return windows.map((window) => ({ us: window.toUs, total: (total += countIn([window], counters)) }));
 }
 
-interface Past {
+interface CachedWindows {
   atUs: number;
   /** The inputs before `atUs`. The cached windows are valid only while these are unchanged. */
   inputs: readonly Input[];
   windows: FastWindow[];
 }
 
-const pasts = new WeakMap<Model, Past[]>();
-const PASTS_KEPT = 8;
+const windowCache = new WeakMap<Model, CachedWindows[]>();
+const CACHE_SIZE = 8;
 
 /** The windows of the metrics as they were just before a time, from a replay. */
 function windowsBefore({ model, kept, branch }: ReplayableRun, atUs: number): FastWindow[] {
   const inputs = branch.inputs.filter((input) => input.atUs < atUs);
-  const isSame = (past: Past): boolean =>
+  const isSame = (past: CachedWindows): boolean =>
     past.atUs === atUs &&
     past.inputs.length === inputs.length &&
     past.inputs.every((one, i) => one === inputs[i]);
-  const known = pasts.get(model) ?? [];
-  const found = known.find(isSame);
+  const cached = windowCache.get(model) ?? [];
+  const found = cached.find(isSame);
   if (found) return found.windows;
   const sim = new Simulation(model, { without: ['hash'] });
   sim.restore(copyWorld(checkpointAtTime(kept, atUs - 1).world));
   sim.setInputs(branch.inputs);
   sim.advance(atUs - 1, Infinity);
   const windows = storedWindows({ model, sim, playheadUs: atUs - 1 }, 0);
-  pasts.set(model, [{ atUs, inputs, windows }, ...known.slice(0, PASTS_KEPT - 1)]);
+  windowCache.set(model, [{ atUs, inputs, windows }, ...cached.slice(0, CACHE_SIZE - 1)]);
   return windows;
 }

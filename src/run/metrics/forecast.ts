@@ -1,16 +1,16 @@
 /** Runs a copy of a session ahead, with or without one more user action. The session itself does not change. */
 import { Simulation } from '../../kernel/simulation';
 import { copyWorld } from '../../kernel/world';
-import { logWithAct } from '../history/act';
+import { logWithAction } from '../history/action';
 import { currentBranch } from '../history/log';
-import type { Act, Session } from '../session';
+import type { ActionRequest, Session } from '../session';
 import type { ReplayableRun } from './exact-count';
 
 const SLICE_EVENTS = 500;
 
-export function beginForecast(session: Session, act: Act | null): ReplayableRun {
+export function beginForecast(session: Session, action: ActionRequest | null): ReplayableRun {
   const { model, playheadUs } = session;
-  const branch = act ? currentBranch(logWithAct(session, act).log) : session.branch;
+  const branch = action ? currentBranch(logWithAction(session, action).log) : session.branch;
   const sim = new Simulation(model, { without: ['hash'] });
   sim.restore(copyWorld(session.sim.world));
   sim.setInputs(branch.inputs);
@@ -20,8 +20,8 @@ export function beginForecast(session: Session, act: Act | null): ReplayableRun 
 /** Continues towards a time, in slices, until `hasTime` returns false. */
 export function advanceForecast(run: ReplayableRun, untilUs: number, hasTime: () => boolean): void {
   while (run.playheadUs < untilUs) {
-    const isThere = run.sim.advance(untilUs, SLICE_EVENTS) < SLICE_EVENTS;
-    run.playheadUs = isThere ? untilUs : run.sim.world.nowUs;
+    const isReached = run.sim.advance(untilUs, SLICE_EVENTS) < SLICE_EVENTS;
+    run.playheadUs = isReached ? untilUs : run.sim.world.nowUs;
     if (!hasTime()) return;
   }
 }

@@ -7,12 +7,12 @@ import { US_PER_S } from '../../kernel/time';
 import type { Figure } from '../../scenario/lesson';
 import { victimOf, type SignalScope } from '../../scenario/signals';
 import { totalsSince, type ReplayableRun } from './exact-count';
-import { isSampled, measure } from './measure';
-import { metricsOf, placeOf } from './metrics-of';
-import { sourcesOf } from './scope';
+import { isHistogram, measure } from './measure';
+import { requireMetrics, metricPlace } from './metrics-of';
+import { signalSourcesOf } from './scope';
 import { endCounters, ERROR_REASONS, storedWindows, type Span } from './signals';
 
-export interface LessonAsk {
+export interface LessonChartRequest {
   /** Null for failed requests. */
   figure: Pick<Figure, 'metric' | 'stat'> | null;
   /** The time at which the lesson step was started. Without it, the figure counts from the first input. */
@@ -21,7 +21,7 @@ export interface LessonAsk {
   acts?: string;
 }
 
-export interface LessonData {
+export interface LessonChartData {
   /** The time from which the figure counts. */
   sinceUs: number;
   /** Pairs of microseconds and values. */
@@ -32,7 +32,7 @@ export interface LessonData {
   member?: { named: string; fullest: string };
 }
 
-const MOST_SAMPLED_POINTS = 40;
+const MAX_HISTOGRAM_POINTS = 40;
 
 /** The time of the first input that is not muted; Infinity when there is none. */
 export function firstInputUs({ branch }: ReplayableRun): number {
@@ -42,31 +42,38 @@ export function firstInputUs({ branch }: ReplayableRun): number {
 /**
  * For each counter that matches a pattern: its node, and the start of the first window since `sinceUs` with a count.
  */
-export function firstCounts(
+export function firstCountTimes(
   run: ReplayableRun,
   pattern: string,
   sinceUs: number,
 ): { node: string; us: number }[] {
   const windows = storedWindows(run, sinceUs);
-  return metricsOf(run.model, pattern).flatMap((name) => {
-    const first = windows.find(({ counters }) => valueAt(counters, placeOf(run.model, name).index) > 0);
+  return requireMetrics(run.model, pattern).flatMap((name) => {
+    const first = windows.find(({ counters }) => valueAt(counters, metricPlace(run.model, name).index) > 0);
     return first ? { node: name.split('.')[0], us: Math.max(sinceUs, first.fromUs) } : [];
   });
 }
 
-export function lessonData(run: ReplayableRun, scope: SignalScope, ask: LessonAsk, range: Span): LessonData {
+export function lessonChartData(
+  run: ReplayableRun,
+  scope: SignalScope,
+  request: LessonChartRequest,
+  range: Span,
+): LessonChartData {
   const { model, playheadUs } = run;
   const firstUs = firstInputUs(run);
   // An action becomes an input one microsecond after the playhead.
-  const sinceUs = ask.pressUs === undefined ? (firstUs <= playheadUs + 1 ? firstUs : 0) : ask.pressUs + 1;
-  const { metric = 'errorsPerSec', stat = 'count' } = ask.figure ?? {};
+  const sinceUs =
+    request.pressUs === undefined ? (firstUs <= playheadUs + 1 ? firstUs : 0) : request.pressUs + 1;
+  const { metric = 'errorsPerSec', stat = 'count' } = request.figure ?? {};
   if (metric === 'errorsPerSec' || victimOf(metric) !== '')
-    return runningTotal(run, endCounters(sourcesOf(model, scope), ERROR_REASONS), sinceUs, range);
-  const names = metricsOf(model, metric);
-  const indices = names.map((name) => placeOf(model, name).index);
+    return runningTotal(run, endCounters(signalSourcesOf(model, scope), ERROR_REASONS), sinceUs, range);
+  const names = requireMetrics(model, metric);
+  const indices = names.map((name) => metricPlace(model, name).index);
   if (stat === 'count' || stat === 'broken') return runningTotal(run, indices, sinceUs, range);
-  if (!isSampled(run, names)) return { sinceUs, ...level(run, names, ask.pressUs === undefined, range) };
-  const stepUs = US_PER_S * Math.ceil((range.toUs - range.fromUs) / US_PER_S / MOST_SAMPLED_POINTS);
+  if (!isHistogram(run, names))
+    return { sinceUs, ...gaugeSeries(run, names, request.pressUs === undefined, range) };
+  const stepUs = US_PER_S * Math.ceil((range.toUs - range.fromUs) / US_PER_S / MAX_HISTOGRAM_POINTS);
   const at = (us: number): number => measure(run, stat, names, us <= sinceUs ? us - stepUs : sinceUs, us);
   const endUs = Math.min(range.toUs, playheadUs);
   const points: number[] = [];
@@ -74,7 +81,7 @@ export function lessonData(run: ReplayableRun, scope: SignalScope, ask: LessonAs
   return { sinceUs, points: [...points, endUs, at(endUs)], value: at(playheadUs) };
 }
 
-function runningTotal(run: ReplayableRun, counters: number[], sinceUs: number, range: Span): LessonData {
+function runningTotal(run: ReplayableRun, counters: number[], sinceUs: number, range: Span): LessonChartData {
   const totals = [{ us: sinceUs, total: 0 }, ...totalsSince(run, counters, sinceUs)];
   const shown = totals.filter(({ us }) => us >= range.fromUs && us <= range.toUs);
   return {
@@ -88,12 +95,12 @@ function runningTotal(run: ReplayableRun, counters: number[], sinceUs: number, r
  * The time series of a gauge.
  * @param isOfGroup plots the maximum over the named node's group, since a fault can hit any member
  */
-function level(
+function gaugeSeries(
   run: ReplayableRun,
   names: string[],
   isOfGroup: boolean,
   range: Span,
-): Omit<LessonData, 'sinceUs'> {
+): Omit<LessonChartData, 'sinceUs'> {
   const { model } = run;
   const [named, gauge] = names[0].split('.');
   const group = model.nodes.find(({ id }) => isOfGroup && names.length === 1 && id === named)?.group;
@@ -103,7 +110,7 @@ function level(
   // The named member comes first, so that it wins a tie.
   const ids = members.length > 1 ? [named, ...members.filter((id) => id !== named)] : [];
   const sums = (ids.length > 0 ? ids.map((id) => [`${id}.${gauge}`]) : [names]).map((some) =>
-    some.map((name) => placeOf(model, name).index),
+    some.map((name) => metricPlace(model, name).index),
   );
   const windows = storedWindows(run, range.fromUs - 1);
   const levels = windows.map(({ ends }) =>

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { US_PER_S } from '../../kernel/time';
 import type { ScenarioNode } from '../../scenario/types';
-import { beginFigure } from '../lesson/figure';
-import { holds } from '../grading/facts';
+import { startMeasuringFigure } from '../lesson/figure';
+import { factHolds } from '../grading/facts';
 import { openSession, quiet } from '../testing/sessions';
 import { measure } from './measure';
-import { viewOf } from './view';
+import { runViewOf } from './view';
 
 const clients = (id: string, ratePerSec: number): ScenarioNode => ({
   id,
@@ -27,9 +27,9 @@ const session = openSession({
     { between: ['far', 'back'], latencyMs: 400 },
   ],
 });
-const p95 = beginFigure(session, { metric: '{near,far}.responseTimeMs', stat: 'p95' });
+const p95 = startMeasuringFigure(session, { metric: '{near,far}.responseTimeMs', stat: 'p95' });
 session.advance(10 * US_PER_S);
-const view = viewOf(session);
+const view = runViewOf(session);
 
 describe('a measure of several metrics', () => {
   it.each([
@@ -50,6 +50,6 @@ describe('a measure of several metrics', () => {
   });
 
   it('is no fact, because a guide file does not check the name of a fact as a pattern', () => {
-    expect(() => holds(session, { metric: '*.requests.completed', stat: 'count' })).toThrow('no metric');
+    expect(() => factHolds(session, { metric: '*.requests.completed', stat: 'count' })).toThrow('no metric');
   });
 });

@@ -4,10 +4,10 @@ import { windowsBetween } from '../../kernel/readings';
 import { valueAt } from '../../kernel/sparse';
 import type { Stat } from '../../scenario/measure';
 import type { Session } from '../session';
-import { countOf, histogramOf, meanOf, placeOf, rateOf } from './metrics-of';
+import { countOf, histogramOf, meanOf, metricPlace, rateOf } from './metrics-of';
 
 /** Tells whether some metrics are histograms. */
-export function isSampled({ model }: Pick<Session, 'model'>, names: readonly string[]): boolean {
+export function isHistogram({ model }: Pick<Session, 'model'>, names: readonly string[]): boolean {
   return model.catalog.places.get(names[0])?.type === 'histogram';
 }
 
@@ -26,11 +26,11 @@ export function measure(
     const total = sum((name) => read(model, metrics, name, fromUs, toUs, playheadUs));
     return stat === 'mean' ? total / names.length : total;
   }
-  if (stat === 'last' || (stat === 'max' && !isSampled({ model }, names))) {
-    const now = sum((name) => metrics.gauges[placeOf(model, name).index]);
+  if (stat === 'last' || (stat === 'max' && !isHistogram({ model }, names))) {
+    const now = sum((name) => metrics.gauges[metricPlace(model, name).index]);
     if (stat === 'last' && toUs >= playheadUs) return now;
     const levels = windowsBetween(metrics, fromUs, toUs, playheadUs).map(({ ends }) =>
-      sum((name) => valueAt(ends, placeOf(model, name).index)),
+      sum((name) => valueAt(ends, metricPlace(model, name).index)),
     );
     if (toUs >= playheadUs) levels.push(now);
     return stat === 'max' ? Math.max(0, ...levels.filter((level) => level > 0)) : (levels.at(-1) ?? NaN);

@@ -1,13 +1,13 @@
 /** Looks up and aggregates metrics by name, including the derived ones: throughput, goodput and errors. */
 import type { MetricSpec } from '../../kernel/contract';
 import { createHistogram, meanOf as meanOfSamples, type Histogram } from '../../kernel/histogram';
-import type { Metrics, MetricPlace } from '../../kernel/metrics';
+import type { Metrics, RegisteredMetric } from '../../kernel/metrics';
 import type { Model } from '../../kernel/model';
 import { countBetween, gaugeMean, histogramBetween, totalsOf } from '../../kernel/readings';
 import { US_PER_S } from '../../kernel/time';
 
 /** A derived metric: the sum of the `plus` counters less the sum of the `minus` counters. */
-interface Derived {
+interface DerivedMetric {
   plus: readonly string[];
   minus: readonly string[];
   over?: string;
@@ -15,7 +15,7 @@ interface Derived {
 }
 
 /** Metrics of every run that are computed from counters. */
-export const DERIVED: Readonly<Record<string, Derived>> = {
+export const DERIVED_METRICS: Readonly<Record<string, DerivedMetric>> = {
   throughputPerSec: {
     plus: ['requests.completed'],
     minus: [],
@@ -39,7 +39,7 @@ export const DERIVED: Readonly<Record<string, Derived>> = {
 };
 
 /** The type and storage index of a metric. @throws Error when there is none, which is a bug in a lab or kind */
-export function placeOf(model: Model, name: string): MetricPlace {
+export function metricPlace(model: Model, name: string): RegisteredMetric {
   const place = model.catalog.places.get(name);
   if (!place) throw new Error(`There is no metric called ${name}.`);
   return place;
@@ -49,7 +49,7 @@ export function placeOf(model: Model, name: string): MetricPlace {
  * The names that match a pattern, in which `*` is one name segment and `{a,b}` lists alternatives.
  * @throws Error when there is none, which is a bug in the lab
  */
-export function metricsOf(model: Model, pattern: string): string[] {
+export function requireMetrics(model: Model, pattern: string): string[] {
   const names = metricsMatching(model, pattern);
   if (names.length === 0) throw new Error(`There is no metric called ${pattern}.`);
   return names;
@@ -61,12 +61,12 @@ export function metricsMatching({ catalog }: Model, pattern: string): string[] {
     .replaceAll('*', '[^.]*')
     .replace(/\{(.*?)\}/g, (_, list: string) => `(${list.replaceAll(',', '|')})`);
   const wanted = new RegExp(`^${source}$`);
-  return [...catalog.places.keys(), ...Object.keys(DERIVED)].filter((name) => wanted.test(name));
+  return [...catalog.places.keys(), ...Object.keys(DERIVED_METRICS)].filter((name) => wanted.test(name));
 }
 
 /** Tells whether a run of the model has a metric with this name. */
 export function hasMetric(model: Model, name: string): boolean {
-  return model.catalog.places.has(name) || Object.hasOwn(DERIVED, name);
+  return model.catalog.places.has(name) || Object.hasOwn(DERIVED_METRICS, name);
 }
 
 /** The count of a counter, or of a derived one, between two times. */
@@ -79,9 +79,12 @@ export function countOf(
   nowUs: number,
 ): number {
   const sum = (names: readonly string[]): number =>
-    names.reduce((total, one) => total + countBetween(m, placeOf(model, one).index, fromUs, toUs, nowUs), 0);
-  if (!Object.hasOwn(DERIVED, name)) return sum([name]);
-  return sum(DERIVED[name].plus) - sum(DERIVED[name].minus);
+    names.reduce(
+      (total, one) => total + countBetween(m, metricPlace(model, one).index, fromUs, toUs, nowUs),
+      0,
+    );
+  if (!Object.hasOwn(DERIVED_METRICS, name)) return sum([name]);
+  return sum(DERIVED_METRICS[name].plus) - sum(DERIVED_METRICS[name].minus);
 }
 
 /** The rate of a counter per second, between two times. */
@@ -106,27 +109,27 @@ export function meanOf(
   toUs: number,
   nowUs: number,
 ): number {
-  const place = placeOf(model, name);
+  const place = metricPlace(model, name);
   if (place.type === 'gauge') return gaugeMean(m, place.index, fromUs, toUs, nowUs);
   return meanOfSamples(histogramBetween(m, place.index, fromUs, toUs));
 }
 
 /** Mean of a gauge (over time) or histogram (over samples) since the warm-up. */
 export function totalMean(model: Model, m: Metrics, name: string, nowUs: number): number {
-  const place = placeOf(model, name);
+  const place = metricPlace(model, name);
   if (place.type === 'gauge') return totalsOf(m, nowUs).mean(place.index);
   return meanOfSamples(totalHistogram(model, m, name, nowUs));
 }
 
 /** A histogram of all samples since the warm-up; empty when the metric is not a histogram. */
 export function totalHistogram(model: Model, m: Metrics, name: string, nowUs: number): Histogram {
-  const place = placeOf(model, name);
+  const place = metricPlace(model, name);
   return place.type === 'histogram' ? totalsOf(m, nowUs).histogram(place.index) : createHistogram();
 }
 
 /** A histogram between two times; empty when the metric is not a histogram. */
 export function histogramOf(model: Model, m: Metrics, name: string, fromUs: number, toUs: number): Histogram {
-  const place = placeOf(model, name);
+  const place = metricPlace(model, name);
   return place.type === 'histogram' ? histogramBetween(m, place.index, fromUs, toUs) : createHistogram();
 }
 
@@ -134,7 +137,7 @@ export function histogramOf(model: Model, m: Metrics, name: string, fromUs: numb
 export function totalCount(model: Model, m: Metrics, name: string, nowUs: number): number {
   const totals = totalsOf(m, nowUs);
   const sum = (names: readonly string[]): number =>
-    names.reduce((total, one) => total + totals.count(placeOf(model, one).index), 0);
-  if (!Object.hasOwn(DERIVED, name)) return sum([name]);
-  return sum(DERIVED[name].plus) - sum(DERIVED[name].minus);
+    names.reduce((total, one) => total + totals.count(metricPlace(model, one).index), 0);
+  if (!Object.hasOwn(DERIVED_METRICS, name)) return sum([name]);
+  return sum(DERIVED_METRICS[name].plus) - sum(DERIVED_METRICS[name].minus);
 }

@@ -4,16 +4,22 @@ import { PLAIN_GRID, type Grid, type SignalScope } from '../../scenario/signals'
 import type { ChartSpec } from '../../scenario/types';
 import { chartData, type ChartData } from './charts';
 import type { ReplayableRun } from './exact-count';
-import { firstCounts, firstInputUs, lessonData, type LessonAsk, type LessonData } from './lesson';
-import { sourcesOf } from './scope';
+import {
+  firstCountTimes,
+  firstInputUs,
+  lessonChartData,
+  type LessonChartRequest,
+  type LessonChartData,
+} from './lesson';
+import { signalSourcesOf } from './scope';
 import { signalsIn, signalsNow, singleLatencies, windowsOf, type Signals, type Span } from './signals';
 
-export interface RowAsk {
+export interface ChartRowRequest {
   range: Span;
   grid: Grid;
   scope: SignalScope;
   /** Null where the lesson has no figure. */
-  lesson: LessonAsk | null;
+  lesson: LessonChartRequest | null;
   /** Charts of the lab. */
   specs: readonly ChartSpec[];
   /** A node whose own signals are shown too. */
@@ -34,12 +40,12 @@ export interface SignalData {
   hasLatency: boolean;
 }
 
-export interface RowData {
+export interface ChartRowData {
   atUs: number;
   signals: SignalData;
-  lesson: LessonData | null;
+  lesson: LessonChartData | null;
   /** The running total of failed requests, from the same start as `lesson`. */
-  failed: LessonData | null;
+  failed: LessonChartData | null;
   acts: { node: string; us: number }[];
   charts: ChartData[];
   /** The duration that one point of `charts` covers. */
@@ -48,41 +54,44 @@ export interface RowData {
 }
 
 /** With more windows, the bars would be too narrow to draw. */
-const MOST_WINDOWS = 60;
-const MOST_SINGLE_LATENCIES = 400;
+const MAX_WINDOWS = 60;
+const MAX_SINGLE_LATENCIES = 400;
 const BASELINE_US = 10 * US_PER_S;
 
-export function rowData(run: ReplayableRun, { range, grid, scope, lesson, specs, node }: RowAsk): RowData {
+export function chartRowData(
+  run: ReplayableRun,
+  { range, grid, scope, lesson, specs, node }: ChartRowRequest,
+): ChartRowData {
   const signals = signalData(run, scope, grid, range);
   const [{ fromUs, toUs } = signals.now] = signals.windows;
   const stepUs = toUs - fromUs;
   const endUs = Math.min(range.toUs, run.playheadUs);
   const { metrics } = run.sim.world;
   const isKnown = node !== undefined && run.model.groups.has(node);
-  const own = isKnown && sourcesOf(run.model, { node });
+  const nodeSources = isKnown && signalSourcesOf(run.model, { node });
   return {
     atUs: run.playheadUs,
     signals,
-    lesson: lesson && lessonData(run, scope, lesson, range),
-    failed: lesson && lessonData(run, scope, { ...lesson, figure: null }, range),
-    acts: lesson?.acts === undefined ? [] : firstCounts(run, lesson.acts, lesson.pressUs ?? 0),
+    lesson: lesson && lessonChartData(run, scope, lesson, range),
+    failed: lesson && lessonChartData(run, scope, { ...lesson, figure: null }, range),
+    acts: lesson?.acts === undefined ? [] : firstCountTimes(run, lesson.acts, lesson.pressUs ?? 0),
     charts: specs.map((spec) =>
       chartData(run.model, metrics, spec, range.fromUs - 2 * stepUs, endUs, stepUs),
     ),
     stepUs,
-    node: own ? signalData(run, { node }, own.isServer ? PLAIN_GRID : grid, range) : null,
+    node: nodeSources ? signalData(run, { node }, nodeSources.isServer ? PLAIN_GRID : grid, range) : null,
   };
 }
 
 function signalData(run: ReplayableRun, scope: SignalScope, grid: Grid, range: Span): SignalData {
-  const { names, lookups, isServer, serverLatency } = sourcesOf(run.model, scope);
+  const { names, lookups, isServer, serverLatency } = signalSourcesOf(run.model, scope);
   const untilUs = Math.min(BASELINE_US, firstInputUs(run), run.playheadUs);
   const baseline = { fromUs: 0, toUs: Math.max(1, Math.floor(untilUs / US_PER_S)) * US_PER_S };
   return {
-    windows: signalsIn(run, scope, windowsOf(run, grid, range, MOST_WINDOWS)),
+    windows: signalsIn(run, scope, windowsOf(run, grid, range, MAX_WINDOWS)),
     now: signalsNow(run, scope, grid),
     baseline: signalsIn(run, scope, [baseline])[0],
-    latencies: isServer ? null : singleLatencies(run, scope, range, MOST_SINGLE_LATENCIES),
+    latencies: isServer ? null : singleLatencies(run, scope, range, MAX_SINGLE_LATENCIES),
     whose: names,
     hasCache: lookups.length > 0,
     hasLatency: !isServer || serverLatency !== null,

@@ -1,10 +1,10 @@
 /** Resolves a signal scope, which says whose requests a chart counts, to indices of counters and histograms. */
-import { LATENCY_OF, latencyPlace } from '../../kernel/latencies';
+import { LATENCY_OF, latencyIndex } from '../../kernel/latencies';
 import type { Model } from '../../kernel/model';
 import { hasHitRatio, type SignalScope } from '../../scenario/signals';
-import { metricsMatching, placeOf } from './metrics-of';
+import { metricsMatching, metricPlace } from './metrics-of';
 
-export interface Sources {
+export interface SignalSources {
   /** Indices of the nodes whose requests count. */
   nodes: readonly number[];
   /** Their names, if some clients are left out; otherwise empty. */
@@ -21,17 +21,17 @@ export interface Sources {
   lookups: readonly number[];
 }
 
-const known = new WeakMap<Model, Map<string, Sources>>();
+const sourcesCache = new WeakMap<Model, Map<string, SignalSources>>();
 
-export function sourcesOf(model: Model, scope: SignalScope): Sources {
-  const ofModel = known.get(model) ?? new Map<string, Sources>();
+export function signalSourcesOf(model: Model, scope: SignalScope): SignalSources {
+  const ofModel = sourcesCache.get(model) ?? new Map<string, SignalSources>();
   const key = JSON.stringify(scope);
   const sources = ofModel.get(key) ?? findSources(model, scope);
-  known.set(model, ofModel.set(key, sources));
+  sourcesCache.set(model, ofModel.set(key, sources));
   return sources;
 }
 
-function findSources(model: Model, scope: SignalScope): Sources {
+function findSources(model: Model, scope: SignalScope): SignalSources {
   const isClient = (index: number): boolean => model.nodes[index].kind.isSource === true;
   const clients = [...model.nodes.keys()].filter(isClient);
   const shown = scope.shown?.filter((name) => indicesOf(model, [name]).some(isClient));
@@ -50,8 +50,8 @@ function findSources(model: Model, scope: SignalScope): Sources {
     isServer,
     latencies:
       waits.length > 0
-        ? waits.map((index) => latencyPlace(index, LATENCY_OF.wait))
-        : nodes.flatMap((index) => kinds.map((kind) => latencyPlace(index, kind))),
+        ? waits.map((index) => latencyIndex(index, LATENCY_OF.wait))
+        : nodes.flatMap((index) => kinds.map((kind) => latencyIndex(index, kind))),
     serverLatency: histogram?.index ?? null,
     ...cacheCounters(model, scope),
   };
@@ -62,7 +62,7 @@ function indicesOf({ groups }: Model, names: readonly string[]): number[] {
   return [...new Set(names.flatMap((name) => groups.get(name) ?? []))];
 }
 
-function cacheCounters(model: Model, { hits, node }: SignalScope): Pick<Sources, 'hits' | 'lookups'> {
+function cacheCounters(model: Model, { hits, node }: SignalScope): Pick<SignalSources, 'hits' | 'lookups'> {
   const caches = model.nodes.filter(
     ({ id, kind }) =>
       (node === undefined ? kind.glyph === 'cache' : id === node) &&
@@ -71,7 +71,7 @@ function cacheCounters(model: Model, { hits, node }: SignalScope): Pick<Sources,
   const indices = (pattern: string | undefined, counter: string): number[] => {
     const own = pattern === undefined ? [] : metricsMatching(model, pattern);
     const names = own.length > 0 ? own : caches.map(({ id }) => `${id}.${counter}`);
-    return names.map((name) => placeOf(model, name).index);
+    return names.map((name) => metricPlace(model, name).index);
   };
   return { hits: indices(hits?.metric, 'hits'), lookups: indices(hits?.over, 'lookups') };
 }

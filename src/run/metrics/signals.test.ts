@@ -9,8 +9,8 @@ import { PLAIN_GRID, scopeOf, type Grid } from '../../scenario/signals';
 import type { Lab } from '../../scenario/types';
 import type { Session } from '../session';
 import { balancing, openSession } from '../testing/sessions';
-import { lessonData } from './lesson';
-import { metricsOf, placeOf } from './metrics-of';
+import { lessonChartData } from './lesson';
+import { requireMetrics, metricPlace } from './metrics-of';
 import { ERROR_REASONS, signalsIn, signalsNow, windowsOf, type Span } from './signals';
 
 const S = 1_000_000;
@@ -54,9 +54,9 @@ function watch(session: Session, lab: Lab, untilUs: number) {
     ({ id, kind }) => kind.glyph === 'cache' && model.catalog.places.has(`${id}.hits`),
   );
   const counters = [
-    lab.hits?.metric ? metricsOf(model, lab.hits.metric) : caches.map(({ id }) => `${id}.hits`),
-    lab.hits?.over ? metricsOf(model, lab.hits.over) : caches.map(({ id }) => `${id}.lookups`),
-  ].map((names) => names.map((name) => placeOf(model, name).index));
+    lab.hits?.metric ? requireMetrics(model, lab.hits.metric) : caches.map(({ id }) => `${id}.hits`),
+    lab.hits?.over ? requireMetrics(model, lab.hits.over) : caches.map(({ id }) => `${id}.lookups`),
+  ].map((names) => names.map((name) => metricPlace(model, name).index));
   world.metrics.warmUpUs = 0;
   const lookups = [{ us: -1, totals: [0, 0] }];
   const wasUp = world.nodes.map(() => true);
@@ -159,7 +159,7 @@ describe.each(await labsForLaws())('the signals of $id', ({ lab }) => {
           (lab.victims?.some((name) => session.model.groups.get(name)?.includes(node)) ??
             session.model.nodes[node].kind.isSource),
       );
-      expect(lessonData(session, scopeOf(lab), { figure: null }, range).value).toBe(failed.length);
+      expect(lessonChartData(session, scopeOf(lab), { figure: null }, range).value).toBe(failed.length);
     },
   );
 });

@@ -13,7 +13,7 @@ import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import type { World } from '../../kernel/world';
 import { COUNTED_US, errorRateOf, windowStart, type Grid, type SignalScope } from '../../scenario/signals';
 import type { Session } from '../session';
-import { sourcesOf, type Sources } from './scope';
+import { signalSourcesOf, type SignalSources } from './scope';
 
 export const ERROR_REASONS = ['rejected', 'timedOut', 'failed', 'dropped', 'lost'] as const;
 export type ErrorReason = (typeof ERROR_REASONS)[number];
@@ -65,7 +65,7 @@ export function countIn(windows: readonly FastWindow[], counters: readonly numbe
 }
 
 /** The indices of the counters of the requests that ended with one of these statuses. */
-export function endCounters({ requests }: Sources, statuses: readonly Status[]): number[] {
+export function endCounters({ requests }: SignalSources, statuses: readonly Status[]): number[] {
   return requests.flatMap((first) => statuses.map((status) => first + requestOffset(status)));
 }
 
@@ -74,7 +74,7 @@ export function endCounters({ requests }: Sources, statuses: readonly Status[]):
  * full length, so its rates only grow.
  */
 export function signalsIn(run: MeasuredRun, scope: SignalScope, spans: readonly Span[]): Signals[] {
-  const sources = sourcesOf(run.model, scope);
+  const sources = signalSourcesOf(run.model, scope);
   const stored = storedWindows(run, spans.at(0)?.fromUs ?? Infinity);
   const ends = endCounters(sources, ['completed', 'cancelled', ...ERROR_REASONS]);
   let inFlight = inFlightNow(run, sources);
@@ -95,21 +95,21 @@ export function signalsIn(run: MeasuredRun, scope: SignalScope, spans: readonly 
   return signals.reverse();
 }
 
-function inFlightNow({ sim }: MeasuredRun, { nodes, isServer }: Sources): number {
+function inFlightNow({ sim }: MeasuredRun, { nodes, isServer }: SignalSources): number {
   return nodes.reduce((sum, index) => {
     const { openLogical, openRequests } = sim.world.nodes[index];
     return sum + openLogical + (isServer ? openRequests : 0);
   }, 0);
 }
 
-function waitingMsAt(window: FastWindow | undefined, { nodes }: Sources, us: number): number {
+function waitingMsAt(window: FastWindow | undefined, { nodes }: SignalSources, us: number): number {
   const sinceUs = Math.min(...nodes.map((index) => valueAt(window?.oldestUs ?? [], index) || Infinity));
   return Math.max(0, us - sinceUs) / US_PER_MS;
 }
 
 function measureWindow(
   run: MeasuredRun,
-  sources: Sources,
+  sources: SignalSources,
   { fromUs, toUs }: Span,
   windows: readonly FastWindow[],
 ): Omit<Signals, 'inFlight' | 'waitingMs'> {
@@ -138,7 +138,7 @@ function measureWindow(
   };
 }
 
-function latenciesIn(windows: readonly FastWindow[], { latencies }: Sources): Histogram {
+function latenciesIn(windows: readonly FastWindow[], { latencies }: SignalSources): Histogram {
   const all = createHistogram();
   for (const window of windows)
     if (window.latencies.length > 0) for (const place of latencies) addClosed(all, window.latencies, place);
@@ -146,7 +146,12 @@ function latenciesIn(windows: readonly FastWindow[], { latencies }: Sources): Hi
 }
 
 /** A server's histogram has windows of whole seconds. */
-function serverLatencies({ sim }: MeasuredRun, sources: Sources, fromUs: number, toUs: number): Histogram {
+function serverLatencies(
+  { sim }: MeasuredRun,
+  sources: SignalSources,
+  fromUs: number,
+  toUs: number,
+): Histogram {
   const index = sources.serverLatency;
   return index === null ? createHistogram() : histogramBetween(sim.world.metrics, index, fromUs, toUs);
 }
@@ -158,7 +163,7 @@ function serverLatencies({ sim }: MeasuredRun, sources: Sources, fromUs: number,
 export function signalsNow(run: MeasuredRun, scope: SignalScope, grid: Grid): Signals {
   const fromUs = Math.max(0, windowStart(grid, run.playheadUs) - grid.windowUs);
   const span = { fromUs, toUs: fromUs + grid.windowUs };
-  const [sources, stored] = [sourcesOf(run.model, scope), storedWindows(run, fromUs)];
+  const [sources, stored] = [signalSourcesOf(run.model, scope), storedWindows(run, fromUs)];
   const windows = stored.filter((window) => window.fromUs >= span.fromUs && window.fromUs < span.toUs);
   return {
     ...measureWindow(run, sources, span, windows),
@@ -200,7 +205,7 @@ export function singleLatencies(
   range: Span,
   most: number,
 ): number[] | null {
-  const sources = sourcesOf(run.model, scope);
+  const sources = signalSourcesOf(run.model, scope);
   const pairs: number[] = [];
   for (const window of storedWindows(run, range.fromUs)) {
     if (window.fromUs >= range.toUs) break;

@@ -4,20 +4,20 @@ import { countBetween, histogramBetween, totalsOf } from '../../kernel/readings'
 import { conservationProblems } from '../../kernel/testing/conservation';
 import { US_PER_S } from '../../kernel/time';
 import { parseInput } from '../../scenario/read-input';
-import { hasMetric, placeOf } from './metrics-of';
+import { hasMetric, metricPlace } from './metrics-of';
 import { chain, logOf, openSession } from '../testing/sessions';
-import { summarise, viewOf } from './view';
+import { summarise, runViewOf } from './view';
 
 const crash = parseInput('10s..12s crash back', 'c');
 if (!crash.ok) throw new Error(crash.problem);
 
 const session = openSession({ ...chain, warmUpSec: 5 }, { log: logOf(crash.value) });
 session.advance(20.5 * US_PER_S);
-const view = viewOf(session);
+const view = runViewOf(session);
 const { model, playheadUs } = session;
 const { metrics } = session.sim.world;
 const totals = totalsOf(metrics, playheadUs);
-const index = (name: string): number => placeOf(model, name).index;
+const index = (name: string): number => metricPlace(model, name).index;
 
 describe('a finished run as claims read it', () => {
   it('counts since the warm-up, or between two times', () => {
@@ -100,9 +100,9 @@ describe('a finished run as claims read it', () => {
     const long = openSession({ ...chain, warmUpSec: 5 }, { recorded: false });
     long.advance(700 * US_PER_S);
     const all = totalsOf(long.sim.world.metrics, long.playheadUs).histogram(
-      placeOf(long.model, 'responseTimeMs').index,
+      metricPlace(long.model, 'responseTimeMs').index,
     );
-    expect(viewOf(long).mean('responseTimeMs')).toBe(meanOf(all));
+    expect(runViewOf(long).mean('responseTimeMs')).toBe(meanOf(all));
     expect(conservationProblems(long.sim)).toEqual([]);
   }, 60_000);
 });

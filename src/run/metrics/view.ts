@@ -5,11 +5,11 @@ import { lastCountUs, totalsOf } from '../../kernel/readings';
 import { US_PER_S } from '../../kernel/time';
 import type { RunView } from '../../scenario/types';
 import {
-  DERIVED,
+  DERIVED_METRICS,
   countOf,
   histogramOf,
   meanOf,
-  placeOf,
+  metricPlace,
   totalCount,
   totalHistogram,
   totalMean,
@@ -17,7 +17,7 @@ import {
 import type { RunSpec, Session } from '../session';
 
 /** The interface through which a lab's claims query a session, up to its playhead. */
-export function viewOf(session: Pick<Session, 'model' | 'sim' | 'playheadUs'>): RunView {
+export function runViewOf(session: Pick<Session, 'model' | 'sim' | 'playheadUs'>): RunView {
   const { model, sim, playheadUs } = session;
   const { metrics } = sim.world;
   const range = (fromSec?: number, toSec?: number): [number, number] => [
@@ -47,9 +47,9 @@ export function viewOf(session: Pick<Session, 'model' | 'sim' | 'playheadUs'>): 
       return quantile(values, q);
     },
     lastSec: (metric) => {
-      const parts = Object.hasOwn(DERIVED, metric) ? DERIVED[metric].plus : [metric];
+      const parts = Object.hasOwn(DERIVED_METRICS, metric) ? DERIVED_METRICS[metric].plus : [metric];
       const last = Math.max(
-        ...parts.map((part) => lastCountUs(metrics, placeOf(model, part).index, playheadUs)),
+        ...parts.map((part) => lastCountUs(metrics, metricPlace(model, part).index, playheadUs)),
       );
       return last < 0 ? -1 : last / US_PER_S;
     },
@@ -91,12 +91,12 @@ export interface RunSummary {
 }
 
 /** What a summary needs: a session, or a sweep's run, which has no session. */
-export interface Summarised extends Pick<Session, 'model' | 'sim' | 'playheadUs'> {
+export interface SummarySource extends Pick<Session, 'model' | 'sim' | 'playheadUs'> {
   spec: Pick<RunSpec, 'seed' | 'knobs'>;
 }
 
 /** The summary of a run, up to its playhead. */
-export function summarise(run: Summarised, lab: string, inputs: readonly string[]): RunSummary {
+export function summarise(run: SummarySource, lab: string, inputs: readonly string[]): RunSummary {
   const { model, sim, playheadUs, spec } = run;
   const { world } = sim;
   return {
@@ -119,7 +119,7 @@ export function summarise(run: Summarised, lab: string, inputs: readonly string[
   };
 }
 
-function summariseMetrics({ model, sim, playheadUs }: Summarised): Record<string, MetricSummary> {
+function summariseMetrics({ model, sim, playheadUs }: SummarySource): Record<string, MetricSummary> {
   const { metrics } = sim.world;
   const totals = totalsOf(metrics, playheadUs);
   const seconds = totals.spanUs / US_PER_S;
@@ -142,7 +142,7 @@ function summariseMetrics({ model, sim, playheadUs }: Summarised): Record<string
       summary[name] = { count: h.count, mean: h.sum / h.count, p50, p95, p99, min: h.min, max: h.max };
     }
   }
-  for (const name of Object.keys(DERIVED)) {
+  for (const name of Object.keys(DERIVED_METRICS)) {
     const count = totalCount(model, metrics, name, playheadUs);
     summary[name] = { count, rate: count / seconds };
   }

@@ -4,7 +4,7 @@ import { loadLab } from '../../labs/index';
 import { runFor } from '../../labs/testing/runs';
 import type { Lab } from '../../scenario/types';
 import { viewOfSummary } from '../cards/summaries';
-import { setOut } from '../steering/until';
+import { startRunUntil } from '../steering/until';
 import { narrate } from './index';
 import { textOf } from './parts';
 
@@ -57,7 +57,7 @@ it.each([
   if (!firstBreakWhen) throw new Error('The break waits for nothing.');
   for (let sec = 10; sec < 22; sec++) {
     const session = runFor(lab, sec);
-    const journey = setOut(session, { kind: 'gauge', ...firstBreakWhen }, (sec + 3) * US_PER_S);
+    const journey = startRunUntil(session, { kind: 'gauge', ...firstBreakWhen }, (sec + 3) * US_PER_S);
     while (journey.goOn(0, () => 0).state === 'going');
     const atSec = (session.playheadUs + 1) / US_PER_S;
     expect(lineOf(lab, sec + 8, `${atSec}s ${firstBreak}`)).toMatch(says);

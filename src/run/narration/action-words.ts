@@ -9,18 +9,21 @@ import {
 import { formatDuration } from '../../kernel/time';
 import type { Model } from '../../kernel/model';
 import type { UserAction } from './user-action';
-import { fill, node, say } from './parts';
+import { fillTemplate, node, say } from './parts';
 import { numberWord } from './quantities';
 import type { NarrationPart } from './narration';
 
 /** The first sentence of the narration, without its full stop: the action, or its end if it has been healed. */
-export function userActionWords(model: Model, { input, healedUs, alsoHealed }: UserAction): NarrationPart[] {
-  if (healedUs === null) return done(model, input);
-  return alsoHealed.length > 0 ? say`All faults are healed` : undone(input);
+export function describeLatestAction(
+  model: Model,
+  { input, healedUs, alsoHealed }: UserAction,
+): NarrationPart[] {
+  if (healedUs === null) return describeInput(model, input);
+  return alsoHealed.length > 0 ? say`All faults are healed` : describeHealing(input);
 }
 
 /** Describes the action itself, even if it has been healed since. */
-export function done(model: Model, input: Input): NarrationPart[] {
+export function describeInput(model: Model, input: Input): NarrationPart[] {
   const { action, target, args } = input;
   const value = Number(args[0]);
   switch (action) {
@@ -44,17 +47,19 @@ export function done(model: Model, input: Input): NarrationPart[] {
       return say`The network was split in two`;
     case 'spike':
       if (value === 0) return say`${node(target)}: no more requests`;
-      return say`${value < 1 ? 'Less' : `${capitalWord(numberWord(value))} times the`} traffic from ${node(target)}`;
+      return say`${value < 1 ? 'Less' : `${capitalize(numberWord(value))} times the`} traffic from ${node(target)}`;
     case 'set':
-      return setWords(model, input);
+      return describeSetting(model, input);
     case 'do':
-      return actionWords(model, input);
+      return describeCustomAction(model, input);
     case 'join':
       return say`${node(target)} joined`;
     case 'leave':
       return say`${node(target)} left`;
     default:
-      return actionSpec(action)?.target === 'message' ? messageWords(input) : linkWords(input);
+      return actionSpec(action)?.target === 'message'
+        ? describeMessageFault(input)
+        : describeLinkFault(input);
   }
 }
 
@@ -63,11 +68,11 @@ export function actionNoun({ input }: UserAction): string {
   return ({ set: 'setting', do: 'action' } as Record<string, string | undefined>)[input.action] ?? 'fault';
 }
 
-function capitalWord(word: string): string {
+function capitalize(word: string): string {
   return word.charAt(0).toUpperCase() + word.slice(1);
 }
 
-function linkWords({ action, target, args }: Input): NarrationPart[] {
+function describeLinkFault({ action, target, args }: Input): NarrationPart[] {
   const ends = parseLinkTarget(target);
   if (!ends) return say`The link ${target} was changed`;
   const way = ends.both
@@ -80,15 +85,17 @@ function linkWords({ action, target, args }: Input): NarrationPart[] {
     case 'latency':
       return say`Messages ${way} take ${formatDuration(value)} longer`;
     case 'loss':
-      return value >= 1 ? say`All messages ${way} are lost` : say`The link ${way} loses ${ofMessages(value)}`;
+      return value >= 1
+        ? say`All messages ${way} are lost`
+        : say`The link ${way} loses ${formatMessageShare(value)}`;
     case 'duplicate':
-      return say`The link ${way} delivers ${ofMessages(value)} twice`;
+      return say`The link ${way} delivers ${formatMessageShare(value)} twice`;
     default:
-      return say`The link ${way} mixes up the order of ${ofMessages(value)}`;
+      return say`The link ${way} mixes up the order of ${formatMessageShare(value)}`;
   }
 }
 
-function ofMessages(share: number): string {
+function formatMessageShare(share: number): string {
   if (share >= 1) return 'all messages';
   return Number.isInteger(1 / share)
     ? `one in ${numberWord(1 / share)} messages`
@@ -102,14 +109,14 @@ const MESSAGE_WORDS: Readonly<Record<string, string>> = {
   copy: 'was sent twice',
 };
 
-function messageWords({ action, target }: Input): NarrationPart[] {
+function describeMessageFault({ action, target }: Input): NarrationPart[] {
   const message = parseMessageTarget(target);
   if (!message) return say`A message ${MESSAGE_WORDS[action]}`;
   return say`A message from ${node(message.from)} to ${node(message.to)} ${MESSAGE_WORDS[action]}`;
 }
 
 /** The title of a knob and its value, as its control shows them. */
-function setWords(model: Model, { target, args }: Input): NarrationPart[] {
+function describeSetting(model: Model, { target, args }: Input): NarrationPart[] {
   const knob = parseParamTarget(target);
   const index = knob && model.groups.get(knob.node)?.[0];
   if (!knob || index === undefined || index === null) return say`${target} is ${String(args[0])} now`;
@@ -129,25 +136,25 @@ function setWords(model: Model, { target, args }: Input): NarrationPart[] {
 }
 
 /** Describes a kind's custom action with the kind's own template, or else with the title of its button. */
-function actionWords(model: Model, { target, args }: Input): NarrationPart[] {
+function describeCustomAction(model: Model, { target, args }: Input): NarrationPart[] {
   const index = model.nodeIndex.get(target);
   const kind = index === undefined ? undefined : model.nodes[index].kind;
   const name = String(args[0]);
   const action = kind?.actions && Object.hasOwn(kind.actions, name) ? kind.actions[name] : undefined;
-  if (action?.done !== undefined) return fill(action.done, { me: target });
+  if (action?.done !== undefined) return fillTemplate(action.done, { me: target });
   return say`You told ${node(target)}: “${action?.title ?? name}”`;
 }
 
 /** Says which other faults are still active, since they may contribute to the impact. */
-export function alsoWords(open: readonly Input[]): NarrationPart[] {
-  const [first, ...rest] = open.map(stillWords);
+export function describeOpenFaults(open: readonly Input[]): NarrationPart[] {
+  const [first, ...rest] = open.map(describeOpenFault);
   if (rest.length === 0) return first;
   return rest.length === 1
     ? say`${first}, and ${rest[0]}`
     : say`${first}, and ${numberWord(rest.length)} more faults are open`;
 }
 
-function stillWords({ action, target }: Input): NarrationPart[] {
+function describeOpenFault({ action, target }: Input): NarrationPart[] {
   const ends = parseLinkTarget(target);
   const how = action === 'cut' ? 'cut' : 'disturbed';
   if (ends) return say`the link between ${node(ends.from)} and ${node(ends.to)} is still ${how}`;
@@ -170,7 +177,7 @@ function stillWords({ action, target }: Input): NarrationPart[] {
   }
 }
 
-export function undone(input: Input): NarrationPart[] {
+export function describeHealing(input: Input): NarrationPart[] {
   const { action, target } = input;
   switch (action) {
     case 'crash':

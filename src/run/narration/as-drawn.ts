@@ -6,18 +6,22 @@ import { cardOf, type DrawnCard } from '../../builder/cards';
 import { isHelper, partOf, unitOf } from '../../builder/palette';
 import type { Session } from '../session';
 import type { UserAction } from './user-action';
-import { endsOf } from './group-faults';
+import { affectedNodes } from './group-faults';
 import { link, say } from './parts';
 import type { NarrationPart } from './narration';
 
 /** A router has the name of its card and stands for it, unless a fault inside the card has hit the router. */
 function isRouterHit({ name, nodes }: DrawnCard, { input, alsoOpen }: UserAction): boolean {
   return [input, ...alsoOpen]
-    .map(endsOf)
+    .map(affectedNodes)
     .some((ends) => ends.includes(name) && ends.every((end) => nodes.some(({ id }) => id === end)));
 }
 
-function wordsFor({ spec: { scenario } }: Session, action: UserAction, name: string): NarrationPart[] | null {
+function diagramNameOf(
+  { spec: { scenario } }: Session,
+  action: UserAction,
+  name: string,
+): NarrationPart[] | null {
   const card = cardOf(scenario, name);
   const node = scenario.nodes.find(({ id }) => id === name);
   if (card && card.nodes.length > card.members.length) {
@@ -32,7 +36,7 @@ function wordsFor({ spec: { scenario } }: Session, action: UserAction, name: str
 
 const nameIn = (part?: NarrationPart): string => (part?.link && 'node' in part.link ? part.link.node : '');
 
-export function asDrawn(
+export function withDiagramNames(
   session: Session,
   action: UserAction,
   parts: readonly NarrationPart[],
@@ -45,7 +49,7 @@ export function asDrawn(
     if (card && nameIn(parts[i + 2]) === name && parts[i + 1].text === ' and ') {
       drawn.push({ text: `the ${unitOf(card.part)[1]} of ${card.name}` });
       i += 2;
-    } else drawn.push(...(wordsFor(session, action, name) ?? [parts[i]]));
+    } else drawn.push(...(diagramNameOf(session, action, name) ?? [parts[i]]));
   }
   return say`${drawn}`;
 }

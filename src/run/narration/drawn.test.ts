@@ -9,7 +9,7 @@ import { builtIn, loadAllParts } from '../../scenario/parts';
 import type { Scenario } from '../../scenario/types';
 import { createLog } from '../history/log';
 import { Session } from '../session';
-import { narrate, Without } from './index';
+import { narrate, CounterfactualRun } from './index';
 import { textOf } from './parts';
 
 vi.setConfig({ testTimeout: 60_000 });
@@ -20,7 +20,7 @@ function lineOf(system: Scenario, fault: string, seconds: number, until = ''): s
   const spec = { scenario: system, knobs: {}, seed: system.seed, invariants: [], log };
   const session = new Session(builtIn, spec, { clockMs: () => 0 });
   session.advance(seconds * 1e6);
-  return textOf(narrate(session, new Without(Infinity))?.parts ?? []);
+  return textOf(narrate(session, new CounterfactualRun(Infinity))?.parts ?? []);
 }
 
 const clients = part('clients', 'traffic-source', { to: 'api', ratePerSec: 60, writeRatio: 0.2, keys: 200 });

@@ -2,27 +2,27 @@
 import { parseLinkTarget } from '../../kernel/input';
 import { localTimeUs } from '../../kernel/lifecycle';
 import type { SimNode } from '../../kernel/world';
-import type { Look } from './look';
-import { fill, node, say } from './parts';
+import type { NarrationContext } from './context';
+import { fillTemplate, node, say } from './parts';
 import { sourcesOf } from './requests';
 import type { NarrationPart } from './narration';
 
 /** The explanation of the first node that has one; else null. */
-export function explanation(look: Look): NarrationPart[] | null {
-  const { target, action } = look.action.input;
+export function explainImpact(context: NarrationContext): NarrationPart[] | null {
+  const { target, action } = context.action.input;
   const ends = parseLinkTarget(target);
-  const isGone = look.isVictimGone || action === 'cut';
-  const sources = sourcesOf(look);
-  for (const one of look.world.nodes) {
+  const isGone = context.isTargetUnavailable || action === 'cut';
+  const sources = sourcesOf(context);
+  for (const one of context.world.nodes) {
     const { id: me, params, present, up } = one;
     if (!present) continue;
     const otherEnd = ends?.from === me ? ends.to : ends?.to === me ? ends.from : '';
-    const it = look.victim?.id ?? otherEnd;
-    const count = (metric: string): number => Math.round(look.count(`${me}.${metric}`, look.atUs));
-    const clockUs = localTimeUs(one, look.nowUs);
+    const it = context.target?.id ?? otherEnd;
+    const count = (metric: string): number => Math.round(context.count(`${me}.${metric}`, context.atUs));
+    const clockUs = localTimeUs(one, context.nowUs);
     const state = up ? one.state : null;
-    const facesClients = sources.some((source) => sendsTo(look, source, one));
-    const says = look.kindOf(one).narration?.explains?.({
+    const facesClients = sources.some((source) => sendsTo(context, source, one));
+    const says = context.kindOf(one).narration?.explains?.({
       me,
       state,
       params,
@@ -32,12 +32,12 @@ export function explanation(look: Look): NarrationPart[] | null {
       clockUs,
       count,
     });
-    if (says) return stalledCaller(look, one) ?? fill(says, { me, it });
+    if (says) return describeBlockedCaller(context, one) ?? fillTemplate(says, { me, it });
   }
   return null;
 }
 
-function sendsTo({ world, session }: Look, from: SimNode, to: SimNode): boolean {
+function sendsTo({ world, session }: NarrationContext, from: SimNode, to: SimNode): boolean {
   const link = session.model.linkMatrix[from.index * world.nodes.length + to.index];
   return link >= 0 && world.links[link].sent > 0;
 }
@@ -46,10 +46,15 @@ function sendsTo({ world, session }: Look, from: SimNode, to: SimNode): boolean 
  * Overrides a node's explanation when its caller's workers are all blocked: what the node can still do without the
  * fault's target then helps nobody.
  */
-function stalledCaller(look: Look, part: SimNode): NarrationPart[] | null {
-  const { victim, action, world, session } = look;
+function describeBlockedCaller(context: NarrationContext, part: SimNode): NarrationPart[] | null {
+  const { target: victim, action, world, session } = context;
   // A killed process rejects calls at once, so it blocks no workers.
-  if (!victim || !look.isVictimGone || action.input.action === 'kill' || !sendsTo(look, part, victim))
+  if (
+    !victim ||
+    !context.isTargetUnavailable ||
+    action.input.action === 'kill' ||
+    !sendsTo(context, part, victim)
+  )
     return null;
   const isPeer = session.model.nodes[part.index].group === session.model.nodes[victim.index].group;
   const awaited = isPeer ? victim : part;
@@ -57,7 +62,7 @@ function stalledCaller(look: Look, part: SimNode): NarrationPart[] | null {
     session.model.groups.get(name)?.includes(awaited.index) === true;
   const caller = world.nodes.find((one) => {
     if (!one.present || !one.up || one.kind === part.kind) return false;
-    const workers = look.kindOf(one).narration?.stalledBy?.(one.state, one.params) ?? [];
+    const workers = context.kindOf(one).narration?.stalledBy?.(one.state, one.params) ?? [];
     return (
       workers.length > 0 && 2 * workers.filter((names) => names.some(isAwaited)).length >= workers.length
     );

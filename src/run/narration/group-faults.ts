@@ -4,15 +4,15 @@ import type { Model } from '../../kernel/model';
 import { onNodes } from '../../scenario/targets';
 import type { Clip } from '../history/log';
 
-export interface Fault extends Input {
+export interface MergedFault extends Input {
   /** The original inputs, when the target names a group or a zone. */
   parts?: readonly Input[];
 }
 
-export const inputsIn = (fault: Fault): readonly Input[] => fault.parts ?? [fault];
+export const inputsIn = (fault: MergedFault): readonly Input[] => fault.parts ?? [fault];
 
 /** The nodes that a fault hits, or the ends of the links that it hits. */
-export const endsOf = (fault: Fault): string[] =>
+export const affectedNodes = (fault: MergedFault): string[] =>
   inputsIn(fault).flatMap(({ target }) => target.split(/<?->/));
 
 /** The targets that include this one: by zone, by group and by id, the widest first. */
@@ -29,7 +29,7 @@ function widerTargets({ nodes }: Model, target: string): string[] {
 }
 
 /** Merges equal faults that begin and end together, and cover a whole group or zone, into one clip. */
-export function joined(model: Model, clips: readonly Clip[]): Clip[] {
+export function mergeGroupFaults(model: Model, clips: readonly Clip[]): Clip[] {
   const alike = new Map<string, Clip[]>();
   const keyOf = ({ input, endsAtUs }: Clip): string =>
     [input.action, input.atUs, endsAtUs, ...input.args].join();
@@ -44,7 +44,7 @@ export function joined(model: Model, clips: readonly Clip[]): Clip[] {
       const parts = needed.flatMap((one) => free.find((other) => other.target === one.target) ?? []);
       if (parts.length < 2 || parts.length < needed.length || !parts.includes(clip.input)) continue;
       for (const part of parts) taken.add(part);
-      const input: Fault = { ...clip.input, target, parts };
+      const input: MergedFault = { ...clip.input, target, parts };
       return { ...clip, input };
     }
     return clip;

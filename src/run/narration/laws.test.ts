@@ -12,11 +12,11 @@ import { builtIn as kinds } from '../../scenario/parts';
 import { onNodes } from '../../scenario/targets';
 import type { Scenario } from '../../scenario/types';
 import { createLog } from '../history/log';
-import { viewOf } from '../metrics/view';
+import { runViewOf } from '../metrics/view';
 import { Session } from '../session';
-import { narrate, Without } from './index';
+import { narrate, CounterfactualRun } from './index';
 import { textOf } from './parts';
-import { askedIn, wrongFigures, type Heard } from './testing/figures';
+import { askedIn, wrongFigures, type NarrationSample } from './testing/figures';
 
 const numRuns = process.env.FAULTLINE_LONG ? 2000 : 100;
 const LOOKS_SEC = [3, 5.5, 6.5, 9.5, 12];
@@ -61,8 +61,8 @@ function undrawn(scenario: Scenario, faults: readonly string[], text: string): s
 }
 
 /** The time since which clients ask and get no answer, if that is 3 s or more, and requests have failed. */
-function outageSince({ session }: Heard): number | null {
-  const { lastSec, untilSec, count } = viewOf(session);
+function outageSince({ session }: NarrationSample): number | null {
+  const { lastSec, untilSec, count } = runViewOf(session);
   const since = lastSec('requests.completed');
   const isAsked = count('requests.arrived', untilSec - 1) > 10;
   return isAsked && since >= 1.5 && since <= untilSec - 3 && askedIn({ session, text: '' }, since).givenUp > 0
@@ -70,9 +70,9 @@ function outageSince({ session }: Heard): number | null {
     : null;
 }
 
-function untold(heard: Heard): string[] {
+function untold(heard: NarrationSample): string[] {
   const { session, text } = heard;
-  const { count, untilSec, rate } = viewOf(session);
+  const { count, untilSec, rate } = runViewOf(session);
   const since = outageSince(heard);
   if (since === null)
     return /nobody is served/i.test(text) && count('requests.completed', untilSec - 0.5) > 0
@@ -97,7 +97,7 @@ it('the line agrees with the figures, tells an outage whole, and names only what
   const holds = (drawn: Scenario, picked: Fault[], retries: boolean): void => {
     const scenario = made(setParam(kinds, drawn, 'clients', 'retry', retries));
     const faults = picked.map((one, i) => faultIn(scenario, one, i));
-    const [session, other] = [sessionOf(scenario, faults), new Without(Infinity)];
+    const [session, other] = [sessionOf(scenario, faults), new CounterfactualRun(Infinity)];
     const others = new Map<string, Session>();
     for (const sec of LOOKS_SEC) {
       session.advance(sec * US_PER_S);

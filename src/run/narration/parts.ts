@@ -33,7 +33,7 @@ export function say(texts: readonly string[], ...pieces: readonly Piece[]): Narr
 }
 
 /** Fills a template such as `{me} stopped asking {it}` with node links. A missing name is dropped with its space. */
-export function fill(
+export function fillTemplate(
   sentence: string,
   names: Readonly<Record<string, string | readonly string[]>>,
 ): NarrationPart[] {
@@ -65,7 +65,7 @@ export function nodes(ids: readonly string[]): NarrationPart[] {
 }
 
 /** Capitalises a sentence, unless it begins with the name of a node. */
-export function capital(parts: readonly NarrationPart[]): NarrationPart[] {
+export function capitalizeSentence(parts: readonly NarrationPart[]): NarrationPart[] {
   const [first, ...rest] = parts;
   if (parts.length === 0 || (first.link && 'node' in first.link) || /^[a-z]\d/.test(first.text))
     return [...parts];

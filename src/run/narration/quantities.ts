@@ -31,6 +31,6 @@ export function timeWords(us: number): string {
 }
 
 /** A duration: `0.4 s`. */
-export function lastedWords(us: number): string {
+export function formatSeconds(us: number): string {
   return `${(us / US_PER_S).toFixed(1)} s`;
 }

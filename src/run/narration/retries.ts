@@ -5,20 +5,24 @@ import type { ModelNode } from '../../kernel/model';
 import { US_PER_S } from '../../kernel/time';
 import { grouped } from '../../nodes/serving/phrases';
 import { wiresOf } from '../../scenario/wiring';
-import type { Look } from './look';
+import type { NarrationContext } from './context';
 import { node, say } from './parts';
 import type { NarrationPart } from './narration';
 
-const LATELY_US = 5 * US_PER_S;
+const RECENT_US = 5 * US_PER_S;
 /** A rise by this factor, both in requests and in calls per request, is not noise. */
-const MANY = 1.5;
-const FEWEST_PER_SEC = 5;
+const AMPLIFICATION = 1.5;
+const MIN_PER_SEC = 5;
 
 function mayRetry({ params, kind }: ModelNode): boolean {
   return params.retry === true || kind.narration?.retries === true;
 }
 
-function whoGets({ session }: Look, name: string, members: readonly ModelNode[]): NarrationPart[] {
+function describeReceiver(
+  { session }: NarrationContext,
+  name: string,
+  members: readonly ModelNode[],
+): NarrationPart[] {
   if (members.length === 1) return say`${node(members[0].id)} gets`;
   const card = cardOf(session.spec.scenario, name);
   return card && card.name !== name
@@ -27,16 +31,16 @@ function whoGets({ session }: Look, name: string, members: readonly ModelNode[])
 }
 
 /** Describes the component that retries load most, with its request rate now and before; null when there is none. */
-export function retryLoad(look: Look): NarrationPart[] | null {
-  const fromUs = Math.max(look.action.healedUs ?? look.atUs, look.nowUs - LATELY_US);
-  if (look.nowUs - fromUs < US_PER_S) return null;
+export function describeRetryLoad(context: NarrationContext): NarrationPart[] | null {
+  const fromUs = Math.max(context.action.healedUs ?? context.atUs, context.nowUs - RECENT_US);
+  if (context.nowUs - fromUs < US_PER_S) return null;
   const ratesOf = (nodes: readonly ModelNode[]): { now: number; usual: number } => {
     const names = [...new Set(nodes)].map(({ id }) => `${id}.requests.arrived`);
-    const count = names.reduce((sum, name) => sum + look.count(name, fromUs), 0);
-    const usual = names.reduce((sum, name) => sum + look.usualCount(name, US_PER_S), 0);
-    return { now: (count * US_PER_S) / (look.nowUs - fromUs), usual };
+    const count = names.reduce((sum, name) => sum + context.count(name, fromUs), 0);
+    const usual = names.reduce((sum, name) => sum + context.baselineCount(name, US_PER_S), 0);
+    return { now: (count * US_PER_S) / (context.nowUs - fromUs), usual };
   };
-  const wires = wiresOf(look.session.model).filter(({ from, to }) => !to.includes(from));
+  const wires = wiresOf(context.session.model).filter(({ from, to }) => !to.includes(from));
   const loads = [...new Set(wires.filter(({ from }) => mayRetry(from)).map(({ name }) => name))].flatMap(
     (name) => {
       const incoming = wires.filter((wire) => wire.name === name);
@@ -44,8 +48,9 @@ export function retryLoad(look: Look): NarrationPart[] | null {
       const [own, callers] = [ratesOf(to), ratesOf(incoming.map(({ from }) => from).filter(mayRetry))];
       // A cold cache raises the calls too, but not above one for each request.
       const callsEach = Math.max(1, own.usual / Math.max(1, callers.usual));
-      const isRetried = own.now > Math.max(FEWEST_PER_SEC, MANY * own.usual, MANY * callsEach * callers.now);
-      return isRetried && own.usual >= 1 ? [{ who: whoGets(look, name, to), ...own }] : [];
+      const isRetried =
+        own.now > Math.max(MIN_PER_SEC, AMPLIFICATION * own.usual, AMPLIFICATION * callsEach * callers.now);
+      return isRetried && own.usual >= 1 ? [{ who: describeReceiver(context, name, to), ...own }] : [];
     },
   );
   const most = loads.sort((a, b) => b.now / b.usual - a.now / a.usual).at(0);

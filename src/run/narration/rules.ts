@@ -5,21 +5,29 @@ import { takesDown } from '../../kernel/input';
 import { findingIn } from '../../kernel/invariant';
 import { US_PER_S } from '../../kernel/time';
 import type { SimNode } from '../../kernel/world';
-import { absenceWords } from './absence';
-import { alsoWords, actionNoun } from './action-words';
-import { leaderless, newLeader, kindNarrationOf } from './answers';
-import { explanation } from './explanation';
+import { describeAbsence } from './absence';
+import { describeOpenFaults, actionNoun } from './action-words';
+import { describeLeaderless, findNewLeader, kindNarrationOf } from './reactions';
+import { explainImpact } from './explanation';
 import type { Facts, Sentence } from './facts';
-import { endsOf } from './group-faults';
-import { impactOf, newestBreak } from './impact';
-import type { Look } from './look';
-import { blame, ended, failedBefore, loses, lossWords, outage, waits } from './losses';
-import { impactOfEarlierFault } from './older';
+import { affectedNodes } from './group-faults';
+import { describeWorstImpact, latestViolation } from './impact';
+import type { NarrationContext } from './context';
+import {
+  attributionWords,
+  failuresStoppedRule,
+  failedBefore,
+  failuresRule,
+  describeFailures,
+  outageRule,
+  pendingRule,
+} from './losses';
+import { impactOfEarlierFault } from './earlier-fault';
 import { link, say, withLinks } from './parts';
-import { countWords, lastedWords, timeWords } from './quantities';
+import { countWords, formatSeconds, timeWords } from './quantities';
 import { sourcesOf } from './requests';
-import { chartedClients, higherLatencyWords } from './signal-words';
-import { FEWEST_ANSWERS, slowness } from './slowness';
+import { chartedClients, describeHigherLatency } from './signal-words';
+import { MIN_RESPONSES, describeSlowdown } from './slowness';
 import type { NarrationPart } from './narration';
 
 /** A violated invariant is narrated for this long. After that a badge shows it, and other rules apply again. */
@@ -28,249 +36,280 @@ const INVARIANT_US = 6 * US_PER_S;
 type Rule = (facts: Facts) => Sentence | null;
 
 export const RULES: readonly Rule[] = [
-  brokenInvariant,
+  violationRule,
   impactOfEarlierFault,
-  acted,
-  crashedSource,
-  unaffected,
-  absent,
-  missed,
-  outage,
-  waits,
-  ended,
-  loses,
-  takeover,
-  waitsForLeader,
-  answered,
-  holdsUp,
-  slower,
-  impacted,
-  needless,
-  unasked,
-  early,
-  unnoticed,
+  customActionRule,
+  crashedClientRule,
+  unaffectedRule,
+  absenceRule,
+  missedWorkRule,
+  outageRule,
+  pendingRule,
+  failuresStoppedRule,
+  failuresRule,
+  takeoverRule,
+  leaderlessRule,
+  reactionRule,
+  slowNodeRule,
+  latencyRule,
+  impactRule,
+  rarelyNeededRule,
+  noTrafficRule,
+  tooEarlyRule,
+  noImpactRule,
 ];
 
 /** An invariant that was violated recently, since the action. A counterexample is quoted in full, and stays. */
-export function brokenInvariant(facts: Facts): Sentence | null {
-  const { look } = facts;
-  const found = findingIn({ model: look.session.model, world: look.world });
-  if (found && found.atUs >= look.atUs) {
+export function violationRule(facts: Facts): Sentence | null {
+  const { context } = facts;
+  const found = findingIn({ model: context.session.model, world: context.world });
+  if (found && found.atUs >= context.atUs) {
     const parts = say`${found.says.replace(/\.$/, '')} ${link('(see why)', { event: found.event })}`;
     return { rule: 'invariant', tone: 'bad', parts };
   }
-  const broken = newestBreak(look);
-  if (!broken || look.nowUs - broken.atUs >= INVARIANT_US) return null;
+  const broken = latestViolation(context);
+  if (!broken || context.nowUs - broken.atUs >= INVARIANT_US) return null;
   const parts = say`${broken.parts} ${link('(see the first case)', { event: broken.event })}`;
-  const { alsoOpen, healedUs } = look.action;
-  const said = { rule: 'invariant', tone: 'bad', parts } as const;
-  if (alsoOpen.length === 0) return { ...said, addition: explanation(look) ?? lostSoFar(facts) };
-  const there = healedUs === null ? facts.there() : null;
-  const open = alsoWords(alsoOpen);
-  return there && newestBreak(there)?.id === broken.id
-    ? { ...said, addition: say`it would be so without this ${actionNoun(look.action)} too: ${open}` }
-    : { ...said, addition: open };
+  const { alsoOpen, healedUs } = context.action;
+  const base = { rule: 'invariant', tone: 'bad', parts } as const;
+  if (alsoOpen.length === 0)
+    return { ...base, addition: explainImpact(context) ?? describeFailuresSoFar(facts) };
+  const counterfactual = healedUs === null ? facts.counterfactual() : null;
+  const open = describeOpenFaults(alsoOpen);
+  return counterfactual && latestViolation(counterfactual)?.id === broken.id
+    ? { ...base, addition: say`it would be so without this ${actionNoun(context.action)} too: ${open}` }
+    : { ...base, addition: open };
 }
 
-function lostSoFar(facts: Facts): NarrationPart[] | null {
-  return facts.fate.since.givenUp > 0 ? say`${lossWords(facts)} ${blame(facts)}` : null;
+function describeFailuresSoFar(facts: Facts): NarrationPart[] | null {
+  return facts.outcomes.since.givenUp > 0 ? say`${describeFailures(facts)} ${attributionWords(facts)}` : null;
 }
 
-function acted(facts: Facts): Sentence | null {
-  const { look } = facts;
-  const { action, args } = look.action.input;
-  if (action !== 'do' || !look.victim) return null;
-  const count = (metric: string): number => Math.round(look.count(metric, look.atUs));
-  const told = kindNarrationOf(look, look.victim)?.afterAction?.({
+function customActionRule(facts: Facts): Sentence | null {
+  const { context } = facts;
+  const { action, args } = context.action.input;
+  if (action !== 'do' || !context.target) return null;
+  const count = (metric: string): number => Math.round(context.count(metric, context.atUs));
+  const custom = kindNarrationOf(context, context.target)?.afterAction?.({
     action: String(args[0]),
-    actor: look.victim,
-    nodes: look.world.nodes.filter(({ present }) => present),
-    isAlone: look.action.alsoOpen.length === 0,
+    actor: context.target,
+    nodes: context.world.nodes.filter(({ present }) => present),
+    isAlone: context.action.alsoOpen.length === 0,
     count,
   });
-  return told
-    ? { rule: 'action', tone: told.tone, parts: withLinks(told.says), addition: lostSoFar(facts) }
+  return custom
+    ? {
+        rule: 'action',
+        tone: custom.tone,
+        parts: withLinks(custom.says),
+        addition: describeFailuresSoFar(facts),
+      }
     : null;
 }
 
-function crashedSource(facts: Facts): Sentence | null {
-  const { look } = facts;
-  const { victim } = look;
-  if (!victim || !takesDown(look.action.input.action) || look.kindOf(victim).isSource !== true) return null;
-  const areOthers = sourcesOf(look).some((one) => one.up && one.pauses === 0 && one !== victim);
-  if (areOthers && look.action.alsoOpen.length > 0 && outage(facts)) return null;
+function crashedClientRule(facts: Facts): Sentence | null {
+  const { context } = facts;
+  const { target } = context;
+  if (!target || !takesDown(context.action.input.action) || context.kindOf(target).isSource !== true)
+    return null;
+  const areOthers = sourcesOf(context).some((one) => one.up && one.pauses === 0 && one !== target);
+  if (areOthers && context.action.alsoOpen.length > 0 && outageRule(facts)) return null;
   // The other clients may be in neither the diagram nor the charts.
-  const charted = chartedClients(look);
-  const isLastCharted = charted.includes(victim) && charted.every(({ up }) => !up);
+  const charted = chartedClients(context);
+  const isLastCharted = charted.includes(target) && charted.every(({ up }) => !up);
   const others = isLastCharted ? say`it sends no more requests` : say`only the other clients still ask`;
   const parts = areOthers ? others : say`nobody asks any more`;
   return { rule: 'source', tone: 'calm', parts };
 }
 
-function unaffected({ look }: Facts): Sentence | null {
-  const { victim, action: userAction } = look;
-  if (!victim) return null;
-  const reasons = unaffectedBy(look.kindOf(victim), victim.params);
+function unaffectedRule({ context }: Facts): Sentence | null {
+  const { target, action: userAction } = context;
+  if (!target) return null;
+  const reasons = unaffectedBy(context.kindOf(target), target.params);
   const { action } = userAction.input;
   if (!Object.hasOwn(reasons, action)) return null;
   return { rule: 'unaffected', tone: 'calm', parts: say`nothing changes: it ${reasons[action]}` };
 }
 
-function takeover(facts: Facts): Sentence | null {
-  const { look } = facts;
-  const led = newLeader(look, look.atUs);
-  if (!led) return null;
-  const { alsoOpen } = look.action;
+function takeoverRule(facts: Facts): Sentence | null {
+  const { context } = facts;
+  const leaderChange = findNewLeader(context, context.atUs);
+  if (!leaderChange) return null;
+  const { alsoOpen } = context.action;
   // Another fault may have caused the change, so the time since this one means nothing.
   if (alsoOpen.length > 0)
-    return { rule: 'takeover', tone: 'good', parts: say`${led.parts} now`, addition: alsoWords(alsoOpen) };
-  const parts = say`${led.parts} after ${lastedWords(led.atUs - look.atUs)}`;
-  return { rule: 'takeover', tone: 'good', parts, addition: explanation(look) ?? unhurt(facts) };
+    return {
+      rule: 'takeover',
+      tone: 'good',
+      parts: say`${leaderChange.parts} now`,
+      addition: describeOpenFaults(alsoOpen),
+    };
+  const parts = say`${leaderChange.parts} after ${formatSeconds(leaderChange.atUs - context.atUs)}`;
+  return {
+    rule: 'takeover',
+    tone: 'good',
+    parts,
+    addition: explainImpact(context) ?? describeNoFailures(facts),
+  };
 }
 
 /** The leader is gone, and no node has taken over yet. */
-function waitsForLeader({ look }: Facts): Sentence | null {
-  const parts = leaderless(look);
-  const { alsoOpen } = look.action;
-  const addition = parts && (alsoOpen.length > 0 ? alsoWords(alsoOpen) : explanation(look));
+function leaderlessRule({ context }: Facts): Sentence | null {
+  const parts = describeLeaderless(context);
+  const { alsoOpen } = context.action;
+  const addition = parts && (alsoOpen.length > 0 ? describeOpenFaults(alsoOpen) : explainImpact(context));
   return parts && { rule: 'leaderless', tone: 'warn', parts: say`${parts} now`, addition };
 }
 
-function answered(facts: Facts): Sentence | null {
-  const { look, answers } = facts;
-  const answer = answers.at(0);
+function reactionRule(facts: Facts): Sentence | null {
+  const { context, reactions } = facts;
+  const answer = reactions.at(0);
   // An impact with its explanation is more informative, so a later rule takes this case.
-  if (!answer || (impactOf(look) && explanation(look))) return null;
-  const addition = impactOf(look) ?? slowness(look) ?? unhurt(facts);
+  if (!answer || (describeWorstImpact(context) && explainImpact(context))) return null;
+  const addition = describeWorstImpact(context) ?? describeSlowdown(context) ?? describeNoFailures(facts);
   return { rule: 'answer', tone: 'warn', parts: answer.parts, addition };
 }
 
 /** Says that no request was lost, but only once those that were in flight have had time to end. */
-function unhurt(facts: Facts): NarrationPart[] | null {
-  const { look, fate } = facts;
-  return fate.since.without === 0 &&
+function describeNoFailures(facts: Facts): NarrationPart[] | null {
+  const { context, outcomes } = facts;
+  return outcomes.since.without === 0 &&
     !failedBefore(facts) &&
-    look.sinceUs > Math.max(2 * US_PER_S, 2 * look.patienceUs)
+    context.sinceUs > Math.max(2 * US_PER_S, 2 * context.latencyBoundUs)
     ? say`no request was lost`
     : null;
 }
 
-function holdsUp({ look }: Facts): Sentence | null {
-  const { action, args } = look.action.input;
+function slowNodeRule({ context }: Facts): Sentence | null {
+  const { action, args } = context.action.input;
   const says =
-    action === 'slow' && Number(args[0]) > 1 && look.victim && kindNarrationOf(look, look.victim)?.whileSlow;
-  return says ? { rule: 'harm', tone: 'warn', parts: say`${says}`, addition: impactOf(look) } : null;
+    action === 'slow' &&
+    Number(args[0]) > 1 &&
+    context.target &&
+    kindNarrationOf(context, context.target)?.whileSlow;
+  return says
+    ? { rule: 'harm', tone: 'warn', parts: say`${says}`, addition: describeWorstImpact(context) }
+    : null;
 }
 
-function slower({ look }: Facts): Sentence | null {
-  const parts = slowness(look);
-  return parts && { rule: 'slower', tone: 'warn', parts, addition: explanation(look) ?? impactOf(look) };
+function latencyRule({ context }: Facts): Sentence | null {
+  const parts = describeSlowdown(context);
+  return (
+    parts && {
+      rule: 'slower',
+      tone: 'warn',
+      parts,
+      addition: explainImpact(context) ?? describeWorstImpact(context),
+    }
+  );
 }
 
-function impacted(facts: Facts): Sentence | null {
-  const parts = impactOf(facts.look);
-  return parts && { rule: 'harm', tone: 'warn', parts, addition: explanation(facts.look) };
+function impactRule(facts: Facts): Sentence | null {
+  const parts = describeWorstImpact(facts.context);
+  return parts && { rule: 'harm', tone: 'warn', parts, addition: explainImpact(facts.context) };
 }
 
-function absent(facts: Facts): Sentence | null {
-  const parts = absenceWords(facts.look, 'whileGone');
-  const addition = parts && lostSoFar(facts);
+function absenceRule(facts: Facts): Sentence | null {
+  const parts = describeAbsence(facts.context, 'whileGone');
+  const addition = parts && describeFailuresSoFar(facts);
   return parts && { rule: 'harm', tone: addition ? 'bad' : 'warn', parts, addition };
 }
 
 /** The target's work is not being done, and no other node of its kind can do it. */
-function missed(facts: Facts): Sentence | null {
-  const { look } = facts;
-  const { victim } = look;
-  if (!victim || !look.isVictimGone || hasOthers(look)) return null;
-  const says = kindNarrationOf(look, victim)?.missed;
+function missedWorkRule(facts: Facts): Sentence | null {
+  const { context } = facts;
+  const { target } = context;
+  if (!target || !context.isTargetUnavailable || hasHealthyPeer(context)) return null;
+  const says = kindNarrationOf(context, target)?.missed;
   if (says === undefined) return null;
-  const addition = lostSoFar(facts) ?? impactOf(look) ?? goesOn(facts, victim);
+  const addition =
+    describeFailuresSoFar(facts) ?? describeWorstImpact(context) ?? describeContinuingWork(facts, target);
   return { rule: 'harm', tone: 'warn', parts: say`${says}`, addition };
 }
 
 /** The work that continues without the target, when its counters show that it does. */
-function goesOn({ look, fate }: Facts, victim: SimNode): NarrationPart[] | null {
-  const work = kindNarrationOf(look, victim)?.goesOn;
-  if (!work || fate.since.without > 0) return null;
-  const fromUs = Math.max(look.atUs, look.nowUs - US_PER_S);
+function describeContinuingWork({ context, outcomes }: Facts, target: SimNode): NarrationPart[] | null {
+  const work = kindNarrationOf(context, target)?.goesOn;
+  if (!work || outcomes.since.without > 0) return null;
+  const fromUs = Math.max(context.atUs, context.nowUs - US_PER_S);
   const grows = (metric: string): boolean =>
-    [metric, ...look.world.nodes.map(({ id }) => `${id}.${metric}`)].some(
-      (name) => look.count(name, fromUs) >= 1,
+    [metric, ...context.world.nodes.map(({ id }) => `${id}.${metric}`)].some(
+      (name) => context.count(name, fromUs) >= 1,
     );
   return work.counters.every(grows) ? say`${work.says}` : null;
 }
 
 /** Whether another node of the target's kind is running and reachable. */
-function hasOthers({ victim, world, action }: Look): boolean {
+function hasHealthyPeer({ target, world, action }: NarrationContext): boolean {
   const isCutOff = (id: string): boolean =>
-    action.alsoOpen.some((fault) => fault.action === 'isolate' && endsOf(fault).includes(id));
+    action.alsoOpen.some((fault) => fault.action === 'isolate' && affectedNodes(fault).includes(id));
   return world.nodes.some(
-    (one) => one.up && one.pauses === 0 && !isCutOff(one.id) && one !== victim && one.kind === victim?.kind,
+    (one) => one.up && one.pauses === 0 && !isCutOff(one.id) && one !== target && one.kind === target?.kind,
   );
 }
 
-function needless({ look }: Facts): Sentence | null {
-  const only = look.victim && kindNarrationOf(look, look.victim)?.neededOnly;
+function rarelyNeededRule({ context }: Facts): Sentence | null {
+  const only = context.target && kindNarrationOf(context, context.target)?.neededOnly;
   // Another fault may be just what the node is needed for.
-  if (only === undefined || look.action.alsoOpen.length > 0) return null;
+  if (only === undefined || context.action.alsoOpen.length > 0) return null;
   return { rule: 'needless', tone: 'calm', parts: say`nothing follows for now: it is needed only ${only}` };
 }
 
 /** No request fails because none is sent or none ends, which must not be reported as good news. */
-function unasked({ look, fate }: Facts): Sentence | null {
-  const isAnyRunning = sourcesOf(look).some(({ up, pauses }) => up && pauses === 0);
-  const isSilent = fate.silent && look.sinceUs >= Math.max(2 * US_PER_S, 2 * look.patienceUs);
+function noTrafficRule({ context, outcomes }: Facts): Sentence | null {
+  const isAnyRunning = sourcesOf(context).some(({ up, pauses }) => up && pauses === 0);
+  const isSilent = outcomes.isSilent && context.sinceUs >= Math.max(2 * US_PER_S, 2 * context.latencyBoundUs);
   if (isAnyRunning && !isSilent) return null;
-  const { alsoOpen } = look.action;
-  const { asked, answered, givenUp } = look.asked(0);
+  const { alsoOpen } = context.action;
+  const { asked, answered, givenUp } = context.requestsSent(0);
   const isWaiting = isAnyRunning && asked > answered + givenUp;
   return {
     rule: isWaiting ? 'waits' : 'source',
     tone: isWaiting ? 'warn' : 'calm',
     parts: isWaiting ? say`no answer comes now` : say`nobody asks now`,
-    addition: alsoOpen.length > 0 ? alsoWords(alsoOpen) : null,
+    addition: alsoOpen.length > 0 ? describeOpenFaults(alsoOpen) : null,
   };
 }
 
 /** Before twice the latency bound has passed, it is too early to tell. If that takes long, the sentence says why. */
-function early({ look }: Facts): Sentence | null {
-  const { patienceUs, sinceUs, victim, action, atUs } = look;
-  if (sinceUs >= Math.max(2 * US_PER_S, 2 * patienceUs)) return null;
-  const said = { rule: 'early', tone: 'calm' } as const;
+function tooEarlyRule({ context }: Facts): Sentence | null {
+  const { latencyBoundUs, sinceUs, target, action, atUs } = context;
+  if (sinceUs >= Math.max(2 * US_PER_S, 2 * latencyBoundUs)) return null;
+  const base = { rule: 'early', tone: 'calm' } as const;
   if (sinceUs > 2 * US_PER_S)
-    return { ...said, parts: say`no client has noticed yet: answers may take ${timeWords(patienceUs)}` };
-  const lost = victim && takesDown(action.input.action) ? look.count(`${victim.id}.requests.lost`, atUs) : 0;
+    return { ...base, parts: say`no client has noticed yet: answers may take ${timeWords(latencyBoundUs)}` };
+  const lost =
+    target && takesDown(action.input.action) ? context.count(`${target.id}.requests.lost`, atUs) : 0;
   // The metric window that contains the action counts in part, so the count can be fractional.
   const inside = Math.round(lost);
-  if (inside === 0) return { ...said, parts: say`no client has noticed yet` };
+  if (inside === 0) return { ...base, parts: say`no client has noticed yet` };
   const were = `${countWords(inside, 'request')} ${inside === 1 ? 'was' : 'were'}`;
-  return { ...said, parts: say`${were} in it; no client has noticed yet` };
+  return { ...base, parts: say`${were} in it; no client has noticed yet` };
 }
 
 /** The kind's explanation of why redundancy hides the loss of one node; null when that does not apply. */
-function spareOf(look: Look): string | null {
-  const { victim } = look;
-  if (!victim || !look.isVictimGone) return null;
-  return hasOthers(look) ? (kindNarrationOf(look, victim)?.spare ?? null) : null;
+function describeRedundancy(context: NarrationContext): string | null {
+  const { target } = context;
+  if (!target || !context.isTargetUnavailable) return null;
+  return hasHealthyPeer(context) ? (kindNarrationOf(context, target)?.spare ?? null) : null;
 }
 
-function unnoticed({ look }: Facts): Sentence {
-  const broken = newestBreak(look);
+function noImpactRule({ context }: Facts): Sentence {
+  const broken = latestViolation(context);
   if (broken) return { rule: 'harm', tone: 'warn', parts: broken.parts };
-  const spare = spareOf(look);
+  const spare = describeRedundancy(context);
   if (spare !== null) return { rule: 'none', tone: 'calm', parts: say`clients notice nothing: ${spare}` };
-  const now = look.responseTimes(Math.max(look.atUs, look.nowUs - 5 * US_PER_S), look.nowUs);
-  const usual = look.responseTimes(look.usualFromUs, look.atUs);
+  const now = context.latencies(Math.max(context.atUs, context.nowUs - 5 * US_PER_S), context.nowUs);
+  const usual = context.latencies(context.baselineFromUs, context.atUs);
   const [took, before] = [meanOf(now), meanOf(usual)];
-  const said = { rule: 'none', tone: 'calm' } as const;
+  const base = { rule: 'none', tone: 'calm' } as const;
   const [slowest, slowestBefore] = [quantile(now, 0.99), quantile(usual, 0.99)];
   const isAsBefore = Math.abs(took - before) < 0.1 * before;
   if (isAsBefore && slowest > 1.3 * slowestBefore)
-    return { ...said, parts: say`no request fails, and most answers are as fast as before` };
-  if (isAsBefore) return { ...said, parts: say`no request fails, and answers are as fast as before` };
+    return { ...base, parts: say`no request fails, and most answers are as fast as before` };
+  if (isAsBefore) return { ...base, parts: say`no request fails, and answers are as fast as before` };
   // A few responses may be fast or slow at random.
   const higher =
-    took > before && Math.min(now.count, usual.count) >= FEWEST_ANSWERS && higherLatencyWords(look);
-  return { ...said, parts: higher ? say`no request fails, but ${higher}` : say`no request fails` };
+    took > before && Math.min(now.count, usual.count) >= MIN_RESPONSES && describeHigherLatency(context);
+  return { ...base, parts: higher ? say`no request fails, but ${higher}` : say`no request fails` };
 }

@@ -7,7 +7,7 @@ import { isLong } from '../../kernel/testing/effort';
 import { part, systemOf, team } from '../../labs/testing/own-system';
 import type { KnobValues } from '../../scenario/build';
 import type { Scenario } from '../../scenario/types';
-import { askOf, drawn, planOf, resultOf } from '../testing/breaking';
+import { inThreadRunner, buildScenario, planOf, resultOf } from '../testing/breaking';
 import type { Load, Report } from './findings';
 import { makeReport } from './report';
 import { reportText } from './report-text';
@@ -16,7 +16,7 @@ const BUSY = { timeout: 300_000 };
 
 async function reportOn(scenario: Scenario): Promise<Report> {
   const plan = planOf(scenario);
-  return resultOf(await makeReport(plan, askOf(plan)));
+  return resultOf(await makeReport(plan, inThreadRunner(plan)));
 }
 
 function expectLimit(load: Load | null, perSec: number, full: string): void {
@@ -29,7 +29,7 @@ describe('the tipping load', BUSY, () => {
 
   it('is below the usual load when a worker falls behind', async () => {
     const steps = 'clients service queue worker clients>api api>jobs jobs>worker';
-    const report = await reportOn(drawn(steps, { ...SLOW_WORKER, 'clients.ratePerSec': 40 }));
+    const report = await reportOn(buildScenario(steps, { ...SLOW_WORKER, 'clients.ratePerSec': 40 }));
     expectLimit(report.load, 2 / 0.2 / 0.5, 'worker');
     expect(report.says).toMatch(/^The weakest part is worker: it falls behind without any failure\./);
     expect(report.failures.find(({ title }) => title === 'worker crashes silently')?.also).toMatch(/wait/);
@@ -37,7 +37,7 @@ describe('the tipping load', BUSY, () => {
 
   it('is that of the slow subscriber of a topic', async () => {
     const steps = 'clients service topic worker push clients>api api>news news>worker news>push';
-    const { load } = await reportOn(drawn(steps, { ...SLOW_WORKER, 'clients.ratePerSec': 8 }));
+    const { load } = await reportOn(buildScenario(steps, { ...SLOW_WORKER, 'clients.ratePerSec': 8 }));
     expectLimit(load, 2 / 0.2 / 0.5, 'worker');
     expect(load?.fallsBehind).toBe(true);
   });
@@ -45,9 +45,12 @@ describe('the tipping load', BUSY, () => {
   it('is that of the part that refuses the workers of a queue', async () => {
     const loadOf = async (steps: string, values: KnobValues) => {
       const plan = planOf(
-        drawn(`clients queue push clients>jobs jobs>push ${steps}`, { 'clients.ratePerSec': 12, ...values }),
+        buildScenario(`clients queue push clients>jobs jobs>push ${steps}`, {
+          'clients.ratePerSec': 12,
+          ...values,
+        }),
       );
-      return resultOf(await makeReport(plan, askOf(plan), { budgetEvents: 400_000 })).load;
+      return resultOf(await makeReport(plan, inThreadRunner(plan), { budgetEvents: 400_000 })).load;
     };
     expectLimit(
       await loadOf('database push>db', { 'db.workers': 1, 'db.queueCapacity': 20 }),
@@ -69,7 +72,7 @@ describe('the tipping load', BUSY, () => {
       'db.writeTimeMs': 200,
       'db.queueCapacity': 5,
     };
-    expectLimit((await reportOn(drawn(steps, values))).load, 30 / 0.2, 'db');
+    expectLimit((await reportOn(buildScenario(steps, values))).load, 30 / 0.2, 'db');
   });
 
   it.runIf(isLong)(
@@ -77,7 +80,7 @@ describe('the tipping load', BUSY, () => {
     async () => {
       const values = { 'clients.ratePerSec': 59, 'api.workers': 10, 'api.serviceTimeMs': 280 };
       const { load } = await reportOn(
-        drawn('clients key-value*3 job service clients>store job>api', {
+        buildScenario('clients key-value*3 job service clients>store job>api', {
           ...values,
           'api.queueCapacity': 100,
         }),
@@ -95,12 +98,12 @@ describe('the tipping load', BUSY, () => {
       'db.workers': 1,
       'db.writeTimeMs': 80,
     };
-    expectLimit((await reportOn(drawn(steps, values))).load, 1 / 0.08, 'db');
+    expectLimit((await reportOn(buildScenario(steps, values))).load, 1 / 0.08, 'db');
   });
 
   it('counts the time for which workers wait for a slow call', async () => {
     const { load } = await reportOn(
-      drawn('clients balancer service*2 partner clients>lb lb>api api>partner', {
+      buildScenario('clients balancer service*2 partner clients>lb lb>api api>partner', {
         'clients.ratePerSec': 5,
         'clients.timeoutMs': 60_000,
         'api.workers': 64,
@@ -113,14 +116,16 @@ describe('the tipping load', BUSY, () => {
   });
 
   it('is below the usual load when that is too much already', async () => {
-    const report = await reportOn(drawn('clients service clients>api', { 'api.serviceTimeMs': 100 }));
+    const report = await reportOn(buildScenario('clients service clients>api', { 'api.serviceTimeMs': 100 }));
     expectLimit(report.load, 4 / 0.1, 'api');
     expect(reportText(report)).toContain('over its limit now');
   });
 
   it('is given for a step and for a slow rise with an autoscaler', async () => {
     const steps = 'clients balancer service autoscaler clients>lb lb>api scaler>api';
-    const report = await reportOn(drawn(steps, { 'clients.ratePerSec': 10, 'api.serviceTimeMs': 150 }));
+    const report = await reportOn(
+      buildScenario(steps, { 'clients.ratePerSec': 10, 'api.serviceTimeMs': 150 }),
+    );
     expectLimit(report.slowRise, (5 * 4) / 0.15, 'api');
     expect(report.load?.perSec[1]).toBeLessThan((3 * 4) / 0.15);
     expect(reportText(report)).toMatch(/after a sudden step.*\n.*after a slow rise/);
@@ -129,7 +134,7 @@ describe('the tipping load', BUSY, () => {
 
 it('a database with replicas fails as its copies do', BUSY, async () => {
   const report = await reportOn(
-    drawn('clients service replica clients>api api>db', { 'clients.ratePerSec': 15 }),
+    buildScenario('clients service replica clients>api api>db', { 'clients.ratePerSec': 15 }),
   );
   const crashes = report.failures.filter(({ part: name, fault }) => name === 'db' && fault === 'crash');
   expect(crashes.map(({ title }) => title).sort()).toEqual([

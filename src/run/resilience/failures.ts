@@ -1,86 +1,101 @@
 /** Injects each fault (crash, kill, slowdown) into each component, and ranks the failures by their impact. */
-import { alsoOf, rangeOf, spreadOf, TOO_MUCH, type Compared, type Run } from './comparing';
+import {
+  describeSideEffect,
+  rangeOf,
+  collateralImpact,
+  IMPACT_THRESHOLD,
+  type TrialComparison,
+  type RunTrial,
+} from './comparing';
 import type { Failure, Report, Slowness } from './findings';
 import type { Fault, Part } from './jobs';
 import { faultTitle, wholePercent } from './report-words';
-import type { Size } from './sizing';
+import type { ReportSize } from './sizing';
 
 /** The slowdown factor of the report's standard "slow" fault. */
-const SLOW = 5;
+const SLOW_FACTOR = 5;
 /** The factors below and above the standard one that are tried in the search for the smallest harmful slowdown. */
-const MILDER = [1.5, 2, 3];
-const HARSHER = [10, 20, 50];
+const MILDER_FACTORS = [1.5, 2, 3];
+const HARSHER_FACTORS = [10, 20, 50];
 /** A failure has an impact when it adds more than this share of failed or slow requests, averaged over the seeds. */
-const NOTICED = 0.02;
+const MIN_ADDED_IMPACT = 0.02;
 /** A failure that hits this share of the requests that do not need the component ranks above all others. */
 const WIDE_SPREAD = 0.2;
 
 /** The runs of all seeds with one fault. */
-interface Broken {
+interface FaultRuns {
   part: Part;
   fault: Fault;
-  runs: Compared[];
+  runs: TrialComparison[];
 }
 
 /** The smallest slowdown with an excessive impact, for the seed at index `nth`. */
-type Least = Compared & { factor: number; nth: number };
+type SlowdownThreshold = TrialComparison & { factor: number; nth: number };
 
-export function faultsOf({ name: part, isZone, canSlow, hasPrimary }: Part): Fault[] {
+export function faultsToInject({ name: part, isZone, canSlow, hasPrimary }: Part): Fault[] {
   const faults: Fault[] = [{ action: 'crash', part }];
   if (!isZone) faults.push({ action: 'kill', part });
-  if (canSlow) faults.push({ action: 'slow', part, factor: SLOW });
+  if (canSlow) faults.push({ action: 'slow', part, factor: SLOW_FACTOR });
   const ofReplica = faults.filter(({ action }) => hasPrimary && action !== 'kill');
   return [...faults, ...ofReplica.map((fault): Fault => ({ ...fault, sparesLeader: true }))];
 }
 
 /** Reconstructs the fault that produced a row of the report. */
 export function faultOf({ part, fault: action, sparesLeader }: Failure): Fault {
-  return action === 'slow' ? { action, part, sparesLeader, factor: SLOW } : { action, part, sparesLeader };
+  return action === 'slow'
+    ? { action, part, sparesLeader, factor: SLOW_FACTOR }
+    : { action, part, sparesLeader };
 }
 
-export async function breakParts(size: Size, run: Run): Promise<Pick<Report, 'failures' | 'slowness'>> {
-  const tryOut = async (part: Part, fault: Fault): Promise<Broken> => {
+export async function injectFailures(
+  size: ReportSize,
+  run: RunTrial,
+): Promise<Pick<Report, 'failures' | 'slowness'>> {
+  const runAllSeeds = async (part: Part, fault: Fault): Promise<FaultRuns> => {
     const runs = await Promise.all(Array.from({ length: size.seeds }, (_, nth) => run(fault, nth)));
     return { part, fault, runs };
   };
-  const all = await Promise.all(size.parts.flatMap((part) => faultsOf(part).map((one) => tryOut(part, one))));
+  const all = await Promise.all(
+    size.parts.flatMap((part) => faultsToInject(part).map((one) => runAllSeeds(part, one))),
+  );
   const slowed = all.filter(({ fault }) => fault.action === 'slow' && size.seeksSlowness);
-  const slowness = await slownessOf(slowed, run);
-  return { failures: ranked(all.map(failureOf), slowness), slowness };
+  const slowness = await findSlowdownThresholds(slowed, run);
+  return { failures: rankFailures(all.map(summarizeFailure), slowness), slowness };
 }
 
-const worstOf = (runs: readonly Compared[]): Compared =>
+const worstRun = (runs: readonly TrialComparison[]): TrialComparison =>
   runs.reduce((a, b) => (b.run.share > a.run.share ? b : a));
 
-export function failureOf({ part, fault, runs }: Broken): Failure {
-  const worst = worstOf(runs);
+export function summarizeFailure({ part, fault, runs }: FaultRuns): Failure {
+  const worst = worstRun(runs);
   return {
     part: part.name,
     fault: fault.action,
     ...(fault.sparesLeader && { sparesLeader: true }),
     title: faultTitle(part, fault, worst.tried.hitLeader),
     harmed: rangeOf(runs.map((one) => one.run.share)),
-    harms: runs.reduce((sum, { added }) => sum + added, 0) > NOTICED * runs.length,
-    spreads: spreadOf(part, runs),
-    also: alsoOf(worst),
+    harms: runs.reduce((sum, { added }) => sum + added, 0) > MIN_ADDED_IMPACT * runs.length,
+    spreads: collateralImpact(part, runs),
+    also: describeSideEffect(worst),
     run: worst.run,
   };
 }
 
-const bySensitivity = (a: Least, b: Least): number => a.factor - b.factor || b.run.share - a.run.share;
+const bySensitivity = (a: SlowdownThreshold, b: SlowdownThreshold): number =>
+  a.factor - b.factor || b.run.share - a.run.share;
 
 /** Finds each component's smallest harmful slowdown with its worst seed. The most sensitive one gets all seeds. */
-async function slownessOf(slowed: readonly Broken[], run: Run): Promise<Slowness[]> {
+async function findSlowdownThresholds(slowed: readonly FaultRuns[], run: RunTrial): Promise<Slowness[]> {
   const tried = await Promise.all(
     slowed.map(async (one) => {
-      const least = await leastSlowness(one, one.runs.indexOf(worstOf(one.runs)), run);
+      const least = await findSlowdownThreshold(one, one.runs.indexOf(worstRun(one.runs)), run);
       return least ? { ...one, leasts: [least] } : [];
     }),
   );
   const found = tried.flat().sort((a, b) => bySensitivity(a.leasts[0], b.leasts[0]));
   for (const first of found.slice(0, 1)) {
     const others = [...first.runs.keys()].filter((nth) => nth !== first.leasts[0].nth);
-    const more = await Promise.all(others.map((nth) => leastSlowness(first, nth, run)));
+    const more = await Promise.all(others.map((nth) => findSlowdownThreshold(first, nth, run)));
     first.leasts.push(...more.filter((one) => one !== null));
   }
   return found.map(({ part, fault, leasts }) => {
@@ -92,13 +107,17 @@ async function slownessOf(slowed: readonly Broken[], run: Run): Promise<Slowness
 }
 
 /** Binary search over the slowdown factors. Null when even the largest has no excessive impact. */
-async function leastSlowness({ fault, runs }: Broken, nth: number, run: Run): Promise<Least | null> {
-  let least = runs[nth].added > TOO_MUCH ? { factor: SLOW, nth, ...runs[nth] } : null;
-  for (let factors = least ? MILDER : HARSHER; factors.length > 0;) {
+async function findSlowdownThreshold(
+  { fault, runs }: FaultRuns,
+  nth: number,
+  run: RunTrial,
+): Promise<SlowdownThreshold | null> {
+  let least = runs[nth].added > IMPACT_THRESHOLD ? { factor: SLOW_FACTOR, nth, ...runs[nth] } : null;
+  for (let factors = least ? MILDER_FACTORS : HARSHER_FACTORS; factors.length > 0;) {
     const middle = factors.length >> 1;
     const factor = factors[middle];
     const tried = { factor, nth, ...(await run({ ...fault, action: 'slow', factor }, nth)) };
-    if (tried.added > TOO_MUCH) least = tried;
+    if (tried.added > IMPACT_THRESHOLD) least = tried;
     factors = least === tried ? factors.slice(0, middle) : factors.slice(middle + 1);
   }
   return least;
@@ -110,14 +129,18 @@ export const spreadsWidely = ({ spreads }: Failure): boolean => (spreads?.harmed
  * Sorts failures, the worst first. It is no surprise that all requests need the entry point, so failures that spread
  * to unrelated requests come first. Then impact decides, then side effects, then sensitivity to slowdowns.
  */
-export function ranked(failures: Failure[], slowness: readonly Slowness[]): Failure[] {
+export function rankFailures(failures: Failure[], slowness: readonly Slowness[]): Failure[] {
   const spreads = (one: Failure): number => Number(spreadsWidely(one));
   const impact = ({ harms: impacts, harmed: [low, high] }: Failure): number =>
     impacts ? wholePercent(low) + wholePercent(high) : 0;
-  const bears = (one: Failure): number =>
+  const toleratedSlowdown = (one: Failure): number =>
     slowness.find(({ part }) => part === one.part)?.factor ?? Number.MAX_VALUE;
-  const other = ({ harms: impacts, also }: Failure): number => Number(!impacts && also !== null);
+  const hasOnlySideEffect = ({ harms: impacts, also }: Failure): number => Number(!impacts && also !== null);
   return failures.sort(
-    (a, b) => spreads(b) - spreads(a) || impact(b) - impact(a) || other(b) - other(a) || bears(a) - bears(b),
+    (a, b) =>
+      spreads(b) - spreads(a) ||
+      impact(b) - impact(a) ||
+      hasOnlySideEffect(b) - hasOnlySideEffect(a) ||
+      toleratedSlowdown(a) - toleratedSlowdown(b),
   );
 }

@@ -7,12 +7,12 @@ import type { Scenario } from '../../scenario/types';
 import type { RunSpec } from '../session';
 
 /** The system under test. */
-export interface BreakingPlan extends Omit<RunSpec, 'log'> {
+export interface ResiliencePlan extends Omit<RunSpec, 'log'> {
   /** The inputs of the run under analysis. Empty for a report. */
   inputs: readonly Input[];
 }
 
-export interface Effort {
+export interface WorkOptions {
   /** The approximate budget of simulator events for all runs together. */
   budgetEvents?: number;
   /** Called after each job, with the share of the work that is done. */
@@ -46,7 +46,7 @@ export interface Survey {
   parts: Part[];
   hasClients: boolean;
   /** The run got past its warm-up within the limit on events. */
-  isWhole: boolean;
+  isPastWarmUp: boolean;
   /** The number of requests that were sent. */
   asked: number;
   /** The p99 latency of successful requests; null if there were none. */
@@ -55,7 +55,7 @@ export interface Survey {
   /** The time that the autoscalers need to start all their instances; null when none can add one. */
   scalingUs: number | null;
   /** The time that cold caches get to warm up before the load rises. */
-  fillingUs: number;
+  cacheWarmUpUs: number;
   /** Where adding instances makes things worse, in a sentence each. */
   growth: string[];
 }
@@ -81,14 +81,14 @@ export interface Trial {
 }
 
 /** Counts of requests. `asked` is the number that were sent. */
-export interface Tally {
+export interface RequestCounts {
   asked: number;
   /** Those that failed or exceeded the latency limit. */
   harmed: number;
 }
 
 /** The load on one node during a run. */
-export interface Strain {
+export interface NodeLoad {
   node: string;
   /** The share of the time in which its queue was non-empty, and the share of requests that it rejected or dropped. */
   queued: number;
@@ -96,7 +96,7 @@ export interface Strain {
   /** The share of the time since its queue was last empty. */
   queuedAtEnd: number;
   /** The mean time that a request spent at the node, queueing included. */
-  stayUs: number;
+  residenceUs: number;
   /** Utilisation: the mean share of its workers, cores or disks in use; 0 for a kind without them. */
   busy: number;
   /** The utilisation in the first seconds. */
@@ -106,7 +106,7 @@ export interface Strain {
 /** Consumer lag: the share of the messages of a queue or topic that its consumers did not get to. */
 export interface Backlog {
   /** The slowest consumer. */
-  taker: string;
+  consumer: string;
   share: number;
   /** The consumer fails or rejects messages, so its throughput may be lower than under a lower load. */
   isFailing: boolean;
@@ -114,7 +114,7 @@ export interface Backlog {
   window: { topic: string; size: number } | null;
 }
 
-export interface Tried extends Tally {
+export interface TrialResult extends RequestCounts {
   inputs: Input[];
   /** The member that the fault hit was the leader of its group. */
   hitLeader: boolean;
@@ -124,22 +124,22 @@ export interface Tried extends Tally {
   /** When the first failed or slow request was sent; null if there was none. */
   firstImpactUs: number | null;
   /** The counts for each class of requests, such as `reads`. */
-  sorts: Map<string, Tally>;
+  sorts: Map<string, RequestCounts>;
   /** The mean latency of successful requests. */
   meanUs: number;
   /** The simulator events of the run, including its warm-up. */
   events: number;
-  strains: Strain[];
+  nodeLoads: NodeLoad[];
   /** The fastest-growing backlog; null when all consumers keep up. */
   backlog: Backlog | null;
   /** Impact metrics that the requests do not show, keyed by their label, such as `messages wait`. */
-  others: Map<string, number>;
+  sideEffects: Map<string, number>;
   /** The titles of the violated invariants. */
   broken: string[];
 }
 
 /** An action that might have prevented or ended an incident: it ends faults early, or it adds an input. */
-export interface Rescue {
+export interface Mitigation {
   /** The subject of a sentence, in lower case: `healing the links`. */
   title: string;
   /** The inputs that it ends, each with the interval in which it is active. */
@@ -150,7 +150,7 @@ export interface Rescue {
 }
 
 /** An outage or a violated invariant in a run. All its futures are judged at `endUs`. */
-export interface Trouble {
+export interface Incident {
   /** Mitigations are tried at moments between these times. */
   fromUs: number;
   toUs: number;
@@ -160,7 +160,7 @@ export interface Trouble {
    * most `mostFailing` and at least `leastAnswered` requests succeed.
    */
   goal: { promise: string; title: string } | { mostFailing: number; leastAnswered: number };
-  rescues: Rescue[];
+  mitigations: Mitigation[];
   eventsPerSec: number;
 }
 
@@ -176,15 +176,15 @@ export interface Futures {
 
 interface Jobs {
   survey: { ask: Pick<Trial, 'fromUs' | 'toUs' | 'changed'>; result: Survey };
-  trial: { ask: Trial; result: Tried };
+  trial: { ask: Trial; result: TrialResult };
   /** Whether a modified scenario builds into a valid model. */
   runs: { ask: { changed: Scenario }; result: boolean };
   /** The scenario with the current values of the knobs applied. */
   turned: { ask: object; result: Scenario };
   /** Finds the incident. The result is an explanatory sentence when there is none. */
-  trouble: { ask: { nowUs: number; promise: string | null }; result: Trouble | string };
+  trouble: { ask: { nowUs: number; promise: string | null }; result: Incident | string };
   futures: {
-    ask: { trouble: Trouble; atUs: number; inputs: readonly Input[]; count: number };
+    ask: { trouble: Incident; atUs: number; inputs: readonly Input[]; count: number };
     result: Futures;
   };
 }
@@ -193,7 +193,7 @@ export type JobOf<K extends keyof Jobs> = Jobs[K]['ask'];
 export type Job = { [K in keyof Jobs]: { does: K } & JobOf<K> }[keyof Jobs];
 export type JobResult = Jobs[keyof Jobs]['result'];
 /** Runs a job on some thread, and resolves with its result. */
-export type Ask = <J extends Job>(job: J) => Promise<Jobs[J['does']]['result']>;
+export type RunJob = <J extends Job>(job: J) => Promise<Jobs[J['does']]['result']>;
 
 /** A computation that yields often, so that its thread can handle messages in between. */
 export type Sliced<T> = Generator<undefined, T, undefined>;
@@ -201,7 +201,7 @@ export type Sliced<T> = Generator<undefined, T, undefined>;
 type Thread = (job: Job) => Promise<JobResult>;
 
 /** Dispatches each job to the next free thread. After one job has thrown, all that start later fail with its error. */
-export function sharedAmong(threads: readonly Thread[]): Ask {
+export function dispatchTo(threads: readonly Thread[]): RunJob {
   const free = [...threads];
   const waiting: ((thread: Thread) => void)[] = [];
   let failure: Promise<JobResult> | null = null;

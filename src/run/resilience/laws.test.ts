@@ -11,7 +11,7 @@ import { valuesOf } from '../../builder/kinds';
 import { setCount } from '../../builder/members';
 import { draw, made, SHOP } from '../../builder/testing/draw';
 import { drawings, pick, sketch } from '../../builder/testing/random';
-import { askedBetween } from '../../kernel/asked';
+import { cohortsBetween } from '../../kernel/request-cohorts';
 import { runSystem } from '../../labs/testing/own-system';
 import { builtIn as kinds } from '../../scenario/parts';
 import { checkScenario } from '../../scenario/schema';
@@ -19,9 +19,9 @@ import type { Scenario } from '../../scenario/types';
 import { findFixes } from '../fixes/find-fixes';
 import type { FixSearch } from '../fixes/types';
 import { fixesText } from '../fixes/words';
-import { capacitiesOf } from '../testing/arithmetic';
-import { askOf, planOf, resultOf } from '../testing/breaking';
-import { TOO_MUCH } from './comparing';
+import { capacitiesOf } from '../testing/capacity-oracle';
+import { inThreadRunner, planOf, resultOf } from '../testing/breaking';
+import { IMPACT_THRESHOLD } from './comparing';
 import type { Report, Sample } from './findings';
 import { makeReport } from './report';
 import { reportText } from './report-text';
@@ -37,12 +37,12 @@ const seen = { capacityExcuses: 0, growthExcuses: 0, mends: 0 };
 
 async function reportOf(scenario: Scenario, limitMs?: number): Promise<Report> {
   const plan = planOf(scenario);
-  return resultOf(await makeReport(plan, askOf(plan), { limitMs }));
+  return resultOf(await makeReport(plan, inThreadRunner(plan), { limitMs }));
 }
 
 /** In CI only the worst failure is fixed. */
 function fixesOf(scenario: Scenario, report: Report): Promise<FixSearch> {
-  return findFixes(kinds, report, askOf(planOf(scenario)), isLong ? {} : { budgetEvents: 1 });
+  return findFixes(kinds, report, inThreadRunner(planOf(scenario)), isLong ? {} : { budgetEvents: 1 });
 }
 
 /** Plays the run of a number again, and reads its metrics. */
@@ -89,7 +89,7 @@ function worseIn(after: Report, before: Report): { says: string; inputs: string[
     const old = before.failures.find(
       (one) => one.part === part && one.fault === fault && one.sparesLeader === sparesLeader,
     );
-    return old && impacted[0] > old.harmed[1] + TOO_MUCH
+    return old && impacted[0] > old.harmed[1] + IMPACT_THRESHOLD
       ? { says: `${title}: ${old.harmed[1]} → ${impacted[0]}`, inputs: run.inputs }
       : [];
   });
@@ -138,7 +138,7 @@ function checkAdvice(scenario: Scenario, report: Report, { mends: fixes }: FixSe
     expect(euros, says).toBe(costOf(fixed) - costOf(scenario));
     expect(after[1], says).toBeLessThan(before[0]);
     const { session } = runSystem({ ...fixed, seed: run.seed }, run.toUs / 1e6 + 11, run.inputs);
-    const { asked, givenUp } = askedBetween(session.sim.world.metrics, run.fromUs, run.toUs);
+    const { asked, givenUp } = cohortsBetween(session.sim.world.metrics, run.fromUs, run.toUs);
     expect(asked, says).toBe(run.asked);
     expect(givenUp / asked, says).toBeLessThanOrEqual(after[1]);
   }

@@ -2,113 +2,126 @@
 import { US_PER_S } from '../../kernel/time';
 import { counted } from '../../scenario/wording';
 import type { Futures } from './jobs';
-import { onGrid, saves, SAVES, type Curve, type NoReturn } from './no-return';
+import {
+  floorToGrid,
+  mostlyEndsWell,
+  MIN_SUCCESS_SHARE,
+  type MitigationCurve,
+  type NoReturnAnalysis,
+} from './no-return';
 
 /** Randomness played no part when at most this share of the futures ends well without a mitigation. */
-const FLAT = 0.1;
+const NEGLIGIBLE_SHARE = 0.1;
 
-export const momentWords = (us: number): string => `${Number((us / US_PER_S).toFixed(1))} s`;
+export const formatMoment = (us: number): string => `${Number((us / US_PER_S).toFixed(1))} s`;
 
 export const sentenceCase = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
-const failures = (count: number): string =>
+const formatFailedRequests = (count: number): string =>
   counted(Math.round(Number(count.toPrecision(2))), 'failed request');
 
 /** Whether a mitigation ends the outage even at the last moment, so that there is no point of no return. */
-export function isNeverLate({ trouble }: NoReturn, { saving }: Curve): boolean {
-  return !('promise' in trouble.goal) && saving?.last.atUs === onGrid(trouble.toUs);
+export function worksUntilEnd({ trouble }: NoReturnAnalysis, { saving }: MitigationCurve): boolean {
+  return !('promise' in trouble.goal) && saving?.last.atUs === floorToGrid(trouble.toUs);
 }
 
 /** When a mitigation works: `until 13.8 s`, `from 9 s on`. The start is left out if it works from the beginning. */
-export function whenWords(found: NoReturn, curve: Curve): string {
-  if (!curve.saving) return curve.points.some(saves) ? 'not needed' : 'not enough';
+export function describeWorkingInterval(result: NoReturnAnalysis, curve: MitigationCurve): string {
+  if (!curve.saving) return curve.points.some(mostlyEndsWell) ? 'not needed' : 'not enough';
   const { first, last } = curve.saving;
   const between = curve.points.filter(({ atUs }) => atUs > first.atUs && atUs < last.atUs);
   const gaps = between.some(({ well }) => well < 0.5) ? ' (not at every moment)' : '';
-  const isFromStart = first.atUs <= found.trouble.fromUs + US_PER_S / 10;
-  const [from, until] = [momentWords(first.atUs), momentWords(last.atUs)];
-  if (isNeverLate(found, curve))
+  const isFromStart = first.atUs <= result.trouble.fromUs + US_PER_S / 10;
+  const [from, until] = [formatMoment(first.atUs), formatMoment(last.atUs)];
+  if (worksUntilEnd(result, curve))
     return (isFromStart && gaps === '' ? `at every moment tried, up to ${until}` : `from ${from} on`) + gaps;
   if (first === last) return `only at ${from}`;
   return `${isFromStart ? '' : `from ${from} `}until ${until}${gaps}`;
 }
 
 /** The conclusion: which mitigations work (`says`), then the cost of waiting and the role of randomness (`adds`). */
-export function noReturnWords(found: NoReturn): { says: string; adds: string } {
-  const { luck, curves } = found;
-  if (luck.every(saves) && !('promise' in found.trouble.goal)) return passingWords(found);
+export function describeNoReturn(result: NoReturnAnalysis): { says: string; adds: string } {
+  const { luck, curves } = result;
+  if (luck.every(mostlyEndsWell) && !('promise' in result.trouble.goal)) return describeSelfRecovery(result);
   const helping = curves.filter(({ saving }) => saving !== null);
-  const open = helping.filter((curve) => isNeverLate(found, curve));
-  const tell = (some: readonly Curve[], does: string): string[] => {
-    const each = some.map(
-      (curve, i) => `${curve.rescue.title} ${i === 0 ? `${does} ` : ''}${whenWords(found, curve)}`,
+  const open = helping.filter((curve) => worksUntilEnd(result, curve));
+  const describeCurves = (subset: readonly MitigationCurve[], verbPhrase: string): string[] => {
+    const each = subset.map(
+      (curve, i) =>
+        `${curve.rescue.title} ${i === 0 ? `${verbPhrase} ` : ''}${describeWorkingInterval(result, curve)}`,
     );
     return each.length > 0 ? [`${sentenceCase(each.join(', '))}.`] : [];
   };
-  const acts = [
-    ...tell(
+  const sentences = [
+    ...describeCurves(
       helping.filter((one) => !open.includes(one)),
       'would have saved it',
     ),
-    ...tell(open, 'ends the outage'),
+    ...describeCurves(open, 'ends the outage'),
   ];
   const none =
     curves.length > 0 ? 'No repair that was tried would have saved it.' : 'There was no fault to heal.';
-  if (acts.length === 0) return { says: luckWords(found), adds: none };
+  if (sentences.length === 0) return { says: describeRandomness(result), adds: none };
   return {
-    says: acts.join(' '),
-    adds: [...waitingWords(open.at(0)), luckWords(found)].join(' '),
+    says: sentences.join(' '),
+    adds: [...describeCostOfWaiting(open.at(0)), describeRandomness(result)].join(' '),
   };
 }
 
-function luckWords({ luck, futures }: NoReturn): string {
+function describeRandomness({ luck, futures }: NoReturnAnalysis): string {
   // Takes the first estimate above the threshold, because the maximum of many noisy estimates is biased upwards.
-  const first = luck.find(({ well }) => well > FLAT);
+  const first = luck.find(({ well }) => well > NEGLIGIBLE_SHARE);
   if (!first)
     return 'It was bound to happen: without a repair, it also goes wrong with other random traffic.';
   const lost = luck.at(luck.findLastIndex(({ well }) => well > 0) + 1);
-  const then = `at ${momentWords(first.atUs)}, ${Math.round(first.well * futures)} of ${futures} futures end well without help`;
-  return `${saves(first) ? 'It was bad luck' : 'Luck played a part'}: ${then}.${lost ? ` From ${momentWords(lost.atUs)} on, none does.` : ''}`;
+  const then = `at ${formatMoment(first.atUs)}, ${Math.round(first.well * futures)} of ${futures} futures end well without help`;
+  return `${mostlyEndsWell(first) ? 'It was bad luck' : 'Luck played a part'}: ${then}.${lost ? ` From ${formatMoment(lost.atUs)} on, none does.` : ''}`;
 }
 
-function waitingWords(curve: Curve | undefined): string[] {
+function describeCostOfWaiting(curve: MitigationCurve | undefined): string[] {
   if (!curve?.saving) return [];
   // The median of all pairwise slopes, among the moments with the best outcomes: futures that never recover would hide
   // the cost of waiting.
   const best = Math.max(...curve.points.map(({ well }) => well));
-  const good = curve.points.filter(({ well }) => well >= best - FLAT / 2);
+  const good = curve.points.filter(({ well }) => well >= best - NEGLIGIBLE_SHARE / 2);
   const slopes = good.flatMap((a, i) =>
     good.slice(i + 1).map((b) => ((b.failed - a.failed) * US_PER_S) / (b.atUs - a.atUs)),
   );
   const perSec = slopes.sort((a, b) => a - b).at(slopes.length >> 1) ?? 0;
-  return perSec >= 0.5 ? [`Each second of waiting costs about ${failures(perSec)}.`] : [];
+  return perSec >= 0.5 ? [`Each second of waiting costs about ${formatFailedRequests(perSec)}.`] : [];
 }
 
 /** Describes an outage that ends by itself, which a mitigation can only reduce. */
-function passingWords({ luck, curves }: NoReturn): { says: string; adds: string } {
+function describeSelfRecovery({ luck, curves }: NoReturnAnalysis): { says: string; adds: string } {
   const { failed } = luck[luck.length - 1];
   const best = curves
-    .flatMap(({ rescue, points }) => points.filter(saves).map((point) => ({ ...point, title: rescue.title })))
+    .flatMap(({ rescue, points }) =>
+      points.filter(mostlyEndsWell).map((point) => ({ ...point, title: rescue.title })),
+    )
     .sort((a, b) => a.failed - b.failed)
     .find((point) => point.failed < failed / 2 - 1);
   return {
-    says: `There is no point of no return: the system recovers by itself${failed < 1 ? '' : `, after about ${failures(failed)}`}.`,
+    says: `There is no point of no return: the system recovers by itself${failed < 1 ? '' : `, after about ${formatFailedRequests(failed)}`}.`,
     adds: best
-      ? `${sentenceCase(best.title)} at ${momentWords(best.atUs)} would have left about ${failures(best.failed)}.`
+      ? `${sentenceCase(best.title)} at ${formatMoment(best.atUs)} would have left about ${formatFailedRequests(best.failed)}.`
       : '',
   };
 }
 
-export function pointWords(title: string, { atUs, well }: Futures, futures: number): string {
-  return `${sentenceCase(title)} at ${momentWords(atUs)}: ${Math.round(well * futures)} of ${futures} futures end well`;
+export function describePoint(title: string, { atUs, well }: Futures, futures: number): string {
+  return `${sentenceCase(title)} at ${formatMoment(atUs)}: ${Math.round(well * futures)} of ${futures} futures end well`;
 }
 
-export function futuresWords({ trouble: { goal, endUs }, futures, untried }: NoReturn): string {
+export function describeFuturesMethod({
+  trouble: { goal, endUs },
+  futures,
+  untried,
+}: NoReturnAnalysis): string {
   const well = 'promise' in goal ? `“${goal.title}” still holds` : 'requests are answered as usual';
   return [
     `From each moment, the run was continued ${futures} times with other random traffic and delays.`,
-    `Such a future ends well if ${well} at ${momentWords(endUs)}.`,
-    `A repair counts as working if at least ${Math.ceil(SAVES * futures)} of the ${futures} end well.`,
+    `Such a future ends well if ${well} at ${formatMoment(endUs)}.`,
+    `A repair counts as working if at least ${Math.ceil(MIN_SUCCESS_SHARE * futures)} of the ${futures} end well.`,
     ...(untried.length > 0 ? [`Not tried: ${untried.join(', ')}.`] : []),
   ].join(' ');
 }

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { askedBetween } from '../../kernel/asked';
+import { cohortsBetween } from '../../kernel/request-cohorts';
 import { lab as raft } from '../../labs/raft/lab';
 import { lab as replication } from '../../labs/replication/lab';
 import { part, runSystem, systemOf, team } from '../../labs/testing/own-system';
 import { experimentOf, inputsOf, runFor, type RunParts } from '../../labs/testing/runs';
 import type { Lab, Scenario } from '../../scenario/types';
-import { askOf, planOf, resultOf } from '../testing/breaking';
-import { findNoReturn, type NoReturn } from './no-return';
-import { noReturnWords } from './no-return-words';
+import { inThreadRunner, planOf, resultOf } from '../testing/breaking';
+import { findNoReturn, type NoReturnAnalysis } from './no-return';
+import { describeNoReturn } from './no-return-words';
 
 const BUSY = { timeout: 300_000 };
 /** Fewer futures than the page has. */
@@ -15,7 +15,7 @@ const EFFORT = process.env.FAULTLINE_LONG === undefined ? { budgetEvents: 600_00
 
 function ofOutage(scenario: Scenario, inputs: string[], nowSec: number) {
   const plan = planOf(scenario, { inputs: inputsOf(inputs) });
-  return findNoReturn(plan, { nowUs: nowSec * 1e6, promise: null }, askOf(plan), EFFORT);
+  return findNoReturn(plan, { nowUs: nowSec * 1e6, promise: null }, inThreadRunner(plan), EFFORT);
 }
 
 async function ofInvariant(
@@ -27,7 +27,7 @@ async function ofInvariant(
 ) {
   const plan = planOf(scenario, { ...rest, inputs: inputsOf(inputs), invariants: [invariantId] });
   return resultOf(
-    await findNoReturn(plan, { nowUs: nowSec * 1e6, promise: invariantId }, askOf(plan), effort),
+    await findNoReturn(plan, { nowUs: nowSec * 1e6, promise: invariantId }, inThreadRunner(plan), effort),
   );
 }
 
@@ -36,7 +36,7 @@ function holds(lab: Lab, invariantId: string, seconds: number, parts: RunParts):
   return runFor({ ...lab, invariants: [invariantId] }, seconds, parts).sim.world.invariants[0].brokenAtUs < 0;
 }
 
-function pointsOf({ curves }: NoReturn, title: string) {
+function pointsOf({ curves }: NoReturnAnalysis, title: string) {
   return resultOf(
     curves.find(({ rescue }) => rescue.title === title)?.points ?? `No curve is called ${title}.`,
   );
@@ -56,7 +56,7 @@ describe('the point of no return', BUSY, () => {
     );
     const stall = '4s..9s pause api';
     const found = resultOf(await ofOutage(storm, [stall], 15));
-    const { says, adds } = noReturnWords(found);
+    const { says, adds } = describeNoReturn(found);
     expect(says).toMatch(
       /^Resuming api would have saved it until [45][.\d]* s\. A quick restart of api ends the outage from [89][.\d]* s on\.$/,
     );
@@ -66,7 +66,7 @@ describe('the point of no return', BUSY, () => {
     );
     for (const { atUs, isOwnWell } of pointsOf(found, 'a quick restart of api')) {
       const { session } = runSystem(storm, 30, [stall, `${atUs / 1000}ms..${atUs / 1000 + 90}ms crash api`]);
-      expect(askedBetween(session.sim.world.metrics, 25e6, 27e6).givenUp === 0).toBe(isOwnWell);
+      expect(cohortsBetween(session.sim.world.metrics, 25e6, 27e6).givenUp === 0).toBe(isOwnWell);
     }
   });
 
@@ -75,7 +75,7 @@ describe('the point of no return', BUSY, () => {
     const inputs = ['8s cut db1<->db2', '8s cut db1<->db3', '14s crash db1'];
     const { knobs } = experimentOf(replication, 'falls-back');
     const found = await ofInvariant(replication, invariant, { knobs, inputs }, 22, EFFORT);
-    const { says, adds } = noReturnWords(found);
+    const { says, adds } = describeNoReturn(found);
     expect(says).toMatch(
       /^Healing the links would have saved it until 13\.\d s, restarting db1 from 14\.1 s until 15[.\d]* s\.$/,
     );
@@ -104,7 +104,7 @@ describe('the point of no return', BUSY, () => {
     // Two standard errors of the difference between 20 and 40 runs.
     expect(Math.abs(found.luck[0].well - held.filter(Boolean).length / 40)).toBeLessThan(0.28);
     expect(found.luck.some(({ isOwnWell }) => isOwnWell)).toBe(false);
-    expect(Object.values(noReturnWords(found)).join(' ')).toMatch(
+    expect(Object.values(describeNoReturn(found)).join(' ')).toMatch(
       /futures end well without help\. From [5-8][.\d]* s on, none does\./,
     );
   });
@@ -117,14 +117,14 @@ describe('the point of no return', BUSY, () => {
       part('api', 'service', { serviceTimeMs: 10, serviceShape: 'constant' }),
     );
     const found = resultOf(await ofOutage(system, ['2s set api.serviceTimeMs 1500'], 6));
-    expect(noReturnWords(found).says).toBe(
+    expect(describeNoReturn(found).says).toBe(
       'Setting api.serviceTimeMs back to 10 ends the outage at every moment tried, up to 7 s.',
     );
   });
 
   it('says so when the system recovers by itself, or when nothing went wrong', async () => {
     const system = systemOf(asking('api'), team('api', 2, 'service', { serviceTimeMs: 10 }));
-    expect(noReturnWords(resultOf(await ofOutage(system, ['2s..6s crash api1'], 5))).says).toMatch(
+    expect(describeNoReturn(resultOf(await ofOutage(system, ['2s..6s crash api1'], 5))).says).toMatch(
       /recovers by itself, after about \d+ failed/,
     );
     expect(await ofOutage(system, [], 5)).toMatch(/nothing to save/);

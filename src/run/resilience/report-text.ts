@@ -1,11 +1,11 @@
 /** Formats a resilience report as plain text, for the command line and the clipboard. */
 import type { Report } from './findings';
 import {
-  baselineWords,
+  baselineWarning,
   failureNote,
   loadRows,
-  methodWords,
-  percents,
+  describeReportMethod,
+  formatPercentRange,
   SLOWNESS_HEADING,
 } from './report-words';
 
@@ -14,16 +14,16 @@ export function reportText(report: Report): string {
   const row = (number: string, title: string, note = ''): string =>
     `${number.padStart(10)}  ${title}. ${note}`.trimEnd();
   const blocks = [
-    [says, adds, baselineWords(report) ?? []].flat(),
+    [says, adds, baselineWarning(report) ?? []].flat(),
     [
       `Single failures, and the requests without a good answer within ${limitMs} ms`,
-      ...failures.map((one) => row(percents(one.harmed), one.title, failureNote(one))),
+      ...failures.map((one) => row(formatPercentRange(one.harmed), one.title, failureNote(one))),
     ],
     slowness.length > 0
-      ? [SLOWNESS_HEADING, ...slowness.map(({ run, title }) => row(percents(run.share), title))]
+      ? [SLOWNESS_HEADING, ...slowness.map(({ run, title }) => row(formatPercentRange(run.share), title))]
       : [],
     [...loadRows(report).map(({ title, note }) => `${title}. ${note}`), ...report.growth],
-    [methodWords(report)],
+    [describeReportMethod(report)],
   ];
   return blocks.flatMap((lines) => (lines.length > 0 ? lines.join('\n') : [])).join('\n\n');
 }

@@ -3,7 +3,7 @@ import { cardsOf, hasHelpers } from '../../builder/cards';
 import { US_PER_S } from '../../kernel/time';
 import type { Scenario } from '../../scenario/types';
 import { counted } from '../../scenario/wording';
-import { LEAST_DEFAULT_MS, TOO_MUCH } from './comparing';
+import { MIN_DEFAULT_LIMIT_MS, IMPACT_THRESHOLD } from './comparing';
 import type { Failure, Load, Range, Report, Sample } from './findings';
 import type { Fault, Part } from './jobs';
 
@@ -18,9 +18,9 @@ export const NO_REPORT = {
 
 /** The default latency limit: twice the baseline p99, rounded to two significant digits. */
 export const defaultLimitMs = (p99Ms: number): number =>
-  Math.max(LEAST_DEFAULT_MS, Number((2 * p99Ms).toPrecision(2)));
+  Math.max(MIN_DEFAULT_LIMIT_MS, Number((2 * p99Ms).toPrecision(2)));
 
-function span(range: Range, show: (value: number) => string): string {
+function formatRange(range: Range, show: (value: number) => string): string {
   return [...new Set(range.map(show))].join('–');
 }
 
@@ -29,13 +29,13 @@ export const wholePercent = (share: number): number =>
   share < 1 ? Math.min(99, Math.round(100 * share)) : 100;
 
 /** `28–37 %` */
-export function percents(range: Range | number): string {
+export function formatPercentRange(range: Range | number): string {
   const show = (share: number): string => String(wholePercent(share));
-  return `${typeof range === 'number' ? show(range) : span(range, show)} %`;
+  return `${typeof range === 'number' ? show(range) : formatRange(range, show)} %`;
 }
 
-export function amounts(range: Range): string {
-  return span(range, (value) => Number(value.toPrecision(value < 100 ? 2 : 3)).toLocaleString('en'));
+export function formatAmountRange(range: Range): string {
+  return formatRange(range, (value) => Number(value.toPrecision(value < 100 ? 2 : 3)).toLocaleString('en'));
 }
 
 export function faultTitle(part: Part, fault: Fault, isLeader: boolean, factors?: Range): string {
@@ -44,24 +44,26 @@ export function faultTitle(part: Part, fault: Fault, isLeader: boolean, factors?
   const leader = hasPrimary || part.hasStandby ? 'the primary' : 'the leader';
   const member = isLeader ? leader : hasPrimary ? 'a replica' : `1 of ${members} ${unit}`;
   const who = members === 1 ? name : name === unit && !isLeader ? member : `${member} of ${name}`;
-  if (fault.action === 'slow') return `${who} is ${factors ? amounts(factors) : fault.factor} times slower`;
+  if (fault.action === 'slow')
+    return `${who} is ${factors ? formatAmountRange(factors) : fault.factor} times slower`;
   return `${who} ${fault.action === 'crash' ? 'crashes silently' : 'refuses connections'}`;
 }
 
 /** A warning for a system whose requests fail or are slow even without a fault; else null. */
-export function baselineWords({ calm: baseline }: Report): string | null {
-  if (baseline.harmed[1] < TOO_MUCH / 2) return null;
-  return `Even without a failure, ${percents(baseline.harmed)} of requests are harmed. The numbers include them.`;
+export function baselineWarning({ calm: baseline }: Report): string | null {
+  if (baseline.harmed[1] < IMPACT_THRESHOLD / 2) return null;
+  return `Even without a failure, ${formatPercentRange(baseline.harmed)} of requests are harmed. The numbers include them.`;
 }
 
-export function impactWords({ limitMs, failures: [{ run }] }: Report): string {
+export function impactDefinition({ limitMs, failures: [{ run }] }: Report): string {
   const sec = Math.round((run.toUs - run.fromUs) / US_PER_S);
   return `Harmed: failed, or slower than ${limitMs} ms, in the ${sec} s after the failure. After a silent crash, the workers of each caller wait for their timeout.`;
 }
 
 /** Describes the blast radius and the side effect of a failure; may be empty. */
 export function failureNote({ spreads, also }: Failure): string {
-  const spread = spreads && `Harms ${percents(spreads.harmed)} of ${spreads.to}, which do not need it`;
+  const spread =
+    spreads && `Harms ${formatPercentRange(spreads.harmed)} of ${spreads.to}, which do not need it`;
   return [spread, also].flatMap((one) => (one === null ? [] : `${one}.`)).join(' ');
 }
 
@@ -79,7 +81,7 @@ export function loadRows(report: Report): { title: string; note: string; run: Sa
 function loadRow(load: Load, { seeds }: Report, when: string) {
   const { tips, perSec, times, full, fallsBehind, why, heldSec, isClosedLoop, also, run } = load;
   const notes = [
-    `That is ${amounts(times)} times the usual load${tips && times[1] < 1 ? ', so it is over its limit now' : ''}.`,
+    `That is ${formatAmountRange(times)} times the usual load${tips && times[1] < 1 ? ', so it is over its limit now' : ''}.`,
     full.length > 0 && `The part that is full: ${full.join(' or ')}.`,
     fallsBehind && 'Clients notice nothing, but messages pile up.',
     why ?? false,
@@ -89,14 +91,14 @@ function loadRow(load: Load, { seeds }: Report, when: string) {
     !fallsBehind && `Each load was held for only ${heldSec} s, so a safe load is lower.`,
   ];
   return {
-    title: `${tips ? 'Tips over at' : 'Does not tip over up to'} ${amounts(perSec)} requests a second${when}`,
+    title: `${tips ? 'Tips over at' : 'Does not tip over up to'} ${formatAmountRange(perSec)} requests a second${when}`,
     run,
     note: notes.filter((note) => note !== false).join(' '),
   };
 }
 
 /** Notes for cards that expand into helper nodes in a run, since the report injects no faults into those. */
-export function sparedWords(scenario: Scenario): string[] {
+export function describeSkippedHelpers(scenario: Scenario): string[] {
   return cardsOf(scenario)
     .filter(hasHelpers)
     .map(
@@ -105,28 +107,28 @@ export function sparedWords(scenario: Scenario): string[] {
     );
 }
 
-export function rateWords({ asked, fromUs, toUs }: Sample): string {
+export function formatRequestRate({ asked, fromUs, toUs }: Sample): string {
   const perSec = (asked * US_PER_S) / (toUs - fromUs);
-  return `${amounts([perSec, perSec])} requests a second`;
+  return `${formatAmountRange([perSec, perSec])} requests a second`;
 }
 
 /** Explains how the figure of a row follows from its run. */
-export function sampleWords(
+export function describeSample(
   { fromUs, toUs, asked, harmed: impacted, unsent, share }: Sample,
   limitMs: number,
 ): string {
   const when = `From ${fromUs / US_PER_S} to ${toUs / US_PER_S} s`;
   const count = `${impacted.toLocaleString('en')} of ${counted(asked, 'request')}`;
   const more = unsent > 0 ? `, and waiting users send ${unsent.toLocaleString('en')} fewer` : '';
-  return `${percents(share)} harmed in this run. ${when}, ${count} fail or take over ${limitMs} ms${more}.`;
+  return `${formatPercentRange(share)} harmed in this run. ${when}, ${count} fail or take over ${limitMs} ms${more}.`;
 }
 
 export const SLOWNESS_HEADING = 'How slow a part must get to do harm';
 
-export function methodWords({ runs, seeds, cuts, calm: { p99Ms } }: Report): string {
+export function describeReportMethod({ runs, seeds, cuts, calm: { p99Ms } }: Report): string {
   return [
-    `Without a failure, 99 % of answers come within ${amounts([p99Ms, p99Ms])} ms.`,
-    `The default limit is ${2 * p99Ms < LEAST_DEFAULT_MS ? `${LEAST_DEFAULT_MS} ms` : 'about twice that'}.`,
+    `Without a failure, 99 % of answers come within ${formatAmountRange([p99Ms, p99Ms])} ms.`,
+    `The default limit is ${2 * p99Ms < MIN_DEFAULT_LIMIT_MS ? `${MIN_DEFAULT_LIMIT_MS} ms` : 'about twice that'}.`,
     `Each failure was tried ${seeds.length} times with different random traffic and at different moments, which gives the ranges.`,
     `${counted(runs, 'run')} in all.`,
     ...cuts,

@@ -1,15 +1,15 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { askedBetween } from '../../kernel/asked';
+import { cohortsBetween } from '../../kernel/request-cohorts';
 import { openLab, testedLabs } from '../../labs/testing/open-lab';
 import { part, runSystem, systemOf, team } from '../../labs/testing/own-system';
 import type { KnobValues } from '../../scenario/build';
 import type { Scenario } from '../../scenario/types';
-import { askOf, planOf, resultOf } from '../testing/breaking';
+import { inThreadRunner, planOf, resultOf } from '../testing/breaking';
 import type { Failure, Report } from './findings';
-import type { Ask } from './jobs';
+import type { RunJob } from './jobs';
 import { makeReport, type ReportOptions } from './report';
-import { baselineWords, faultTitle, NO_REPORT, percents } from './report-words';
-import { sizeOf } from './sizing';
+import { baselineWarning, faultTitle, NO_REPORT, formatPercentRange } from './report-words';
+import { sizeReport } from './sizing';
 
 const BUSY = { timeout: 300_000 };
 
@@ -23,7 +23,7 @@ const work = (workers: number, serviceTimeMs: number) => ({
 
 function ask(scenario: Scenario, options: ReportOptions = {}, threads = 1) {
   const plan = planOf(scenario);
-  return makeReport(plan, askOf(plan, threads), { budgetEvents: 20_000, ...options });
+  return makeReport(plan, inThreadRunner(plan, threads), { budgetEvents: 20_000, ...options });
 }
 
 function row({ failures }: Report, title: string): Failure {
@@ -80,11 +80,11 @@ describe('a shop whose writes call a bank', () => {
       const { session } = runSystem({ ...shop, seed: run.seed }, run.toUs / 1e6 + 2, run.inputs);
       const { metrics } = session.sim.world;
       // The limit is the timeout of the clients, so a harmed request is a failed one.
-      expect(askedBetween(metrics, run.fromUs, run.toUs)).toMatchObject({
+      expect(cohortsBetween(metrics, run.fromUs, run.toUs)).toMatchObject({
         asked: run.asked,
         givenUp: run.harmed,
       });
-      expect(askedBetween(metrics, run.fromUs, run.wrongAtUs - 100_000).givenUp).toBe(0);
+      expect(cohortsBetween(metrics, run.fromUs, run.wrongAtUs - 100_000).givenUp).toBe(0);
     }
   });
 
@@ -135,7 +135,7 @@ describe('other systems', BUSY, () => {
   it('does not blame a part for what fails anyway', async () => {
     const api = part('api', 'service', { ...work(1, 100), queueCapacity: 1 });
     const report = resultOf(await ask(systemOf(clients(), api, part('idle', 'service'))));
-    expect(baselineWords(report)).toMatch(/^Even without a failure, [45]\d/);
+    expect(baselineWarning(report)).toMatch(/^Even without a failure, [45]\d/);
     expect(row(report, 'idle crashes silently').harms).toBe(false);
   });
 
@@ -155,18 +155,18 @@ describe('other systems', BUSY, () => {
     const survey = {
       parts,
       hasClients: true,
-      isWhole: true,
+      isPastWarmUp: true,
       asked: 1,
       p99Us: 1,
       eventsPerSec: 50_000,
       scalingUs: null,
-      fillingUs: 0,
+      cacheWarmUpUs: 0,
       growth: [],
     };
-    expect(sizeOf(survey, 10, 1e6, 2e6).cuts.join(' ')).toMatch(
+    expect(sizeReport(survey, 10, 1e6, 2e6).cuts.join(' ')).toMatch(
       /3 s instead of 30 s.*Two tries.*\(p5, p6\)\.$/,
     );
-    expect(sizeOf({ ...survey, eventsPerSec: 500 }, 10, 1e6, 2e6).cuts).toEqual([]);
+    expect(sizeReport({ ...survey, eventsPerSec: 500 }, 10, 1e6, 2e6).cuts).toEqual([]);
   });
 
   it('does not repeat the name of a group that is called like its members', () => {
@@ -185,7 +185,10 @@ describe('other systems', BUSY, () => {
   });
 
   it('says 100 % only of all', () => {
-    expect([percents([0.998, 1]), percents([0.301, 0.304])]).toEqual(['99–100 %', '30 %']);
+    expect([formatPercentRange([0.998, 1]), formatPercentRange([0.301, 0.304])]).toEqual([
+      '99–100 %',
+      '30 %',
+    ]);
   });
 });
 
@@ -193,9 +196,9 @@ it.each(testedLabs.map(({ id }) => id))('%s gets a report', { ...BUSY, tags: 'sl
   const { scenario, invariants } = (await openLab(id)).lab;
   const isLong = process.env.FAULTLINE_LONG !== undefined;
   const plan = planOf(scenario, isLong ? { invariants } : {});
-  const whole = askOf(plan);
+  const whole = inThreadRunner(plan);
   // The search for the load is most of the work, so only the first seed gets events for it.
-  const asking: Ask = (job) =>
+  const asking: RunJob = (job) =>
     whole(
       !isLong && job.does === 'trial' && job.fault?.action === 'spike' && job.seed !== plan.seed
         ? { ...job, mostEvents: 0 }

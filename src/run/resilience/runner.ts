@@ -2,21 +2,21 @@
 import { applyKnobs, ScenarioProblem } from '../../scenario/build';
 import type { Catalogue } from '../../scenario/catalogue';
 import type { Scenario } from '../../scenario/types';
-import { findTrouble, runFutures } from './futures';
-import { Ground } from './ground';
-import type { BreakingPlan, Job, JobResult, Sliced } from './jobs';
+import { findIncident, runFutures } from './futures';
+import { SimulationFactory } from './simulation-factory';
+import type { ResiliencePlan, Job, JobResult, Sliced } from './jobs';
 import { survey } from './survey';
 import { runTrial } from './trial';
 
-function* turned({ catalogue, plan: { scenario, knobs } }: Ground): Sliced<Scenario> {
+function* scenarioWithKnobs({ catalogue, plan: { scenario, knobs } }: SimulationFactory): Sliced<Scenario> {
   yield;
   return Object.keys(knobs).length > 0 ? applyKnobs(catalogue, scenario, knobs) : scenario;
 }
 
-function* runs(ground: Ground, changed: Scenario): Sliced<boolean> {
+function* isValidScenario(factory: SimulationFactory, changed: Scenario): Sliced<boolean> {
   yield;
   try {
-    ground.changedTo(changed);
+    factory.forScenario(changed);
     return true;
   } catch (error) {
     if (error instanceof ScenarioProblem) return false;
@@ -24,20 +24,20 @@ function* runs(ground: Ground, changed: Scenario): Sliced<boolean> {
   }
 }
 
-export function beginJob(ground: Ground, job: Job): Sliced<JobResult> {
+export function beginJob(factory: SimulationFactory, job: Job): Sliced<JobResult> {
   switch (job.does) {
     case 'survey':
-      return survey(job.changed ? ground.changedTo(job.changed) : ground, job);
+      return survey(job.changed ? factory.forScenario(job.changed) : factory, job);
     case 'runs':
-      return runs(ground, job.changed);
+      return isValidScenario(factory, job.changed);
     case 'trial':
-      return runTrial(job.changed ? ground.changedTo(job.changed) : ground, job);
+      return runTrial(job.changed ? factory.forScenario(job.changed) : factory, job);
     case 'turned':
-      return turned(ground);
+      return scenarioWithKnobs(factory);
     case 'trouble':
-      return findTrouble(ground, job);
+      return findIncident(factory, job);
     case 'futures':
-      return runFutures(ground, job);
+      return runFutures(factory, job);
   }
 }
 
@@ -45,10 +45,10 @@ export function beginJob(ground: Ground, job: Job): Sliced<JobResult> {
  * Returns a function that runs each job to its end without yielding.
  * @throws ScenarioProblem when the plan is invalid
  */
-export function runnerOf(catalogue: Catalogue, plan: BreakingPlan): (job: Job) => JobResult {
-  const ground = new Ground(catalogue, plan);
+export function createJobRunner(catalogue: Catalogue, plan: ResiliencePlan): (job: Job) => JobResult {
+  const factory = new SimulationFactory(catalogue, plan);
   return (job) => {
-    const work = beginJob(ground, job);
+    const work = beginJob(factory, job);
     for (;;) {
       const step = work.next();
       if (step.done) return step.value;

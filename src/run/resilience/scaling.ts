@@ -5,18 +5,20 @@ import type { ParamSpec } from '../../kernel/params';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 
 /** A load balancer needs a few health checks before it uses a new instance. */
-const PROBES_SEC = 5;
-const MOST_NODES = 100;
+const HEALTH_CHECKS_SEC = 5;
+const MAX_NODES = 100;
 
-const scales = (spec: ParamSpec | undefined): boolean =>
+const isScaledGroupParam = (spec: ParamSpec | undefined): boolean =>
   spec?.type === 'ref' && spec.port?.type === 'members';
 
-function scalersOf({ nodes, groups }: Model) {
+function findAutoscalers({ nodes, groups }: Model) {
   return nodes
-    .filter(({ kind, present, params }) => scales(kind.params.group) && present && params.on === true)
+    .filter(
+      ({ kind, present, params }) => isScaledGroupParam(kind.params.group) && present && params.on === true,
+    )
     .map(({ id, params }) => {
       const members = (groups.get(String(params.group)) ?? []).map((index) => nodes[index]);
-      const most = Math.min(Number(params.min) + Number(params.extra), members.length, MOST_NODES);
+      const most = Math.min(Number(params.min) + Number(params.extra), members.length, MAX_NODES);
       const waitMs = Number(params.lookEveryMs) + Number(params.bootMs);
       return { id, most, waitMs, grows: most > members.filter(({ present }) => present).length };
     })
@@ -25,13 +27,13 @@ function scalersOf({ nodes, groups }: Model) {
 
 /** The time until all instances are in service; null when no autoscaler can add one. */
 export function scalingUs(model: Model): number | null {
-  const waits = scalersOf(model).map(({ waitMs }) => Math.ceil((waitMs * US_PER_MS) / US_PER_S));
-  return waits.length === 0 ? null : (Math.max(...waits) + PROBES_SEC) * US_PER_S;
+  const waits = findAutoscalers(model).map(({ waitMs }) => Math.ceil((waitMs * US_PER_MS) / US_PER_S));
+  return waits.length === 0 ? null : (Math.max(...waits) + HEALTH_CHECKS_SEC) * US_PER_S;
 }
 
 /** Inputs at time 0 that pin each autoscaler to its maximum size. */
 export function scalingInputs(model: Model): Input[] {
-  return scalersOf(model).flatMap(({ id, most }) =>
+  return findAutoscalers(model).flatMap(({ id, most }) =>
     Object.entries({ min: most, extra: 0 }).map(([param, value]): Input => {
       const target = `${id}.${param}`;
       return { id: target, atUs: 0, untilUs: null, action: 'set', target, args: [value], muted: false };

@@ -3,9 +3,9 @@ import { US_PER_S } from '../../kernel/time';
 import { counted } from '../../scenario/wording';
 import type { Part, Survey } from './jobs';
 
-export const WARM_SEC = 10;
+export const WARM_UP_SEC = 10;
 export const FAULT_SEC = 30;
-const LEAST_SEC = 3;
+const MIN_FAULT_SEC = 3;
 /** The budget of simulator events for all runs with faults together. */
 export const BUDGET_EVENTS = 1_500_000;
 /** Runs per component: three faults with three seeds, and two for its slowdown threshold. Light: two seeds only. */
@@ -15,10 +15,10 @@ const RUNS_OF_PART = { whole: 11, light: 6 };
  * Offsets for the start of a fault. At a round time it would be in phase with health checks and leases, and always
  * meet them at the same point. Three consecutive seeds get offsets spread over periods of one and two seconds.
  */
-const LATER_US = [300_000, 1_000_000, 1_700_000];
-export const laterUs = (seed: number): number => LATER_US[seed % LATER_US.length];
+const FAULT_OFFSETS_US = [300_000, 1_000_000, 1_700_000];
+export const faultOffsetUs = (seed: number): number => FAULT_OFFSETS_US[seed % FAULT_OFFSETS_US.length];
 
-export interface Size {
+export interface ReportSize {
   parts: Part[];
   seeds: number;
   seeksSlowness: boolean;
@@ -31,30 +31,30 @@ export interface Size {
 }
 
 /** Shortens the runs first. Then it drops a seed and the slowdown search, and finally the least busy components. */
-export function sizeOf(
+export function sizeReport(
   { parts, eventsPerSec }: Survey,
   warmSec: number,
   limitUs: number,
   budget: number,
-): Size {
+): ReportSize {
   const limitSec = limitUs / US_PER_S;
-  const affordedSec = budget / eventsPerSec;
-  const fitsSec = Math.floor(affordedSec / (RUNS_OF_PART.whole * parts.length) - limitSec);
-  const sec = Math.max(LEAST_SEC, Math.min(FAULT_SEC, fitsSec));
-  const isLight = fitsSec < LEAST_SEC;
+  const affordableSec = budget / eventsPerSec;
+  const fitsSec = Math.floor(affordableSec / (RUNS_OF_PART.whole * parts.length) - limitSec);
+  const sec = Math.max(MIN_FAULT_SEC, Math.min(FAULT_SEC, fitsSec));
+  const isLight = fitsSec < MIN_FAULT_SEC;
   // Leaving out a component is worse than a longer wait, so the budget may be exceeded threefold here.
-  const most = Math.floor((3 * affordedSec) / (RUNS_OF_PART.light * (sec + limitSec)));
-  const fromSec = Math.max(1, Math.min(warmSec, Math.floor(affordedSec / 20)));
-  const left = parts.slice(most).map(({ name }) => name);
+  const maxParts = Math.floor((3 * affordableSec) / (RUNS_OF_PART.light * (sec + limitSec)));
+  const fromSec = Math.max(1, Math.min(warmSec, Math.floor(affordableSec / 20)));
+  const omitted = parts.slice(maxParts).map(({ name }) => name);
   const cuts = [
     sec < FAULT_SEC && `To save time, each failure ran for ${sec} s instead of ${FAULT_SEC} s.`,
     fromSec < warmSec && `The system warmed up for ${fromSec} s instead of ${warmSec} s.`,
     isLight && 'Two tries were made instead of three, and only one slowness was tried.',
-    left.length > 0 &&
-      `Left out: the ${counted(left.length, 'part')} with the least traffic (${left.join(', ')}).`,
+    omitted.length > 0 &&
+      `Left out: the ${counted(omitted.length, 'part')} with the least traffic (${omitted.join(', ')}).`,
   ];
   return {
-    parts: parts.slice(0, most),
+    parts: parts.slice(0, maxParts),
     seeds: isLight ? 2 : 3,
     seeksSlowness: !isLight,
     fromUs: fromSec * US_PER_S,

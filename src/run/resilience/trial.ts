@@ -4,25 +4,29 @@ import type { Input } from '../../kernel/input';
 import type { Simulation } from '../../kernel/simulation';
 import { US_PER_S } from '../../kernel/time';
 import type { SimNode } from '../../kernel/world';
-import { valueOf, type Ground } from './ground';
-import type { Sliced, Tally, Trial, Tried } from './jobs';
-import { Ledger } from './ledger';
+import { readMetric, type SimulationFactory } from './simulation-factory';
+import type { Sliced, RequestCounts, Trial, TrialResult } from './jobs';
+import { RequestTracker } from './request-tracker';
 import { scalingInputs } from './scaling';
-import { Gauges, QUEUE, STEP_US } from './strain';
+import { LoadMonitor, QUEUE_METRIC, SAMPLE_INTERVAL_US } from './load-monitor';
 import { membersOf } from './survey';
 
 /** A load test is extended until it shows whether a node is saturated: up to this time, and this multiple of events. */
-const WATCH = { us: 600 * US_PER_S, events: 3 };
+const MAX_EXTENSION = { us: 600 * US_PER_S, events: 3 };
 
-export function* runTrial(ground: Ground, trial: Trial): Sliced<Tried> {
+export function* runTrial(factory: SimulationFactory, trial: Trial): Sliced<TrialResult> {
   const { seed, fault, fromUs, limitUs, mostEvents } = trial;
   const isLoad = fault?.action === 'spike';
-  const isLess = isLoad && fault.factor < 1;
-  const early = isLess ? lessLoad(ground, fault.factor) : trial.isScaled ? scalingInputs(ground.model) : [];
+  const isReducedLoad = isLoad && fault.factor < 1;
+  const early = isReducedLoad
+    ? reducedLoadInputs(factory, fault.factor)
+    : trial.isScaled
+      ? scalingInputs(factory.model)
+      : [];
   // Load tests skip the invariants, since some take longer to check under load than the run itself.
-  const sim = yield* ground.before(fromUs, !isLoad, seed, early);
-  const hit = isLess ? [] : targetsOf(ground, sim, trial);
-  const hitLeader = hit.length === 1 && leads(sim, hit[0]);
+  const sim = yield* factory.startBefore(fromUs, !isLoad, seed, early);
+  const hit = isReducedLoad ? [] : targetsOf(factory, sim, trial);
+  const hitLeader = hit.length === 1 && isLeader(sim, hit[0]);
   const args = fault && 'factor' in fault ? [fault.factor] : [];
   const action = fault?.action ?? '';
   const inputs = early.concat(
@@ -31,31 +35,32 @@ export function* runTrial(ground: Ground, trial: Trial): Sliced<Tried> {
     }),
   );
   sim.setInputs(inputs);
-  const ledger = new Ledger(sim, mostEvents);
-  const gauges = fault && 'part' in fault ? null : new Gauges(sim);
-  const tailUs = Math.ceil(limitUs / STEP_US) * STEP_US;
+  const tracker = new RequestTracker(sim, mostEvents);
+  const monitor = fault && 'part' in fault ? null : new LoadMonitor(sim);
+  const tailUs = Math.ceil(limitUs / SAMPLE_INTERVAL_US) * SAMPLE_INTERVAL_US;
   let us = fromUs;
-  const isUnsure = (): boolean => isLoad && us < fromUs + WATCH.us && gauges?.isUnsure() === true;
-  function* runWhile(goesOn: () => boolean): Sliced<void> {
-    while (goesOn() && (yield* ledger.runTo(us + STEP_US))) {
-      us += STEP_US;
-      gauges?.read();
+  const isInconclusive = (): boolean =>
+    isLoad && us < fromUs + MAX_EXTENSION.us && monitor?.isInconclusive() === true;
+  function* runWhile(shouldContinue: () => boolean): Sliced<void> {
+    while (shouldContinue() && (yield* tracker.runTo(us + SAMPLE_INTERVAL_US))) {
+      us += SAMPLE_INTERVAL_US;
+      monitor?.read();
     }
   }
   yield* runWhile(() => us < trial.toUs + tailUs);
-  ledger.mostEvents = WATCH.events * mostEvents;
-  yield* runWhile(isUnsure);
+  tracker.mostEvents = MAX_EXTENSION.events * mostEvents;
+  yield* runWhile(isInconclusive);
   const toUs = Math.max(fromUs, us - tailUs);
   return {
-    ...tally(ledger, toUs, limitUs),
+    ...countRequests(tracker, toUs, limitUs),
     events: sim.world.events,
     inputs,
     hitLeader,
     fromUs,
     toUs,
-    strains: gauges?.strains() ?? [],
-    backlog: gauges?.backlog() ?? null,
-    others: otherImpacts(sim),
+    nodeLoads: monitor?.nodeLoads() ?? [],
+    backlog: monitor?.backlog() ?? null,
+    sideEffects: readImpactMetrics(sim),
     broken: sim.model.invariants
       .filter((_, index) => sim.world.invariants[index].brokenAtUs >= 0)
       .map(({ title }) => title),
@@ -63,7 +68,7 @@ export function* runTrial(ground: Ground, trial: Trial): Sliced<Tried> {
 }
 
 /** A reduced load applies from time 0, so that it meets no queues that the normal load has filled. */
-function lessLoad({ model }: Ground, factor: number): Input[] {
+function reducedLoadInputs({ model }: SimulationFactory, factor: number): Input[] {
   return model.nodes
     .filter(({ kind, present }) => kind.isSource && present)
     .map(({ id }) => ({
@@ -77,7 +82,7 @@ function lessLoad({ model }: Ground, factor: number): Input[] {
     }));
 }
 
-function leads(sim: Simulation, node: SimNode): boolean {
+function isLeader(sim: Simulation, node: SimNode): boolean {
   const kind = sim.kindOf(node);
   if (node.up && node.leadsSinceUs >= 0) return true;
   if (!node.up || !kind.narration?.leads) return false;
@@ -88,28 +93,28 @@ function leads(sim: Simulation, node: SimNode): boolean {
 }
 
 /** The nodes that a fault hits: all clients, a whole zone, or one member of a group (its leader, else its busiest). */
-function targetsOf(ground: Ground, sim: Simulation, { fault }: Trial): SimNode[] {
-  const there = sim.world.nodes.filter(({ present }) => present);
+function targetsOf(factory: SimulationFactory, sim: Simulation, { fault }: Trial): SimNode[] {
+  const presentNodes = sim.world.nodes.filter(({ present }) => present);
   if (!fault) return [];
-  if (fault.action === 'spike') return there.filter((node) => sim.kindOf(node).isSource);
-  const indices = membersOf(ground, fault.part);
-  const members = there.filter(({ index }) => indices.includes(index));
+  if (fault.action === 'spike') return presentNodes.filter((node) => sim.kindOf(node).isSource);
+  const indices = membersOf(factory, fault.part);
+  const members = presentNodes.filter(({ index }) => indices.includes(index));
   if (!sim.model.groups.has(fault.part)) return members;
-  const load = ({ id }: SimNode): number => valueOf(sim, `${id}.requests.arrived`);
+  const load = ({ id }: SimNode): number => readMetric(sim, `${id}.requests.arrived`);
   return members
-    .filter((node) => !fault.sparesLeader || !leads(sim, node))
-    .sort((a, b) => Number(leads(sim, b)) - Number(leads(sim, a)) || load(b) - load(a))
+    .filter((node) => !fault.sparesLeader || !isLeader(sim, node))
+    .sort((a, b) => Number(isLeader(sim, b)) - Number(isLeader(sim, a)) || load(b) - load(a))
     .slice(0, 1);
 }
 
-function tally(ledger: Ledger, toUs: number, limitUs: number) {
+function countRequests(tracker: RequestTracker, toUs: number, limitUs: number) {
   const all = { asked: 0, harmed: 0 };
-  const sorts = new Map<string, Tally>();
+  const sorts = new Map<string, RequestCounts>();
   const good = { count: 0, us: 0 };
   let firstImpactUs: number | null = null;
-  for (const request of ledger.requests) {
+  for (const request of tracker.requests) {
     if (request.sentUs >= toUs) break;
-    const name = ledger.sortOf(request);
+    const name = tracker.classOf(request);
     const sort = sorts.get(name) ?? { asked: 0, harmed: 0 };
     sorts.set(name, sort);
     all.asked++;
@@ -127,18 +132,18 @@ function tally(ledger: Ledger, toUs: number, limitUs: number) {
 }
 
 /** The impact metrics that the node kinds declare, summed over the nodes and keyed by their label. */
-function otherImpacts(sim: Simulation): Map<string, number> {
-  const words = new Map<string, string>();
+function readImpactMetrics(sim: Simulation): Map<string, number> {
+  const labels = new Map<string, string>();
   for (const node of sim.world.nodes) {
     sampleGauges(sim, node, sim.world.nowUs);
     for (const { metric, many } of sim.kindOf(node).narration?.impact ?? []) {
       // Queueing already shows in the failed or slow requests, and a retry that succeeds is no impact.
-      if (metric === QUEUE || metric === 'retries') continue;
+      if (metric === QUEUE_METRIC || metric === 'retries') continue;
       const own = `${node.id}.${metric}`;
-      words.set(sim.model.catalog.places.has(own) ? own : metric, many);
+      labels.set(sim.model.catalog.places.has(own) ? own : metric, many);
     }
   }
   const sums = new Map<string, number>();
-  for (const [metric, many] of words) sums.set(many, (sums.get(many) ?? 0) + valueOf(sim, metric));
+  for (const [metric, many] of labels) sums.set(many, (sums.get(many) ?? 0) + readMetric(sim, metric));
   return sums;
 }

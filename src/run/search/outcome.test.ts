@@ -8,11 +8,11 @@ import {
   MS,
   plannedKind,
   tinyModel,
-  type Moment,
+  type PlannedAction,
   type TinyParts,
 } from '../../kernel/testing/tiny';
 import type { Outcome, OutcomeCondition } from '../../scenario/outcome';
-import { detectorOf, firstUs, outcomeProblem } from './outcome';
+import { detectorOf, runUntilOutcome, outcomeProblem } from './outcome';
 import { healedAtUs } from './schedule';
 
 const METRICS = {
@@ -24,21 +24,21 @@ const METRICS = {
 const outcome = (when: OutcomeCondition): Outcome => ({ id: 'it', title: 'It', help: '', when });
 
 /** A node that follows a plan. */
-const node = (...plan: Moment[]) => plannedKind(plan, { metrics: METRICS });
+const node = (...plan: PlannedAction[]) => plannedKind(plan, { metrics: METRICS });
 
-const leads = (ms: number, mode = 'leader'): Moment => [
+const leads = (ms: number, mode = 'leader'): PlannedAction => [
   ms,
   (ctx) => {
     ctx.changeState({ event: 'e', from: '', to: mode, guard: '', refused: [] });
   },
 ];
-const loses = (ms: number, count = 1): Moment => [
+const loses = (ms: number, count = 1): PlannedAction => [
   ms,
   (ctx) => {
     ctx.count('losses', count);
   },
 ];
-const stands = (ms: number, level: number): Moment => [
+const stands = (ms: number, level: number): PlannedAction => [
   ms,
   (ctx) => {
     ctx.gauge('level', level);
@@ -62,7 +62,7 @@ function first(
   ).toBeNull();
   const sim = new Simulation(model, { without: ['windows'] });
   sim.setInputs(inputs);
-  const us = firstUs(sim, detectorOf(model, outcome(when), healedAtUs(inputs)), untilMs * MS);
+  const us = runUntilOutcome(sim, detectorOf(model, outcome(when), healedAtUs(inputs)), untilMs * MS);
   return us < 0 ? -1 : us / MS;
 }
 
@@ -77,7 +77,7 @@ describe('a promise', () => {
     check: ({ words }) => words < 2,
     says: () => '',
   });
-  const speaks = (ms: number): Moment => [
+  const speaks = (ms: number): PlannedAction => [
     ms,
     (ctx) => {
       ctx.log('word');
@@ -93,7 +93,7 @@ describe('a promise', () => {
 
 describe('a mode', () => {
   const two: OutcomeCondition = { mode: 'leader', of: 'g', atLeast: 2 };
-  const group = (...plans: Moment[][]) => ({
+  const group = (...plans: PlannedAction[][]) => ({
     nodes: Object.fromEntries(plans.map((plan, index) => [`n${index}`, { kind: node(...plan), group: 'g' }])),
   });
 

@@ -6,30 +6,30 @@ import type { Model } from '../../kernel/model';
 import type { Simulation } from '../../kernel/simulation';
 import { US_PER_S } from '../../kernel/time';
 import type { MetricCondition, Outcome } from '../../scenario/outcome';
-import { DERIVED } from '../metrics/metrics-of';
+import { DERIVED_METRICS } from '../metrics/metrics-of';
 
 /** Observes one run. Both functions return the time at which the outcome first occurred, or −1. */
 export interface Detector {
   /** Set when only a state transition or an invariant violation can cause the outcome. */
   atChanges?: true;
   /** Called after each event or, with `atChanges`, after each such change. */
-  look: (sim: Simulation) => number;
+  check: (sim: Simulation) => number;
   /** Called at the end of the run, because the last event may be some time ago. */
   end: (untilUs: number) => number;
 }
 
 /** A run is abandoned after this many events, because some faults cause too much work. */
-const MOST_EVENTS = 1_000_000;
+const MAX_EVENTS = 1_000_000;
 
 /** Runs until the outcome first occurs. @returns its time, or −1 */
-export function firstUs(sim: Simulation, detector: Detector, untilUs: number): number {
-  let foundUs = detector.look(sim);
+export function runUntilOutcome(sim: Simulation, detector: Detector, untilUs: number): number {
+  let foundUs = detector.check(sim);
   while (foundUs < 0) {
-    const left = MOST_EVENTS - sim.world.events;
+    const left = MAX_EVENTS - sim.world.events;
     if (left <= 0) return -1;
     const { atChanges = false } = detector;
     if (sim.advance(untilUs, atChanges ? left : 1, atChanges) === 0) return detector.end(untilUs);
-    foundUs = detector.look(sim);
+    foundUs = detector.check(sim);
   }
   return foundUs;
 }
@@ -49,24 +49,24 @@ export function outcomeProblem(
   model: Model,
   invariantIds: readonly string[],
 ): string | null {
-  const say = (what: string): string => `The outcome ${id} ${what}.`;
+  const errorMessage = (what: string): string => `The outcome ${id} ${what}.`;
   if ('invariant' in when) {
     return invariantIds.includes(when.invariant)
       ? null
-      : say(`watches no promise of the lab: ${when.invariant}`);
+      : errorMessage(`watches no promise of the lab: ${when.invariant}`);
   }
   if ('mode' in when) {
     const size = model.groups.get(when.of)?.length ?? 0;
-    if (size === 0) return say(`is about ${when.of}, which is no node or group`);
+    if (size === 0) return errorMessage(`is about ${when.of}, which is no node or group`);
     const fits = Number.isInteger(when.atLeast) && when.atLeast >= 1 && when.atLeast <= size;
-    return fits ? null : say(`needs a whole number from 1 to ${size} of ${when.of}`);
+    return fits ? null : errorMessage(`needs a whole number from 1 to ${size} of ${when.of}`);
   }
   const wrong = metricProblem(when, model);
-  return wrong === null ? null : say(wrong);
+  return wrong === null ? null : errorMessage(wrong);
 }
 
 function metricProblem({ metric, above, below, overSec, onceHealed }: MetricCondition, model: Model) {
-  const type = Object.hasOwn(DERIVED, metric) ? 'counter' : model.catalog.places.get(metric)?.type;
+  const type = Object.hasOwn(DERIVED_METRICS, metric) ? 'counter' : model.catalog.places.get(metric)?.type;
   if (type === undefined) return `names a metric that does not exist: ${metric}`;
   if (type === 'histogram') return `needs a counter or gauge, and ${metric} is a histogram`;
   if ((above === undefined) === (below === undefined)) return 'needs one of above and below';
@@ -90,8 +90,8 @@ export function detectorOf(model: Model, { when }: Outcome, healedUs: number): D
   const fromUs = when.onceHealed === true ? healedUs : 0;
   const place = model.catalog.places.get(when.metric);
   if (place?.type === 'gauge') return gaugeDetector(model, when, place.index, fromUs);
-  const { plus, minus } = Object.hasOwn(DERIVED, when.metric)
-    ? DERIVED[when.metric]
+  const { plus, minus } = Object.hasOwn(DERIVED_METRICS, when.metric)
+    ? DERIVED_METRICS[when.metric]
     : { plus: [when.metric], minus: [] };
   const indices = (names: readonly string[]): number[] =>
     names.map((name) => model.catalog.places.get(name)?.index ?? -1);
@@ -102,12 +102,12 @@ export function detectorOf(model: Model, { when }: Outcome, healedUs: number): D
 
 function invariantDetector(model: Model, id: string): Detector {
   const index = model.invariants.findIndex((invariant) => invariant.id === id);
-  return { atChanges: true, look: (sim) => sim.world.invariants[index].brokenAtUs, end: NEVER };
+  return { atChanges: true, check: (sim) => sim.world.invariants[index].brokenAtUs, end: NEVER };
 }
 
 function stateDetector(members: readonly number[], mode: string, atLeast: number): Detector {
   let changes = -1;
-  const look = ({ happenings, world }: Simulation): number => {
+  const check = ({ activity: happenings, world }: Simulation): number => {
     // Only a transition can raise the count: a node that stops leaves its state, but enters none.
     if (happenings.stateChanges === changes) return -1;
     changes = happenings.stateChanges;
@@ -118,22 +118,22 @@ function stateDetector(members: readonly number[], mode: string, atLeast: number
     }
     return count >= atLeast ? world.nowUs : -1;
   };
-  return { atChanges: true, look, end: NEVER };
+  return { atChanges: true, check, end: NEVER };
 }
 
 function gaugeDetector(model: Model, when: MetricCondition, index: number, fromUs: number): Detector {
   const owner = model.nodes.findIndex(({ id }) => when.metric.startsWith(`${id}.`));
-  const judge = thresholdOf(when);
-  const look = ({ world }: Simulation): number => {
+  const isCrossed = thresholdCheck(when);
+  const check = ({ world }: Simulation): number => {
     // A node that is down shows no value, which is not the same as 0.
     if (owner >= 0 && !world.nodes[owner].up) return -1;
-    return judge(world.metrics.gauges[index]) && world.nowUs >= fromUs ? world.nowUs : -1;
+    return isCrossed(world.metrics.gauges[index]) && world.nowUs >= fromUs ? world.nowUs : -1;
   };
-  return { look, end: NEVER };
+  return { check, end: NEVER };
 }
 
 /** Tells whether a value has passed the threshold. For `below`, the value must first have reached the threshold. */
-function thresholdOf({ above, below = 0 }: MetricCondition): (value: number) => boolean {
+function thresholdCheck({ above, below = 0 }: MetricCondition): (value: number) => boolean {
   if (above !== undefined) return (value) => value > above;
   let risen = false;
   return (value) => {
@@ -155,11 +155,11 @@ function totalOf({ plus, minus }: Counters, { world }: Simulation): number {
 }
 
 function countDetector(counters: Counters, above: number): Detector {
-  return { look: (sim) => (totalOf(counters, sim) > above ? sim.world.nowUs : -1), end: NEVER };
+  return { check: (sim) => (totalOf(counters, sim) > above ? sim.world.nowUs : -1), end: NEVER };
 }
 
 function rateDetector(counters: Counters, when: MetricCondition, overUs: number, fromUs: number): Detector {
-  const judge = thresholdOf(when);
+  const isCrossed = thresholdCheck(when);
   const steps = overUs / STEP_US;
   /** The totals at the end of each step. */
   const totals = [0];
@@ -171,12 +171,12 @@ function rateDetector(counters: Counters, when: MetricCondition, overUs: number,
       totals.push(total);
       if (atUs < overUs) continue;
       const rate = ((total - totals[totals.length - 1 - steps]) * US_PER_S) / overUs;
-      if (judge(rate) && atUs - overUs >= fromUs) return atUs;
+      if (isCrossed(rate) && atUs - overUs >= fromUs) return atUs;
     }
     return -1;
   };
   return {
-    look: (sim) => {
+    check: (sim) => {
       const foundUs = endSteps(sim.world.nowUs);
       total = totalOf(counters, sim);
       return foundUs;

@@ -5,7 +5,7 @@ import { buildModel } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
 import { parseInput } from '../../scenario/read-input';
 import { formatInput } from '../../scenario/words';
-import { drawSchedule, faultMenu, gridUs, healedAtUs, valuesOf } from './schedule';
+import { drawSchedule, faultMenu, gridUs, healedAtUs, faultArgsOf } from './schedule';
 import { balancing, chain } from '../testing/sessions';
 
 const model = buildModel(builtIn, balancing);
@@ -102,8 +102,8 @@ describe('what can go wrong', () => {
   });
 
   it('goes from mild to severe', () => {
-    expect(valuesOf('loss')).toEqual([...valuesOf('loss')].sort());
-    expect(valuesOf('crash')).toEqual([]);
+    expect(faultArgsOf('loss')).toEqual([...faultArgsOf('loss')].sort());
+    expect(faultArgsOf('crash')).toEqual([]);
   });
 });
 

@@ -29,7 +29,7 @@ export interface ScheduleRules {
 }
 
 /** Arguments from mild to severe. They are round numbers, so that a result is easy to describe. */
-const VALUES: Partial<Record<ActionName, readonly ParamValue[]>> = {
+const FAULT_ARGS: Partial<Record<ActionName, readonly ParamValue[]>> = {
   slow: [2, 5, 20],
   skew: [100_000, -100_000, 500_000, -500_000, 2_000_000, -2_000_000],
   drift: [1.1, 0.9, 1.5, 0.67],
@@ -50,8 +50,8 @@ const PARTITION = 'partition';
  * @param healed leaves out the actions of node kinds, because no input ends them
  */
 export function faultMenu(model: Model, healed: boolean): FaultMenu {
-  const there = model.nodes.filter((node) => node.present);
-  const machines = there.filter(({ kind }) => !kind.isSource);
+  const present = model.nodes.filter((node) => node.present);
+  const machines = present.filter(({ kind }) => !kind.isSource);
   const onNodes = machines.flatMap(({ id, kind, params }) => {
     const unaffected = unaffectedBy(kind, params);
     return ON_NODES.filter((action) => !Object.hasOwn(unaffected, action)).map((action) =>
@@ -59,27 +59,27 @@ export function faultMenu(model: Model, healed: boolean): FaultMenu {
     );
   });
   const onLinks = linkTargets(model).flatMap((target) => ON_LINKS.map((action) => faultOf(action, target)));
-  const spikes = there.filter(({ kind }) => kind.isSource).map(({ id }) => faultOf('spike', id));
-  const own = (healed ? [] : machines).flatMap(({ id, kind, params }) =>
+  const spikes = present.filter(({ kind }) => kind.isSource).map(({ id }) => faultOf('spike', id));
+  const kindActions = (healed ? [] : machines).flatMap(({ id, kind, params }) =>
     Object.entries(kind.actions ?? {})
       .filter(([, action]) => !action.isUnsearched && (action.offered?.(params) ?? true))
       .map(([name]): Fault => ({ action: 'do', target: id, values: [name] })),
   );
-  const names = there.map(({ id }) => id).join(',');
-  const partitions: Fault[] = there.length > 2 ? [{ action: PARTITION, target: names, values: [] }] : [];
-  return [onNodes, onLinks, spikes, own, partitions].filter((family) => family.length > 0);
+  const names = present.map(({ id }) => id).join(',');
+  const partitions: Fault[] = present.length > 2 ? [{ action: PARTITION, target: names, values: [] }] : [];
+  return [onNodes, onLinks, spikes, kindActions, partitions].filter((family) => family.length > 0);
 }
 
 function faultOf(action: ActionName, target: string): Fault {
-  return { action, target, values: VALUES[action] ?? [] };
+  return { action, target, values: FAULT_ARGS[action] ?? [] };
 }
 
 /** Links between present nodes: each direction alone, and both directions together when both exist. */
 function linkTargets({ links, nodes, nodeIndex }: Model): string[] {
-  const isThere = (id: string): boolean => nodes[nodeIndex.get(id) ?? -1].present;
+  const isPresent = (id: string): boolean => nodes[nodeIndex.get(id) ?? -1].present;
   const names = new Set(links.map(({ from, to }) => `${from}->${to}`));
   return links
-    .filter(({ from, to }) => isThere(from) && isThere(to))
+    .filter(({ from, to }) => isPresent(from) && isPresent(to))
     .flatMap(({ from, to }) => {
       const both = names.has(`${to}->${from}`) && from < to ? [`${from}<->${to}`] : [];
       return [...both, `${from}->${to}`];
@@ -87,8 +87,8 @@ function linkTargets({ links, nodes, nodeIndex }: Model): string[] {
 }
 
 /** The possible arguments of an input's action, from mild to severe. */
-export function valuesOf(action: string): readonly ParamValue[] {
-  return VALUES[action as ActionName] ?? [];
+export function faultArgsOf(action: string): readonly ParamValue[] {
+  return FAULT_ARGS[action as ActionName] ?? [];
 }
 
 /** Times of a schedule are multiples of this number of microseconds: whole milliseconds, about 200 steps per run. */
@@ -106,9 +106,9 @@ export function drawSchedule(menu: FaultMenu, rules: ScheduleRules, seed: number
   return drawn.sort((a, b) => a.atUs - b.atUs).map((input, index) => ({ ...input, id: `f${index + 1}` }));
 }
 
-type Below = (n: number) => number;
+type RandomBelow = (n: number) => number;
 
-function drawFault(menu: FaultMenu, { untilUs, healed }: ScheduleRules, below: Below): Input {
+function drawFault(menu: FaultMenu, { untilUs, healed }: ScheduleRules, below: RandomBelow): Input {
   const family = menu[below(menu.length)];
   const fault = family[below(family.length)];
   const value = fault.values.length > 0 ? [fault.values[below(fault.values.length)]] : [];
@@ -118,11 +118,11 @@ function drawFault(menu: FaultMenu, { untilUs, healed }: ScheduleRules, below: B
   const lastEnd = Math.floor(steps * (healed ? 0.8 : 1));
   const length = 1 + below(Math.max(1, Math.floor(steps * 0.4)));
   const { lasts } = ACTIONS[fault.action as ActionName];
-  const stays = !healed && below(4) === 0;
+  const isPermanent = !healed && below(4) === 0;
   return {
     id: '',
     atUs: from * grid,
-    untilUs: lasts && !stays ? Math.max(from + 1, Math.min(lastEnd, from + length)) * grid : null,
+    untilUs: lasts && !isPermanent ? Math.max(from + 1, Math.min(lastEnd, from + length)) * grid : null,
     action: fault.action,
     target: fault.action === PARTITION ? drawSides(fault.target.split(','), below) : fault.target,
     args: value,
@@ -131,7 +131,7 @@ function drawFault(menu: FaultMenu, { untilUs, healed }: ScheduleRules, below: B
 }
 
 /** Divides nodes into two sides. Each side has at least one node. */
-function drawSides(ids: readonly string[], below: Below): string {
+function drawSides(ids: readonly string[], below: RandomBelow): string {
   const right = ids.map(() => below(2) === 1);
   const lone = below(ids.length);
   if (right.every((one) => one === right[0])) right[lone] = !right[lone];

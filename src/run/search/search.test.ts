@@ -7,7 +7,7 @@ import { formatInput } from '../../scenario/words';
 import { createLog } from '../history/log';
 import { Searcher, type SearchPlan } from './search';
 import { shardOf } from './seeds';
-import { shrink, shrunk } from './shrink';
+import { shrink, shrinkFully } from './shrink';
 import { chain, openSession } from '../testing/sessions';
 
 // Hundreds of runs take long on a busy machine.
@@ -72,7 +72,7 @@ describe('what was found', () => {
   });
   const { hit } = searcher.search(ALL);
   if (!hit) throw new Error('Nothing was found.');
-  const small = shrunk(searcher, hit);
+  const small = shrinkFully(searcher, hit);
 
   it('happens in the run of the page too, at the very microsecond', () => {
     for (const { seed, atUs, inputs } of [hit, small]) {
@@ -124,13 +124,13 @@ describe('shrinking', () => {
   const found = { seed: 9, atUs: searcher.firstUs(9, inputs), inputs };
 
   it('keeps the outcome and leaves one short crash of the four faults', () => {
-    const small = shrunk(searcher, found);
+    const small = shrinkFully(searcher, found);
     expect(small.seed).toBe(9);
     expect(small.atUs).toBe(searcher.firstUs(9, small.inputs));
     expect(small.atUs).toBeGreaterThan(0);
     expect(small.inputs).toHaveLength(1);
     expect(small.inputs.map(formatInput)).toEqual([expect.stringMatching(/^1s\.\.1\.\d+s crash back$/)]);
-    expect(shrunk(searcher, found)).toEqual(small);
+    expect(shrinkFully(searcher, found)).toEqual(small);
   });
 
   it('shows the outcome at every step, never with more faults, and ends', () => {
@@ -156,7 +156,7 @@ describe('shrinking', () => {
     const knobs = { 'clients.ratePerSec': 20, 'clients.timeoutMs': 150 };
     const late = new Searcher(builtIn, { ...plan, knobs, outcome: timedOut });
     const wild = [{ id: 'a', atUs: 500_000, untilUs: null, action, target, args, muted: false }];
-    const small = shrunk(late, { seed: 2, atUs: late.firstUs(2, wild), inputs: wild });
+    const small = shrinkFully(late, { seed: 2, atUs: late.firstUs(2, wild), inputs: wild });
     expect(small.inputs.map(formatInput)).toEqual([left]);
   });
 });

@@ -9,11 +9,11 @@ import { buildModel, ScenarioProblem, type KnobValues } from '../../scenario/bui
 import type { Catalogue } from '../../scenario/catalogue';
 import { invariantsOf, type Outcome } from '../../scenario/outcome';
 import type { Scenario } from '../../scenario/types';
-import { playMoves } from './aimed';
+import { playMoves } from './play-moves';
 import { drawMoves } from './moves';
-import { detectorOf, firstUs, outcomeProblem } from './outcome';
+import { detectorOf, runUntilOutcome, outcomeProblem } from './outcome';
 import { drawSchedule, faultMenu, healedAtUs, type FaultMenu, type ScheduleRules } from './schedule';
-import { restOf, type Searched, type Seeds } from './seeds';
+import { remainingSeeds, type SeedBlockResult, type Seeds } from './seeds';
 
 /** The outcome to look for, and the runs to search. It is data, so that it can be sent to a worker. */
 export interface SearchPlan extends ScheduleRules {
@@ -23,7 +23,7 @@ export interface SearchPlan extends ScheduleRules {
 }
 
 /** A run in which the outcome occurs. */
-export interface Hit {
+export interface SearchHit {
   seed: number;
   /** The time at which the outcome first occurs. */
   atUs: number;
@@ -57,16 +57,16 @@ export class Searcher {
     const sim = new Simulation(model, { seed, without: this.without });
     sim.setInputs(inputs);
     const detector = detectorOf(model, plan.outcome, healedAtUs(inputs));
-    return firstUs(sim, detector, plan.untilUs);
+    return runUntilOutcome(sim, detector, plan.untilUs);
   }
 
   /** Runs one seed with its random faults. */
-  tryOut(seed: number): Hit | null {
+  runSeed(seed: number): SearchHit | null {
     const { outcome, maxFaults, untilUs } = this.plan;
     if (outcome.aim) {
       const sim = new Simulation(this.model, { seed, without: this.without });
       const inputs = playMoves(sim, outcome.aim, drawMoves(outcome.aim, seed).slice(0, maxFaults));
-      const atUs = firstUs(sim, detectorOf(this.model, outcome, healedAtUs(inputs)), untilUs);
+      const atUs = runUntilOutcome(sim, detectorOf(this.model, outcome, healedAtUs(inputs)), untilUs);
       return atUs < 0 ? null : { seed, atUs, inputs };
     }
     const inputs = drawSchedule(this.menu, this.plan, seed);
@@ -75,13 +75,13 @@ export class Searcher {
   }
 
   /** Runs seeds in order, up to the first hit. @param shouldContinue called after each run; false ends the search */
-  search(seeds: Seeds, goOn: () => boolean = () => true): Searched<Hit> {
+  search(seeds: Seeds, shouldContinue: () => boolean = () => true): SeedBlockResult<SearchHit> {
     let tried = 0;
     while (tried < seeds.count) {
-      const hit = this.tryOut(restOf(seeds, tried).from);
+      const hit = this.runSeed(remainingSeeds(seeds, tried).from);
       tried++;
       if (hit) return { tried, hit };
-      if (!goOn()) break;
+      if (!shouldContinue()) break;
     }
     return { tried, hit: null };
   }

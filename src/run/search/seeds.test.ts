@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { SeedBook, shardOf, type Searched, type Seeds } from './seeds';
+import { SeedScheduler, shardOf, type SeedBlockResult, type Seeds } from './seeds';
 
 interface Found {
   seed: number;
@@ -33,11 +33,11 @@ async function search(
   workers: number,
   blockSize: number,
   slices: readonly number[],
-): Promise<SeedBook<Found>> {
-  const book = new SeedBook<Found>(seeds, blockSize);
+): Promise<SeedScheduler<Found>> {
+  const book = new SeedScheduler<Found>(seeds, blockSize);
   let turn = 0;
   const random = (): number => slices[turn++ % slices.length];
-  const tryOut = async (some: Seeds): Promise<Searched<Found>> => {
+  const tryOut = async (some: Seeds): Promise<SeedBlockResult<Found>> => {
     for (let waits = random(); waits > 0; waits--) await Promise.resolve();
     const slice = seedsIn(some).slice(0, random());
     const hit = slice.findIndex((seed) => hits.has(seed));

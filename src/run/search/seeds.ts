@@ -11,7 +11,7 @@ export interface Seeds {
 }
 
 /** The result of trying some seeds in order: the number of seeds tried, and the hit that ended the search. */
-export interface Searched<H> {
+export interface SeedBlockResult<H> {
   tried: number;
   hit: H | null;
 }
@@ -27,12 +27,12 @@ export function shardOf(from: number, to: number, part: number, of: number): See
 }
 
 /** The seeds that remain after the first `tried` ones. */
-export function restOf({ from, step, count }: Seeds, tried: number): Seeds {
+export function remainingSeeds({ from, step, count }: Seeds, tried: number): Seeds {
   return { from: from + tried * step, step, count: count - tried };
 }
 
 /** Hands out blocks of seeds to workers, and keeps the best result. */
-export class SeedBook<H extends { seed: number }> {
+export class SeedScheduler<H extends { seed: number }> {
   /** Number of runs made so far, by all workers. */
   runs = 0;
   /** The hit with the lowest seed so far. */
@@ -48,19 +48,19 @@ export class SeedBook<H extends { seed: number }> {
 
   /** The next block; null when no remaining block can contain a lower hit. */
   take(): Seeds | null {
-    const rest = restOf(this.seeds, this.given);
+    const rest = remainingSeeds(this.seeds, this.given);
     const block = { ...rest, count: Math.min(this.blockSize, rest.count) };
-    if (!this.wants(block)) return null;
+    if (!this.mayHaveLowerHit(block)) return null;
     this.given += block.count;
     return block;
   }
 
   /** Tells whether these seeds can contain a lower hit than the known one. */
-  wants(seeds: Seeds): boolean {
+  mayHaveLowerHit(seeds: Seeds): boolean {
     return seeds.count > 0 && (this.hit === null || seeds.from < this.hit.seed);
   }
 
-  note({ tried, hit }: Searched<H>): void {
+  note({ tried, hit }: SeedBlockResult<H>): void {
     this.runs += tried;
     if (hit && (this.hit === null || hit.seed < this.hit.seed)) this.hit = hit;
   }
@@ -77,14 +77,14 @@ export class SeedBook<H extends { seed: number }> {
   /**
    * Lets one worker try blocks until none is left. A worker may stop early and then gets the rest of its block again.
    */
-  async workThrough(tryOut: (seeds: Seeds) => Promise<Searched<H>>): Promise<void> {
+  async workThrough(searchBlock: (seeds: Seeds) => Promise<SeedBlockResult<H>>): Promise<void> {
     for (let block = this.take(); block !== null; block = this.take()) {
       let rest = block;
-      while (this.wants(rest)) {
-        const searched = await tryOut(rest);
+      while (this.mayHaveLowerHit(rest)) {
+        const searched = await searchBlock(rest);
         this.note(searched);
         if (searched.hit) break;
-        rest = restOf(rest, searched.tried);
+        rest = remainingSeeds(rest, searched.tried);
       }
     }
   }

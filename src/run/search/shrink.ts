@@ -5,30 +5,30 @@
  */
 import { ACTIONS, parseSides, type ActionName, type Input } from '../../kernel/input';
 import { US_PER_S } from '../../kernel/time';
-import { gridUs, valuesOf } from './schedule';
-import type { Hit, Searcher } from './search';
+import { gridUs, faultArgsOf } from './schedule';
+import type { SearchHit, Searcher } from './search';
 
 /** The maximum number of runs spent on shrinking one hit. */
-const MOST_RUNS = 400;
+const MAX_RUNS = 400;
 
 /**
  * One way to simplify a schedule. It gives candidates, the simplest first. Every accepted candidate is simpler, so
  * the process ends.
  */
-type Pass = (hit: Hit, grid: number) => Iterable<readonly Input[]>;
+type Pass = (hit: SearchHit, grid: number) => Iterable<readonly Input[]>;
 
-const PASSES: readonly Pass[] = [withoutSome, shorter, milder, smaller, rounder];
+const PASSES: readonly Pass[] = [removeFaults, shortenFault, weakenFault, narrowFault, roundFaultTime];
 
 /** The first candidate of a round in which the outcome still occurs; null when there is none. */
-type Simpler = { hit: Hit; index: number } | null;
+type AcceptedCandidate = { hit: SearchHit; index: number } | null;
 
 /** Yields rounds of candidates. The caller runs them, in one thread or several, and passes back the first that hits. */
 export function* shrinkRounds(
-  found: Hit,
+  found: SearchHit,
   grid: number,
-  mostRuns: number,
-): Generator<(readonly Input[])[], void, Simpler> {
-  let [hit, left] = [found, mostRuns];
+  maxRuns: number,
+): Generator<(readonly Input[])[], void, AcceptedCandidate> {
+  let [hit, left] = [found, maxRuns];
   // A simplification in a later pass may allow another one in an earlier pass.
   for (let changed = true; changed;) {
     changed = false;
@@ -46,11 +46,11 @@ export function* shrinkRounds(
 }
 
 /** Shrinks a hit. Yields the simplest hit after each run, so that the caller can stop or pause. */
-export function* shrink(searcher: Searcher, found: Hit): Generator<Hit, Hit, undefined> {
-  const rounds = shrinkRounds(found, gridUs(searcher.plan.untilUs), MOST_RUNS);
+export function* shrink(searcher: Searcher, found: SearchHit): Generator<SearchHit, SearchHit, undefined> {
+  const rounds = shrinkRounds(found, gridUs(searcher.plan.untilUs), MAX_RUNS);
   let hit = found;
   for (let round = rounds.next(null); round.done !== true;) {
-    let simpler: Simpler = null;
+    let simpler: AcceptedCandidate = null;
     for (const [index, inputs] of round.value.entries()) {
       const atUs = searcher.firstUs(hit.seed, inputs);
       if (atUs >= 0) {
@@ -66,7 +66,7 @@ export function* shrink(searcher: Searcher, found: Hit): Generator<Hit, Hit, und
 }
 
 /** Shrinks a hit completely. */
-export function shrunk(searcher: Searcher, found: Hit): Hit {
+export function shrinkFully(searcher: Searcher, found: SearchHit): SearchHit {
   const steps = shrink(searcher, found);
   for (;;) {
     const step = steps.next();
@@ -75,7 +75,7 @@ export function shrunk(searcher: Searcher, found: Hit): Hit {
 }
 
 /** Candidates with all faults removed, then half of them, a quarter, and so on down to one. */
-function* withoutSome({ inputs }: Hit): Generator<readonly Input[]> {
+function* removeFaults({ inputs }: SearchHit): Generator<readonly Input[]> {
   for (let size = inputs.length; size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
     for (let from = 0; from < inputs.length; from += size) {
       yield inputs.filter((_, index) => index < from || index >= from + size);
@@ -90,7 +90,7 @@ function withInput(inputs: readonly Input[], index: number, change: Partial<Inpu
 }
 
 /** Candidates with one shorter fault: cut off at the hit, or reduced to its first or last half or three quarters. */
-function* shorter({ inputs, atUs: hitUs }: Hit, grid: number): Generator<readonly Input[]> {
+function* shortenFault({ inputs, atUs: hitUs }: SearchHit, grid: number): Generator<readonly Input[]> {
   for (const [index, { action, atUs, untilUs }] of inputs.entries()) {
     if (!ACTIONS[action as ActionName].lasts) continue;
     const hitEndUs = (Math.floor(hitUs / grid) + 1) * grid;
@@ -108,9 +108,9 @@ function* shorter({ inputs, atUs: hitUs }: Hit, grid: number): Generator<readonl
 }
 
 /** Candidates with a milder value of one fault, the mildest first. */
-function* milder({ inputs }: Hit): Generator<readonly Input[]> {
+function* weakenFault({ inputs }: SearchHit): Generator<readonly Input[]> {
   for (const [index, { action, args }] of inputs.entries()) {
-    const values = valuesOf(action);
+    const values = faultArgsOf(action);
     for (const value of values.slice(0, Math.max(0, values.indexOf(args[0])))) {
       yield withInput(inputs, index, { args: [value] });
     }
@@ -121,7 +121,7 @@ function* milder({ inputs }: Hit): Generator<readonly Input[]> {
  * Candidates with one smaller fault: only one direction of a link, a partition without one of its nodes, or a cut
  * instead of a partition between two nodes.
  */
-function* smaller({ inputs }: Hit): Generator<readonly Input[]> {
+function* narrowFault({ inputs }: SearchHit): Generator<readonly Input[]> {
   for (const [index, { target }] of inputs.entries()) {
     const [from, to] = target.split('<->');
     if (to) {
@@ -143,7 +143,7 @@ function* smaller({ inputs }: Hit): Generator<readonly Input[]> {
 }
 
 /** Candidates with one fault moved to a whole second, with the same length. */
-function* rounder({ inputs }: Hit): Generator<readonly Input[]> {
+function* roundFaultTime({ inputs }: SearchHit): Generator<readonly Input[]> {
   for (const [index, { atUs, untilUs }] of inputs.entries()) {
     const roundUs = Math.floor(atUs / US_PER_S) * US_PER_S;
     if (roundUs === atUs || roundUs === 0) continue;

@@ -10,7 +10,7 @@ import { parseInput } from '../../scenario/read-input';
 import { compareRuns, type Divergence } from './divergence';
 import type { Session } from '../session';
 import { chain, logOf, openSession } from '../testing/sessions';
-import { setOut, type Progress, type Until } from './until';
+import { startRunUntil, type RunUntilProgress, type StopCondition } from './until';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -20,8 +20,8 @@ const input = (text: string, id = text): Input => {
   return parsed.value;
 };
 
-function run(session: Session, until: Until, limitUs = 60 * US_PER_S): Progress {
-  const journey = setOut(session, until, limitUs);
+function run(session: Session, until: StopCondition, limitUs = 60 * US_PER_S): RunUntilProgress {
+  const journey = startRunUntil(session, until, limitUs);
   for (;;) {
     const progress = journey.goOn(0, () => 0);
     if (progress.state !== 'going') return progress;
@@ -72,11 +72,11 @@ describe('running until', () => {
 
   it('a node enters a mode, or gets a message', () => {
     const session = open();
-    const mode: Until = { kind: 'mode', node: 'front', machine: null, mode: 'halfOpen' };
+    const mode: StopCondition = { kind: 'mode', node: 'front', machine: null, mode: 'halfOpen' };
     expect(run(session, mode).state).toBe('there');
     expect(session.marks.at(-1)).toMatchObject({ node: 'front', kind: 'mode', atUs: session.playheadUs });
     expect(run(session, { kind: 'message', node: 'back' }).state).toBe('there');
-    expect(session.sim.happenings.delivered?.to).toBe('back');
+    expect(session.sim.activity.delivered?.to).toBe('back');
   });
 
   it('a line of a chart passes a value', () => {
@@ -88,7 +88,7 @@ describe('running until', () => {
       help: '',
       series: [{ label: 'errors', metric: 'errorsPerSec', stat: 'rate' }],
     } as const;
-    const until: Until = { kind: 'metric', chart, line: 'errors', above: true, value: 10 };
+    const until: StopCondition = { kind: 'metric', chart, line: 'errors', above: true, value: 10 };
     const progress = run(session, until);
     expect(progress.state === 'there' ? progress.says : '').toMatch(/^Errors, errors: [\d.]+ \/s$/);
     expect(session.playheadUs).toBeGreaterThan(2 * US_PER_S);
@@ -115,7 +115,7 @@ describe('running until', () => {
       state: 'missed',
     });
     expect(session.playheadUs).toBe(9 * US_PER_S);
-    session.retreat(events, US_PER_S, US_PER_S);
+    session.rewindAndTruncate(events, US_PER_S, US_PER_S);
     expect([session.playheadUs, session.branch.headUs, session.marks.length, session.atHead]).toEqual([
       US_PER_S,
       US_PER_S,

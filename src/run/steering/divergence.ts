@@ -6,7 +6,7 @@ import { Simulation } from '../../kernel/simulation';
 import { createRecorder, entryAt, entryCount, type Recorder } from '../../kernel/trace';
 import { copyWorld } from '../../kernel/world';
 import type { Checkpoint } from '../history/checkpoints';
-import { describe } from '../words';
+import { describeEntry } from '../describe-trace';
 
 /** Descriptions of the event in each run; null for a run that has no event at that time. */
 export interface DifferingEvents {
@@ -25,19 +25,19 @@ export interface Divergence {
 }
 
 /** The most events of each run that are compared. */
-const MOST_EVENTS = 500_000;
+const MAX_EVENTS = 500_000;
 /** Number of events between two checks of the clock. */
 const SLICE_EVENTS = 500;
 
 /** One of the two runs to compare, with the checkpoint at which the comparison begins. */
-export interface Course {
+export interface ComparedRun {
   model: Model;
   from: Checkpoint;
   inputs: readonly Input[];
 }
 
 /** Replays a run one event at a time. */
-class Follower {
+class EventReplayer {
   readonly sim: Simulation;
   private readonly model: Model;
   private readonly recorder: Recorder = createRecorder(2_048);
@@ -46,7 +46,7 @@ class Follower {
   hash = '';
   isInput = false;
 
-  constructor({ model, from, inputs }: Course) {
+  constructor({ model, from, inputs }: ComparedRun) {
     this.model = model;
     this.sim = new Simulation(model, { recorder: this.recorder, without: ['windows'] });
     this.sim.restore(copyWorld(from.world));
@@ -74,8 +74,8 @@ class Follower {
   get words(): string | null {
     if (this.atUs === Infinity) return null;
     for (let i = 0; i < entryCount(this.recorder); i++) {
-      const said = describe(this.model, entryAt(this.recorder, i));
-      if (said) return said.text;
+      const description = describeEntry(this.model, entryAt(this.recorder, i));
+      if (description) return description.text;
     }
     return null;
   }
@@ -91,15 +91,15 @@ export interface Comparison {
  * Starts comparing two runs that are identical up to their checkpoints.
  * @param untilUs the time that both runs have reached
  */
-export function compareRuns(here: Course, there: Course, untilUs: number): Comparison {
-  const a = new Follower(here);
-  const b = new Follower(there);
+export function compareRuns(here: ComparedRun, there: ComparedRun, untilUs: number): Comparison {
+  const a = new EventReplayer(here);
+  const b = new EventReplayer(there);
   let first: DifferingEvents | null = null;
-  let left = MOST_EVENTS;
+  let left = MAX_EVENTS;
   /** Compares one event of each run. */
   const compareNext = (): Divergence | null => {
-    const [more, also] = [a.next(untilUs), b.next(untilUs)];
-    if (left-- <= 0 || !(more || also)) return { first, effect: null };
+    const [hasEventA, hasEventB] = [a.next(untilUs), b.next(untilUs)];
+    if (left-- <= 0 || !(hasEventA || hasEventB)) return { first, effect: null };
     first ??= differs(a, b) ? differingEvents(a, b) : null;
     skipInputs(a, untilUs);
     skipInputs(b, untilUs);
@@ -121,15 +121,15 @@ export function compareRuns(here: Course, there: Course, untilUs: number): Compa
  * Continues to an event that is not an input. An input that only one branch has causes the difference; it is not an
  * effect.
  */
-function skipInputs(follower: Follower, untilUs: number): void {
-  while (follower.isInput && follower.atUs !== Infinity) follower.next(untilUs);
+function skipInputs(replayer: EventReplayer, untilUs: number): void {
+  while (replayer.isInput && replayer.atUs !== Infinity) replayer.next(untilUs);
 }
 
-function differs(a: Follower, b: Follower): boolean {
+function differs(a: EventReplayer, b: EventReplayer): boolean {
   return a.atUs !== b.atUs || (a.atUs !== Infinity && a.hash !== b.hash);
 }
 
-function differingEvents(a: Follower, b: Follower): DifferingEvents {
+function differingEvents(a: EventReplayer, b: EventReplayer): DifferingEvents {
   const atUs = Math.min(a.atUs, b.atUs);
   return {
     atUs,

@@ -5,9 +5,9 @@ import { parseInput } from '../../scenario/read-input';
 import { firstDifferenceUs } from '../history/difference';
 import { editLog, type LogEdit } from './edits';
 import { clipsOf, createLog, mutedClipsOf, sharedUntilUs, type InputLog } from '../history/log';
-import type { Act, Session } from '../session';
+import type { ActionRequest, Session } from '../session';
 import { chain, chainActs, logOf, momentOf, openSession, quiet } from '../testing/sessions';
-import { adopt } from './inherit';
+import { applyEditedLog } from './apply-edited-log';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -140,7 +140,7 @@ describe('the first difference of two histories', () => {
 
 /** Edits that apply to any clip or branch that exists at the time. */
 type UserStep =
-  | { act: Act }
+  | { act: ActionRequest }
   | { on: number }
   | { back: number }
   | { clip: number; shift: number; length: number | null }
@@ -200,7 +200,7 @@ function editOf({ log, branch }: Session, step: UserStep): LogEdit | null {
 }
 
 function change(session: Session, log: InputLog): void {
-  session.advance(adopt(session, log));
+  session.advance(applyEditedLog(session, log));
 }
 
 describe('editing', () => {
@@ -272,7 +272,10 @@ describe('editing', () => {
     for (let i = 0; i < 5; i++) session.stepEvent();
     const before = momentOf(session);
     expect(
-      adopt(session, editLog(session.log, { kind: 'time', id: 'a', atUs: 4 * US_PER_S, untilUs: null })),
+      applyEditedLog(
+        session,
+        editLog(session.log, { kind: 'time', id: 'a', atUs: 4 * US_PER_S, untilUs: null }),
+      ),
     ).toBe(session.playheadUs);
     expect(momentOf(session)).toStrictEqual(before);
     session.advance(5 * US_PER_S);

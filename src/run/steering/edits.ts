@@ -39,7 +39,7 @@ export function editLog(log: InputLog, edit: LogEdit): InputLog {
     case 'time':
       return changeInputs(
         log,
-        (inputs) => inputs.map((input) => (input.id === edit.id ? timed(input, edit) : input)),
+        (inputs) => inputs.map((input) => (input.id === edit.id ? withTimes(input, edit) : input)),
         edit.id,
       );
     case 'mute':
@@ -53,7 +53,9 @@ export function editLog(log: InputLog, edit: LogEdit): InputLog {
       return changeInputs(
         log,
         (inputs) =>
-          inputs.flatMap((input) => (input.id === edit.id ? [input, copied(input, id, edit.atUs)] : [input])),
+          inputs.flatMap((input) =>
+            input.id === edit.id ? [input, copyInputTo(input, id, edit.atUs)] : [input],
+          ),
         edit.id,
       );
     }
@@ -93,26 +95,26 @@ function changeInputs(
   };
 }
 
-function timed(input: Input, { atUs, untilUs }: { atUs: number; untilUs: number | null }): Input {
-  const from = wholeTime(atUs);
+function withTimes(input: Input, { atUs, untilUs }: { atUs: number; untilUs: number | null }): Input {
+  const from = validTimeUs(atUs);
   if (untilUs === null) return { ...input, atUs: from, untilUs: null };
   if (actionSpec(input.action)?.lasts !== true) {
     throw new EditProblem(
       `${actionSpec(input.action)?.title ?? input.action} is over at once and has no end.`,
     );
   }
-  const until = wholeTime(untilUs);
+  const until = validTimeUs(untilUs);
   if (until <= from) throw new EditProblem('A clip must end after it begins.');
   return { ...input, atUs: from, untilUs: until };
 }
 
-function copied(input: Input, id: string, atUs: number): Input {
-  const from = wholeTime(atUs);
+function copyInputTo(input: Input, id: string, atUs: number): Input {
+  const from = validTimeUs(atUs);
   const untilUs = input.untilUs === null ? null : from + input.untilUs - input.atUs;
   return { ...input, id, atUs: from, untilUs };
 }
 
-function wholeTime(us: number): number {
+function validTimeUs(us: number): number {
   if (!Number.isFinite(us) || us < 0) throw new EditProblem(`There is no moment ${us}.`);
   return Math.round(us);
 }
@@ -139,11 +141,11 @@ function discard(log: InputLog, id: string): InputLog {
   const gone = branchOf(log, id);
   if (log.branches.length === 1) throw new EditProblem('The last branch cannot be deleted.');
   const rest = log.branches.filter((one) => one.id !== id);
-  const heir = gone.parentId === null ? rest.find((one) => one.parentId === id) : undefined;
-  const parentId = gone.parentId ?? heir?.id ?? null;
-  const limitUs = gone.parentId === null ? (heir?.forkAtUs ?? 0) : gone.forkAtUs;
+  const newRoot = gone.parentId === null ? rest.find((one) => one.parentId === id) : undefined;
+  const parentId = gone.parentId ?? newRoot?.id ?? null;
+  const limitUs = gone.parentId === null ? (newRoot?.forkAtUs ?? 0) : gone.forkAtUs;
   const branches = rest.map((one) => {
-    if (one === heir) return { ...one, parentId: null, forkAtUs: 0 };
+    if (one === newRoot) return { ...one, parentId: null, forkAtUs: 0 };
     return one.parentId === id ? { ...one, parentId, forkAtUs: Math.min(one.forkAtUs, limitUs) } : one;
   });
   const current = log.current === id ? (parentId ?? branches[0].id) : log.current;
@@ -155,7 +157,7 @@ function bookmark(log: InputLog, mark: Bookmark): InputLog {
   branchOf(log, mark.branch);
   const note = mark.note.trim().slice(0, NOTE_LENGTH);
   const marks = log.bookmarks ?? [];
-  const put = { ...mark, us: wholeTime(mark.us), note };
+  const put = { ...mark, us: validTimeUs(mark.us), note };
   const known = marks.some(({ id }) => id === mark.id);
   return {
     ...log,

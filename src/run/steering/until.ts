@@ -7,21 +7,21 @@ import type { SignalFigure } from '../../scenario/signal-figures';
 import { PLAIN_GRID, type SignalScope } from '../../scenario/signals';
 import type { ChartSpec } from '../../scenario/types';
 import { chartData } from '../metrics/charts';
-import { placeOf } from '../metrics/metrics-of';
+import { metricPlace } from '../metrics/metrics-of';
 import { signalsNow } from '../metrics/signals';
 import type { Session } from '../session';
-import { describe } from '../words';
+import { describeEntry } from '../describe-trace';
 
 /**
  * The types of event that the user can wait for: a state transition, a lost message, a rejected request, a call that
  * times out, a node that stops or starts, an input.
  */
-export type Awaited = 'mode' | 'loss' | 'refusal' | 'timeout' | 'life' | 'input';
+export type AwaitedEvent = 'mode' | 'loss' | 'refusal' | 'timeout' | 'life' | 'input';
 
 /** The condition that ends the run. */
-export type Until =
+export type StopCondition =
   | { kind: 'time'; us: number }
-  | { kind: 'event'; what: Awaited }
+  | { kind: 'event'; what: AwaitedEvent }
   /** A node's state machine enters the state `mode`. `machine` is null for any of the node's machines. */
   | { kind: 'mode'; node: string; machine: string | null; mode: string }
   | { kind: 'message'; node: string }
@@ -37,49 +37,49 @@ export type Until =
   | { kind: 'signal'; figure: SignalFigure; scope: SignalScope; above: boolean; value: number };
 
 /** `going`: not finished yet. `there`: the condition was met. `missed`: it was not met within the time limit. */
-export type Progress =
+export type RunUntilProgress =
   | { state: 'going' }
   /** `says` describes the event or reading that met the condition. It may be empty. */
   | { state: 'there'; says: string }
   | { state: 'missed' };
 
 /** The interval at which charts are checked. A rate is that of the time since the last check. */
-const LOOK_EVERY_US = 500_000;
+const CHECK_INTERVAL_US = 500_000;
 
 /** Number of steps between two checks of the clock. */
-const STEPS = 1_000;
+const SLICE_EVENTS = 1_000;
 
-const GOING: Progress = { state: 'going' };
-const MISSED: Progress = { state: 'missed' };
+const GOING: RunUntilProgress = { state: 'going' };
+const MISSED: RunUntilProgress = { state: 'missed' };
 
 /** A resumable task that advances a session until a condition is met. */
-export interface Journey {
+export interface RunUntilTask {
   /** Continues for about this many milliseconds. */
-  goOn(budgetMs: number, clockMs: () => number): Progress;
+  goOn(budgetMs: number, clockMs: () => number): RunUntilProgress;
 }
 
 /** Creates the task, which starts at the session's playhead. @param limitUs the simulated time at which it gives up */
-export function setOut(session: Session, until: Until, limitUs: number): Journey {
-  if (until.kind === 'time') return toTime(session, until.us);
-  if (until.kind === 'meaningful') return toMeaningful(session, until.node, limitUs);
-  if (until.kind === 'metric' || until.kind === 'signal') return toReading(session, until, limitUs);
-  if (until.kind === 'gauge') return toGauge(session, until, limitUs);
-  return toEvent(session, until, limitUs);
+export function startRunUntil(session: Session, until: StopCondition, limitUs: number): RunUntilTask {
+  if (until.kind === 'time') return untilTime(session, until.us);
+  if (until.kind === 'meaningful') return untilMeaningful(session, until.node, limitUs);
+  if (until.kind === 'metric' || until.kind === 'signal') return untilReading(session, until, limitUs);
+  if (until.kind === 'gauge') return untilGauge(session, until, limitUs);
+  return untilEvent(session, until, limitUs);
 }
 
-function toTime(session: Session, us: number): Journey {
+function untilTime(session: Session, us: number): RunUntilTask {
   if (session.playheadUs > us) session.seek(us);
   return {
     goOn: (budgetMs) => (session.advance(us, budgetMs) ? { state: 'there', says: '' } : GOING),
   };
 }
 
-function toMeaningful(session: Session, node: string | null, limitUs: number): Journey {
+function untilMeaningful(session: Session, node: string | null, limitUs: number): RunUntilTask {
   return {
     goOn: (budgetMs, clockMs) => {
       const startMs = clockMs();
       do {
-        if (session.stepMeaningful(node, STEPS)) return { state: 'there', says: '' };
+        if (session.stepMeaningful(node, SLICE_EVENTS)) return { state: 'there', says: '' };
         if (session.playheadUs >= limitUs || session.sim.nextUs() === Infinity) return MISSED;
       } while (clockMs() - startMs < budgetMs);
       return GOING;
@@ -87,8 +87,12 @@ function toMeaningful(session: Session, node: string | null, limitUs: number): J
   };
 }
 
-function toGauge(session: Session, { gauge, above }: Until & { kind: 'gauge' }, limitUs: number): Journey {
-  const { index } = placeOf(session.model, gauge);
+function untilGauge(
+  session: Session,
+  { gauge, above }: StopCondition & { kind: 'gauge' },
+  limitUs: number,
+): RunUntilTask {
+  const { index } = metricPlace(session.model, gauge);
   const isAbove = (): boolean => session.sim.world.metrics.gauges[index] > above;
   return {
     goOn: () => {
@@ -98,14 +102,14 @@ function toGauge(session: Session, { gauge, above }: Until & { kind: 'gauge' }, 
   };
 }
 
-type EventUntil = Exclude<Until, { kind: 'time' | 'metric' | 'signal' | 'gauge' | 'meaningful' }>;
+type EventCondition = Exclude<StopCondition, { kind: 'time' | 'metric' | 'signal' | 'gauge' | 'meaningful' }>;
 
-function toEvent(session: Session, until: EventUntil, limitUs: number): Journey {
+function untilEvent(session: Session, until: EventCondition, limitUs: number): RunUntilTask {
   const { recorder } = session;
   let found: TraceEntry | null = null;
-  const stops = (): boolean => {
+  const shouldStop = (): boolean => {
     found = recorder
-      ? newEntry(recorder, session.sim.world.events, (entry) => isAwaited(session, until, entry))
+      ? findEntryOfEvent(recorder, session.sim.world.events, (entry) => isAwaited(session, until, entry))
       : null;
     return found !== null;
   };
@@ -113,9 +117,9 @@ function toEvent(session: Session, until: EventUntil, limitUs: number): Journey 
     goOn: (budgetMs, clockMs) => {
       const startMs = clockMs();
       do {
-        const end = session.stepUntil(stops, limitUs);
+        const end = session.stepUntil(shouldStop, limitUs);
         if (end === 'stopped') {
-          return { state: 'there', says: found ? (describe(session.model, found)?.text ?? '') : '' };
+          return { state: 'there', says: found ? (describeEntry(session.model, found)?.text ?? '') : '' };
         }
         if (end === 'silent') return MISSED;
       } while (clockMs() - startMs < budgetMs);
@@ -125,7 +129,7 @@ function toEvent(session: Session, until: EventUntil, limitUs: number): Journey 
 }
 
 /** The first trace entry of the latest event that matches `wanted`, or null. */
-function newEntry(
+function findEntryOfEvent(
   recorder: Recorder,
   event: number,
   wanted: (entry: TraceEntry) => boolean,
@@ -139,7 +143,7 @@ function newEntry(
   return found;
 }
 
-function isAwaited(session: Session, until: EventUntil, entry: TraceEntry): boolean {
+function isAwaited(session: Session, until: EventCondition, entry: TraceEntry): boolean {
   const { kind, subject } = entry;
   const node =
     entry.node >= 0 && kind !== 'drop' && kind !== 'send' ? session.model.nodes[entry.node].id : '';
@@ -162,7 +166,7 @@ function isAwaited(session: Session, until: EventUntil, entry: TraceEntry): bool
   }
 }
 
-function isOfKind(what: Awaited, { kind, subject }: TraceEntry): boolean {
+function isOfKind(what: AwaitedEvent, { kind, subject }: TraceEntry): boolean {
   switch (what) {
     case 'mode': {
       if (kind !== 'mode') return false;
@@ -182,20 +186,20 @@ function isOfKind(what: Awaited, { kind, subject }: TraceEntry): boolean {
   }
 }
 
-type ReadingUntil = Until & { kind: 'metric' | 'signal' };
+type ReadingCondition = StopCondition & { kind: 'metric' | 'signal' };
 
-function readingOf(session: Session, until: ReadingUntil): number {
+function readingOf(session: Session, until: ReadingCondition): number {
   const { model, sim, playheadUs } = session;
   if (until.kind === 'signal') {
     const now = signalsNow(session, until.scope, PLAIN_GRID);
     return now.toUs <= playheadUs ? now[until.figure.signal] : NaN;
   }
-  const fromUs = Math.max(0, playheadUs - LOOK_EVERY_US);
+  const fromUs = Math.max(0, playheadUs - CHECK_INTERVAL_US);
   const data = chartData(model, sim.world.metrics, until.chart, fromUs, playheadUs, Infinity);
   return data.lines.find(({ label }) => label === until.line)?.points.at(-1) ?? NaN;
 }
 
-function readingWords(until: ReadingUntil, reading: number): string {
+function describeReading(until: ReadingCondition, reading: number): string {
   const words = (chart: string, label: string, value: number, unit: string): string =>
     `${chart}, ${label}: ${Number(value.toPrecision(4))} ${unit}`.trim();
   if (until.kind === 'metric') return words(until.chart.title, until.line, reading, until.chart.unit);
@@ -203,20 +207,20 @@ function readingWords(until: ReadingUntil, reading: number): string {
   return unit === '' ? words(chart, label, 100 * reading, '%') : words(chart, label, reading, unit);
 }
 
-function toReading(session: Session, until: ReadingUntil, limitUs: number): Journey {
-  const nextLookUs = (): number =>
-    Math.min(limitUs, (Math.floor(session.playheadUs / LOOK_EVERY_US) + 1) * LOOK_EVERY_US);
-  let lookUs = nextLookUs();
+function untilReading(session: Session, until: ReadingCondition, limitUs: number): RunUntilTask {
+  const nextCheckUs = (): number =>
+    Math.min(limitUs, (Math.floor(session.playheadUs / CHECK_INTERVAL_US) + 1) * CHECK_INTERVAL_US);
+  let checkUs = nextCheckUs();
   return {
     goOn: (budgetMs, clockMs) => {
       const startMs = clockMs();
       do {
-        if (!session.advance(lookUs, budgetMs)) return GOING;
+        if (!session.advance(checkUs, budgetMs)) return GOING;
         const reading = readingOf(session, until);
         if (until.above ? reading > until.value : reading < until.value)
-          return { state: 'there', says: readingWords(until, reading) };
-        if (lookUs >= limitUs) return MISSED;
-        lookUs = nextLookUs();
+          return { state: 'there', says: describeReading(until, reading) };
+        if (checkUs >= limitUs) return MISSED;
+        checkUs = nextCheckUs();
       } while (clockMs() - startMs < budgetMs);
       return GOING;
     },

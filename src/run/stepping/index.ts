@@ -9,27 +9,27 @@ import type { Message } from '../../kernel/message';
 import type { Model } from '../../kernel/model';
 import { forCases } from '../for-cases';
 import type { Session } from '../session';
-import { capital, say, withLinks } from '../narration/parts';
+import { capitalizeSentence, say, withLinks } from '../narration/parts';
 import type { NarrationPart } from '../narration/narration';
-import { eventWords, triggerWords } from './event-words';
-import { letterOf } from './letters';
-import { Scout, type Heard } from './scout';
-import { stopAfter, stopOfNotice, stopUpTo, type Stop } from './stops';
+import { narrateEvent, describeTrigger } from './narrate-event';
+import { describeMessage } from './describe-message';
+import { StepObserver, type ObservedEvent } from './step-observer';
+import { stopAfter, stopAtReaction, stopUpTo, type StepStop } from './stops';
 import { TRAIL, type NextStep, type StepSize, type NarratedStep } from './narrated-step';
 
 /** A narrated protocol step, and the event count to which the session seeks to show it. */
-export interface Landing {
+export interface StepPosition {
   narration: NarratedStep;
   events: number;
 }
 
 /** Moves to the next protocol step. If there is none, returns null and does not move. */
-export function stepOn(session: Session, follows: string | null): NarratedStep | null {
+export function stepForward(session: Session, follows: string | null): NarratedStep | null {
   const { events } = session.sim.world;
   const ahead = trailStep(session, follows, (trail) => trail.find((event) => event > events));
-  if (ahead) return land(session, ahead);
-  const stop = stopAfter(session, events, offTrail(follows));
-  return stop && land(session, landingAt(session, stop));
+  if (ahead) return seekToPosition(session, ahead);
+  const stop = stopAfter(session, events, operationFollowed(follows));
+  return stop && seekToPosition(session, positionForStop(session, stop));
 }
 
 /** Moves to the previous protocol step, or to the start. Returns null if already at the start. */
@@ -37,30 +37,33 @@ export function stepBack(session: Session, followed: string | null): NarratedSte
   const { events, nowUs } = session.sim.world;
   if (events === 0) return null;
   const behind = trailStep(session, followed, (trail) => trail.findLast((event) => event < events));
-  if (behind) return land(session, behind);
-  const follows = offTrail(followed);
+  if (behind) return seekToPosition(session, behind);
+  const follows = operationFollowed(followed);
   const isBetween = session.playheadUs > nowUs;
   for (let stop = stopUpTo(session, events, follows); ; stop = stopUpTo(session, stop.event - 1, follows)) {
-    const landing = landingAt(session, stop);
-    if (!stop) return land(session, { ...landing, events: 0 });
-    if (landing.events < events + Number(isBetween)) return land(session, landing);
+    const position = positionForStop(session, stop);
+    if (!stop) return seekToPosition(session, { ...position, events: 0 });
+    if (position.events < events + Number(isBetween)) return seekToPosition(session, position);
   }
 }
 
 /** Moves to the step in which the system first reacts to the input at `atUs`. Returns null if it takes no step. */
-export function stepThrough(session: Session, atUs: number): NarratedStep | null {
+export function stepToReaction(session: Session, atUs: number): NarratedStep | null {
   const { events } = session.sim.world;
   const us = session.playheadUs;
   session.seek(atUs);
-  const stop = stopOfNotice(session, session.sim.world.events);
+  const stop = stopAtReaction(session, session.sim.world.events);
   if (!stop) session.returnTo(events, us);
-  return stop && land(session, landingAt(session, stop));
+  return stop && seekToPosition(session, positionForStop(session, stop));
 }
 
 /** Narrates the latest step, and advances until the next step's message is in flight. It never rewinds. */
-export function stepHere(session: Session, follows: string | null): NarratedStep {
+export function settleAtCurrentStep(session: Session, follows: string | null): NarratedStep {
   const { events } = session.sim.world;
-  return land(session, landingAt(session, stopUpTo(session, events, offTrail(follows)), events));
+  return seekToPosition(
+    session,
+    positionForStop(session, stopUpTo(session, events, operationFollowed(follows)), events),
+  );
 }
 
 /** Narrates the latest step at or before the playhead, without moving the session. */
@@ -71,26 +74,34 @@ export function narrateStep(session: Session, size: StepSize, follows: string | 
   const here = isOnTrail && trailStep(session, follows, (trail) => trail.find((event) => event === events));
   if (here) return here.narration;
   if (size === 'protocol')
-    return landingAt(session, stopUpTo(session, events, offTrail(follows)), events, true).narration;
-  const heard = events === 0 ? null : new Scout(session, events - 1).next();
-  let next = nextOf(model, sim.peek());
+    return positionForStop(session, stopUpTo(session, events, operationFollowed(follows)), events, true)
+      .narration;
+  const observed = events === 0 ? null : new StepObserver(session, events - 1).next();
+  let next = previewNextStep(model, sim.peek());
   // At a failure or its cause, hide the next message: the user would mistake it for the one that matters.
-  if (next && forCases.parts?.isKeyEvent(forCases.parts.foundIn(session), events))
+  if (next && forCases.parts?.isKeyEvent(forCases.parts.failureIn(session), events))
     next = { ...next, letter: null, node: null };
-  return { size, event: events, parts: partsOf(model, heard), nodes: nodesOf(model, heard), follows, next };
+  return {
+    size,
+    event: events,
+    parts: narrationPartsOf(model, observed),
+    nodes: nodesInvolved(model, observed),
+    follows,
+    next,
+  };
 }
 
-const offTrail = (follows: string | null): string | null => (follows === TRAIL ? null : follows);
+const operationFollowed = (follows: string | null): string | null => (follows === TRAIL ? null : follows);
 
 /** The step at the event that `choose` picks from the trail to a failure, if there is one. */
 function trailStep(
   session: Session,
   follows: string | null,
   choose: (trail: readonly number[]) => number | undefined,
-): Landing | undefined {
+): StepPosition | undefined {
   const trail = forCases.parts?.trailFor(session, follows) ?? [];
   const event = choose(trail);
-  return event ? forCases.parts?.onTrail(session, trail, event) : undefined;
+  return event ? forCases.parts?.positionOnTrail(session, trail, event) : undefined;
 }
 
 /**
@@ -99,62 +110,62 @@ function trailStep(
  * @param passed the number of events already handled; the session does not rewind, and the next step comes after them
  * @param stays if true, the session does not advance either
  */
-function landingAt(session: Session, stop: Stop | null, passed = 0, stays = false): Landing {
+function positionForStop(session: Session, stop: StepStop | null, passed = 0, stays = false): StepPosition {
   const { model } = session;
-  const [event, follows, of] = [stop?.event ?? 0, stop?.follows ?? null, caseOf(stop)];
+  const [event, follows, of] = [stop?.event ?? 0, stop?.follows ?? null, operationOf(stop)];
   const after = stopAfter(session, Math.max(event, passed), follows);
   const trigger = after?.trigger ?? null;
   const sent = trigger?.kind === 'deliver' ? Math.max(event, trigger.cause) : event;
   const hasEnded = of !== undefined && follows === null;
   const events = stays ? passed : Math.max(passed, hasEnded ? event : sent);
-  const next = nextOf(model, trigger);
-  const before = hasEnded ? `${of} is over. Then ` : leftWords(follows, caseOf(after));
+  const next = previewNextStep(model, trigger);
+  const before = hasEnded ? `${of} is over. Then ` : describeOperationSwitch(follows, operationOf(after));
   // A message that has not been sent yet cannot be drawn on its link.
   const shown = next && {
     ...next,
-    of: caseOf(after),
+    of: operationOf(after),
     parts: say`${before}${next.parts}`,
     letter: sent > events ? null : next.letter,
   };
-  const [parts, nodes] = [partsOf(model, stop), nodesOf(model, stop)];
+  const [parts, nodes] = [narrationPartsOf(model, stop), nodesInvolved(model, stop)];
   return { events, narration: { size: 'protocol', event, parts, nodes, of, follows, next: shown } };
 }
 
-function caseOf(stop: Stop | null): string | undefined {
+function operationOf(stop: StepStop | null): string | undefined {
   return stop?.steps.find(({ of }) => of !== undefined)?.of;
 }
 
 /** The sentence for switching to another operation before the followed one has ended; otherwise empty. */
-function leftWords(follows: string | null, next: string | undefined): string {
+function describeOperationSwitch(follows: string | null, next: string | undefined): string {
   return follows === null || next === undefined || next === follows
     ? ''
     : `${follows} stands still. Meanwhile `;
 }
 
-function land(session: Session, { events, narration }: Landing): NarratedStep {
+function seekToPosition(session: Session, { events, narration }: StepPosition): NarratedStep {
   session.seekEvent(events);
   return events === 0 ? narrateStep(session, 'protocol', null) : narration;
 }
 
-export function partsOf(model: Model, heard: Heard | null): NarrationPart[] {
-  if (!heard) return [{ text: 'Nothing has happened yet.' }];
-  const sentences = eventWords(model, heard).map((words) => {
+export function narrationPartsOf(model: Model, observed: ObservedEvent | null): NarrationPart[] {
+  if (!observed) return [{ text: 'Nothing has happened yet.' }];
+  const sentences = narrateEvent(model, observed).map((words) => {
     const text = words.replace(/(?<![.?])$/, '.');
-    return model.nodeIndex.has(text.split(/[ :’]/)[0]) ? text : capital([{ text }])[0].text;
+    return model.nodeIndex.has(text.split(/[ :’]/)[0]) ? text : capitalizeSentence([{ text }])[0].text;
   });
   return withLinks(sentences.join(' '));
 }
 
-export function nodesOf({ nodes }: Model, heard: Heard | null): string[] {
-  const trigger = heard?.trigger;
+export function nodesInvolved({ nodes }: Model, observed: ObservedEvent | null): string[] {
+  const trigger = observed?.trigger;
   if (!trigger || trigger.kind === 'input') return [];
   const { id } = nodes[trigger.node];
   return trigger.kind === 'deliver' ? [id, (trigger.subject as Message).from] : [id];
 }
 
-export function nextOf(model: Model, next: NextEvent): NextStep | null {
+export function previewNextStep(model: Model, next: NextEvent): NextStep | null {
   if (next === null) return null;
-  const parts = withLinks(triggerWords(model, next));
+  const parts = withLinks(describeTrigger(model, next));
   const { atUs } = next;
   if (next.kind === 'input') {
     const { target } = next.input;
@@ -163,7 +174,7 @@ export function nextOf(model: Model, next: NextEvent): NextStep | null {
   const node = model.nodes[next.node].id;
   if (next.kind !== 'deliver') return { atUs, node, parts, letter: null };
   const message = next.subject as Message;
-  const { title, fields } = letterOf(model, message);
+  const { title, fields } = describeMessage(model, message);
   const { from, to, link, number } = message;
   return { atUs, node, parts, letter: { title, fields, from, to, link, number } };
 }

@@ -1,12 +1,12 @@
 /** The data that the page shows for a step while the user steps through a run. */
-import type { Letter } from '../../kernel/steps';
+import type { MessageDescription } from '../../kernel/steps';
 import type { NarrationPart } from '../narration/narration';
 
 /** The size of a step: one event, or up to the next event of the protocol that changes something. */
 export type StepSize = 'event' | 'protocol';
 
 /** A message in flight, with the title and fields that are drawn on its link. */
-export interface LetterView extends Pick<Letter, 'title' | 'fields'> {
+export interface MessageLabel extends Pick<MessageDescription, 'title' | 'fields'> {
   from: string;
   to: string;
   /** The index of its link, and its sequence number on that link. */
@@ -22,7 +22,7 @@ export interface NextStep {
   /** A clause without a full stop. */
   parts: readonly NarrationPart[];
   /** The message that will arrive; null for a timer, work or a fault. */
-  letter: LetterView | null;
+  letter: MessageLabel | null;
   /** The operation that it belongs to, such as `trip 42`. */
   of?: string;
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ChartSpec } from '../../scenario/types';
-import { figureOf, figuresOf } from './figures';
+import { figureValue, figuresOf } from './figures';
 import type { MetricSummary } from '../metrics/view';
 
 const metrics: Record<string, MetricSummary> = {
@@ -48,7 +48,7 @@ describe('figures of a run', () => {
   it('are the lines of the charts that are not of single members, each read as its chart reads it', () => {
     const figures = figuresOf(charts);
     expect(
-      figures.map((figure) => [figure.chart, figure.unit, figure.label, figureOf(figure, { metrics })]),
+      figures.map((figure) => [figure.chart, figure.unit, figure.label, figureValue(figure, { metrics })]),
     ).toEqual([
       ['One', '/s', 'hits', 3],
       ['One', '/s', 'retries', 10],

@@ -7,7 +7,7 @@ import type { Signals } from '../metrics/signals';
 import type { RunSummary } from '../metrics/view';
 
 /** One number for a whole run, without the warm-up. */
-export type Figure = LineFigure | SignalFigure;
+export type SweepFigure = LineFigure | SignalFigure;
 
 export interface LineFigure {
   /** Title of the chart it belongs to. */
@@ -18,7 +18,7 @@ export interface LineFigure {
 }
 
 /** For a line that plots a gauge: the summary field that represents the whole run, and the suffix of its label. */
-const WHOLE = {
+const WHOLE_RUN_STAT = {
   last: { field: 'last', words: ', at the end' },
   highest: { field: 'mean', words: ', mean' },
   lowest: { field: 'mean', words: ', mean' },
@@ -30,15 +30,15 @@ export function figuresOf(charts: readonly ChartSpec[]): LineFigure[] {
     series
       .filter(({ of }) => of === undefined)
       .map((one) => {
-        const words = isLevel(one.stat) ? WHOLE[one.stat].words : '';
+        const words = isLevel(one.stat) ? WHOLE_RUN_STAT[one.stat].words : '';
         return { chart: title, unit, label: one.label + words, series: one };
       }),
   );
 }
 
 /** The value of a figure in a run; NaN when there was nothing to measure. */
-export function figureOf(
-  figure: Figure,
+export function figureValue(
+  figure: SweepFigure,
   { metrics }: Pick<RunSummary, 'metrics'>,
   signals?: Signals,
 ): number {
@@ -55,7 +55,7 @@ export function figureOf(
   // The summary leaves out counters that are 0 and histograms without samples. The former have the value 0, the
   // latter have none.
   const counts = stat === 'rate' || stat === 'count';
-  return sum(names, isLevel(stat) ? WHOLE[stat].field : stat, counts ? 0 : NaN);
+  return sum(names, isLevel(stat) ? WHOLE_RUN_STAT[stat].field : stat, counts ? 0 : NaN);
 }
 
 function fieldOf(metrics: RunSummary['metrics'], name: string, field: string, otherwise: number): number {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { spreadOf, studentFactor } from './statistics';
+import { sampleStatistics, studentFactor } from './statistics';
 
 /** Share of Student's distribution within ±t, in closed form: Abramowitz and Stegun, 26.7.3 and 26.7.4. */
 function within(t: number, freedom: number): number {
@@ -55,9 +55,9 @@ function aroundMiddle(middle: number): number[] {
 
 describe('the spread of some numbers', () => {
   it('has the certified mean and deviation of NIST’s data sets NumAcc1 to NumAcc4', () => {
-    expect(spreadOf([10000001, 10000003, 10000002])).toMatchObject({ mean: 10000002, deviation: 1 });
+    expect(sampleStatistics([10000001, 10000003, 10000002])).toMatchObject({ mean: 10000002, deviation: 1 });
     for (const middle of [1.2, 1000000.2, 10000000.2]) {
-      const { mean, deviation } = spreadOf(aroundMiddle(middle));
+      const { mean, deviation } = sampleStatistics(aroundMiddle(middle));
       expect(mean / middle).toBeCloseTo(1, 12);
       expect(deviation).toBeCloseTo(0.1, 7);
     }
@@ -67,19 +67,19 @@ describe('the spread of some numbers', () => {
     // These 195 numbers have the same mean and deviation as those of the example.
     const [mean, deviation, count] = [9.26146, 0.022789, 195];
     const others = Array.from({ length: count - 1 }, (_, i) => mean + (i % 2 === 0 ? deviation : -deviation));
-    const spread = spreadOf([...others, mean]);
+    const spread = sampleStatistics([...others, mean]);
     expect(spread.mean - spread.margin).toBeCloseTo(9.258242, 5);
     expect(spread.mean + spread.margin).toBeCloseTo(9.264679, 5);
   });
 
   it('has the quantiles of R: quantile(1:10, c(.05, .95))', () => {
-    const { p5, p95 } = spreadOf([10, 9, 8, 7, 6, 5, 4, 3, 2, 1]);
+    const { p5, p95 } = sampleStatistics([10, 9, 8, 7, 6, 5, 4, 3, 2, 1]);
     expect(p5).toBeCloseTo(1.45, 12);
     expect(p95).toBeCloseTo(9.55, 12);
   });
 
   it('of five numbers is what one computes by hand', () => {
-    const { count, mean, deviation, margin } = spreadOf([2, 4, 4, 6, 9]);
+    const { count, mean, deviation, margin } = sampleStatistics([2, 4, 4, 6, 9]);
     expect([count, mean]).toEqual([5, 5]);
     expect(deviation).toBeCloseTo(Math.sqrt(28 / 4), 12);
     expect(margin).toBeCloseTo(2.776445 * Math.sqrt(28 / 4 / 5), 5);
@@ -87,18 +87,18 @@ describe('the spread of some numbers', () => {
 
   it('says NaN where there are too few, and leaves out what is no number', () => {
     const none = { mean: NaN, deviation: NaN, margin: NaN, p5: NaN, p95: NaN };
-    expect(spreadOf([])).toEqual({ ...none, count: 0 });
-    expect(spreadOf([NaN, 3])).toEqual({ ...none, count: 1, mean: 3, p5: 3, p95: 3 });
-    expect(spreadOf([1, NaN, 3])).toEqual(spreadOf([1, 3]));
+    expect(sampleStatistics([])).toEqual({ ...none, count: 0 });
+    expect(sampleStatistics([NaN, 3])).toEqual({ ...none, count: 1, mean: 3, p5: 3, p95: 3 });
+    expect(sampleStatistics([1, NaN, 3])).toEqual(sampleStatistics([1, 3]));
   });
 
   it('does not depend on the order, moves with its numbers, and grows with their unit', () => {
     const numbers = fc.array(fc.integer({ min: -1000, max: 1000 }), { minLength: 2, maxLength: 40 });
     fc.assert(
       fc.property(numbers, fc.integer({ min: -99, max: 99 }), (values, by) => {
-        const spread = spreadOf(values);
-        expect(spreadOf([...values].reverse())).toEqual(spread);
-        const moved = spreadOf(values.map((value) => 8 * value + by));
+        const spread = sampleStatistics(values);
+        expect(sampleStatistics([...values].reverse())).toEqual(spread);
+        const moved = sampleStatistics(values.map((value) => 8 * value + by));
         expect(moved.mean).toBeCloseTo(8 * spread.mean + by, 7);
         expect(moved.margin).toBeCloseTo(8 * spread.margin, 7);
         expect(moved.p95).toBeCloseTo(8 * spread.p95 + by, 7);

@@ -4,7 +4,7 @@
 import { pow } from '../../kernel/maths';
 
 /** Statistics of some numbers. A value is NaN when there are too few numbers for it. */
-export interface Spread {
+export interface SampleStatistics {
   /** The number of values. NaN values are left out. */
   count: number;
   mean: number;
@@ -21,7 +21,7 @@ export interface Spread {
  * Statistics of independent numbers. The interval is Student's: for 95 of 100 such samples it contains the true mean.
  * This needs numbers that are about normally distributed, or many of them.
  */
-export function spreadOf(numbers: readonly number[]): Spread {
+export function sampleStatistics(numbers: readonly number[]): SampleStatistics {
   const values = Float64Array.from(numbers.filter((value) => !Number.isNaN(value))).sort();
   const count = values.length;
   const mean = count > 0 ? sumOf(values) / count : NaN;
@@ -61,11 +61,11 @@ const NORMAL_FACTOR = 1.959963984540054;
 /**
  * Half the width of the 95 % confidence interval of a mean, in standard errors: the 97.5 % quantile of Student's
  * distribution. Five digits are correct.
- * @param freedom degrees of freedom, a whole number from 1
+ * @param degreesOfFreedom degrees of freedom, a whole number from 1
  * @see Abramowitz and Stegun, Handbook of Mathematical Functions, 26.7.5
  */
-export function studentFactor(freedom: number): number {
-  if (freedom <= FIRST_FACTORS.length) return FIRST_FACTORS[freedom - 1];
+export function studentFactor(degreesOfFreedom: number): number {
+  if (degreesOfFreedom <= FIRST_FACTORS.length) return FIRST_FACTORS[degreesOfFreedom - 1];
   const x = (power: number): number => pow(NORMAL_FACTOR, power);
   const terms = [
     x(1),
@@ -74,5 +74,5 @@ export function studentFactor(freedom: number): number {
     (3 * x(7) + 19 * x(5) + 17 * x(3) - 15 * x(1)) / 384,
     (79 * x(9) + 776 * x(7) + 1482 * x(5) - 1920 * x(3) - 945 * x(1)) / 92160,
   ];
-  return terms.reduceRight((sum, term) => sum / freedom + term, 0);
+  return terms.reduceRight((sum, term) => sum / degreesOfFreedom + term, 0);
 }

@@ -51,12 +51,12 @@ export function runAt(plan: SweepPlan, run: number): { point: number; seed: numb
 }
 
 /** The varied knobs at a point. */
-export function variedAt({ axes }: SweepPlan, point: number): KnobValues {
+export function variedKnobsAt({ axes }: SweepPlan, point: number): KnobValues {
   let left = point;
-  const turned = axes.toReversed().map(({ target, values }): [string, Axis['values'][number]] => {
+  const entries = axes.toReversed().map(({ target, values }): [string, Axis['values'][number]] => {
     const value = values[left % values.length];
     left = Math.floor(left / values.length);
     return [target, value];
   });
-  return Object.fromEntries(turned.reverse());
+  return Object.fromEntries(entries.reverse());
 }

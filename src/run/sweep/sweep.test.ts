@@ -5,8 +5,8 @@ import { builtIn } from '../../scenario/parts';
 import { parseInput } from '../../scenario/read-input';
 import { createLog } from '../history/log';
 import { Session } from '../session';
-import { checkSweep, InOrder, Sweeper } from './sweep';
-import { pointCount, runAt, runCount, variedAt, type SweepPlan } from './sweep-plan';
+import { checkSweep, ReorderBuffer, Sweeper } from './sweep';
+import { pointCount, runAt, runCount, variedKnobsAt, type SweepPlan } from './sweep-plan';
 import { chain } from '../testing/sessions';
 import { summarise } from '../metrics/view';
 
@@ -43,7 +43,7 @@ describe('a sweep', () => {
     expect(order).toEqual(
       [30, 90].flatMap((rate) => [true, false].flatMap((on) => [4, 5, 6].map((seed) => [rate, on, seed]))),
     );
-    expect(variedAt(plan, 1)).toEqual({ 'clients.ratePerSec': 30, 'front.breaker': false });
+    expect(variedKnobsAt(plan, 1)).toEqual({ 'clients.ratePerSec': 30, 'front.breaker': false });
     expect(runAt(plan, 11)).toEqual({ point: 3, seed: 6 });
   });
 
@@ -122,7 +122,7 @@ describe('results that come as they please', () => {
           .chain((n) => fc.shuffledSubarray([...Array(n).keys()], { minLength: n })),
         (order) => {
           const taken: number[] = [];
-          const book = new InOrder<string>((value, place) => {
+          const book = new ReorderBuffer<string>((value, place) => {
             expect(value).toBe(`v${place}`);
             taken.push(place);
           });

@@ -3,17 +3,17 @@ import type { Model } from '../../kernel/model';
 import { Simulation } from '../../kernel/simulation';
 import { buildModel, ScenarioProblem, type KnobValues } from '../../scenario/build';
 import type { Catalogue } from '../../scenario/catalogue';
-import { pointCount, runAt, runCount, variedAt, type SweepPlan } from './sweep-plan';
+import { pointCount, runAt, runCount, variedKnobsAt, type SweepPlan } from './sweep-plan';
 import type { Signals } from '../metrics/signals';
 import { wholeRunSignals } from '../metrics/whole-run';
-import { summarise, type RunSummary, type Summarised } from '../metrics/view';
+import { summarise, type RunSummary, type SummarySource } from '../metrics/view';
 
-const MOST_POINTS = 10_000;
-const MOST_RUNS = 10_000_000;
+const MAX_POINTS = 10_000;
+const MAX_RUNS = 10_000_000;
 
 /** All knobs of a point: first those that are the same in all runs, then the varied ones. */
 function knobsAt(plan: SweepPlan, point: number): KnobValues {
-  return { ...plan.knobs, ...variedAt(plan, point) };
+  return { ...plan.knobs, ...variedKnobsAt(plan, point) };
 }
 
 export function modelAt(catalogue: Catalogue, plan: SweepPlan, point: number): Model {
@@ -42,19 +42,19 @@ export function checkSweep(catalogue: Catalogue, plan: SweepPlan): void {
   if (fixed !== undefined) throw new ScenarioProblem(`${fixed} is both set and varied.`);
   const points = pointCount(plan);
   const runs = runCount(plan);
-  if (points > MOST_POINTS || runs > MOST_RUNS) {
+  if (points > MAX_POINTS || runs > MAX_RUNS) {
     throw new ScenarioProblem(
-      `A sweep has at most ${MOST_POINTS} points and ${MOST_RUNS} runs, not ${points} and ${runs}.`,
+      `A sweep has at most ${MAX_POINTS} points and ${MAX_RUNS} runs, not ${points} and ${runs}.`,
     );
   }
   for (let point = 0; point < points; point++) modelAt(catalogue, plan, point);
 }
 
 /** Features that a run can skip to save time when its caller does not need them. They keep their initial values. */
-export type Spared = readonly ('hash' | 'invariants' | 'past')[];
+export type SkippedFeatures = readonly ('hash' | 'invariants' | 'past')[];
 
 /** The result of one run, with the reason for each rejected input. */
-export interface Swept {
+export interface SweepRunResult {
   summary: RunSummary;
   refusals: string[];
   /** The signals of the whole run, if the plan has a scope. */
@@ -62,23 +62,23 @@ export interface Swept {
 }
 
 /** A run of a sweep that is not finished. */
-export interface UnderWay {
-  run: Summarised;
+export interface RunInProgress {
+  run: SummarySource;
   /** Handles at most this many events. @returns whether the run has ended */
   goOn(limit?: number): boolean;
   /** The result of the run, once it has ended. */
-  swept(): Swept;
+  result(): SweepRunResult;
 }
 
 /** Executes the runs of one sweep, in any order. Consecutive runs of the same point share their model. */
 export class Sweeper {
   readonly plan: SweepPlan;
   private readonly catalogue: Catalogue;
-  private readonly without: Spared;
+  private readonly without: SkippedFeatures;
   private point = -1;
   private model: Model | null = null;
 
-  constructor(catalogue: Catalogue, plan: SweepPlan, without: Spared = []) {
+  constructor(catalogue: Catalogue, plan: SweepPlan, without: SkippedFeatures = []) {
     this.catalogue = catalogue;
     this.plan = plan;
     this.without = without;
@@ -90,11 +90,11 @@ export class Sweeper {
    * @param events the run ends after this many events at the latest
    * @throws ScenarioProblem in the same cases as `checkSweep`
    */
-  run(run: number, events = Infinity): Swept {
+  run(run: number, events = Infinity): SweepRunResult {
     // The summary needs only totals.
-    const under = this.begin(run, this.plan.scope ? [] : ['past']);
-    under.goOn(events);
-    return under.swept();
+    const inProgress = this.begin(run, this.plan.scope ? [] : ['past']);
+    inProgress.goOn(events);
+    return inProgress.result();
   }
 
   /**
@@ -102,27 +102,27 @@ export class Sweeper {
    * @param skipped further features that the run may skip
    * @throws ScenarioProblem in the same cases as `checkSweep`
    */
-  begin(run: number, spared: Spared = []): UnderWay {
+  begin(run: number, skipped: SkippedFeatures = []): RunInProgress {
     const { plan } = this;
     const { point, seed } = runAt(plan, run);
     const model = this.modelFor(point);
-    const sim = new Simulation(model, { seed, without: [...this.without, ...spared] });
+    const sim = new Simulation(model, { seed, without: [...this.without, ...skipped] });
     const refusals: string[] = [];
     sim.onRefusal = (_, sentence) => {
       refusals.push(sentence);
     };
     sim.setInputs(plan.inputs);
-    const done = { model, sim, playheadUs: plan.untilUs, spec: { seed, knobs: knobsAt(plan, point) } };
+    const source = { model, sim, playheadUs: plan.untilUs, spec: { seed, knobs: knobsAt(plan, point) } };
     return {
-      run: done,
+      run: source,
       goOn: (limit = Infinity) => {
         sim.advance(plan.untilUs, limit);
         return sim.nextUs() > plan.untilUs;
       },
-      swept: () => ({
-        summary: summarise(done, plan.lab, plan.inputWords),
+      result: () => ({
+        summary: summarise(source, plan.lab, plan.inputWords),
         refusals,
-        ...(plan.scope && { signals: wholeRunSignals(done, plan.scope) }),
+        ...(plan.scope && { signals: wholeRunSignals(source, plan.scope) }),
       }),
     };
   }
@@ -135,7 +135,7 @@ export class Sweeper {
 }
 
 /** Puts results that arrive in any order back into their order. */
-export class InOrder<T> {
+export class ReorderBuffer<T> {
   private readonly early = new Map<number, T>();
   private readonly take: (value: T, place: number) => void;
   private next = 0;

@@ -3,21 +3,21 @@ import { draw, tuned } from '../../builder/testing/draw';
 import type { KnobValues } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
 import type { Scenario } from '../../scenario/types';
-import { sharedAmong, type Ask, type BreakingPlan } from '../resilience/jobs';
-import { runnerOf } from '../resilience/runner';
+import { dispatchTo, type RunJob, type ResiliencePlan } from '../resilience/jobs';
+import { createJobRunner } from '../resilience/runner';
 
 /** A scenario made by these builder steps, with some knob values overridden. */
-export function drawn(steps: string, values: KnobValues = {}): Scenario {
+export function buildScenario(steps: string, values: KnobValues = {}): Scenario {
   return tuned(draw(steps), values);
 }
 
-export function planOf(scenario: Scenario, more: Partial<BreakingPlan> = {}): BreakingPlan {
+export function planOf(scenario: Scenario, more: Partial<ResiliencePlan> = {}): ResiliencePlan {
   return { scenario, knobs: {}, seed: scenario.seed, invariants: [], inputs: [], ...more };
 }
 
-export function askOf(plan: BreakingPlan, threads = 1): Ask {
-  const runners = Array.from({ length: threads }, () => runnerOf(builtIn, plan));
-  return sharedAmong(runners.map((run) => (job) => Promise.resolve(run(job))));
+export function inThreadRunner(plan: ResiliencePlan, threads = 1): RunJob {
+  const runners = Array.from({ length: threads }, () => createJobRunner(builtIn, plan));
+  return dispatchTo(runners.map((run) => (job) => Promise.resolve(run(job))));
 }
 
 /** Unwraps a result. @throws Error when it is an error message instead */

@@ -7,21 +7,21 @@ import { setCount } from '../../builder/members';
 import { made } from '../../builder/testing/draw';
 import { builtIn as kinds } from '../../scenario/parts';
 import { COUNT, type Scenario } from '../../scenario/types';
-import { tryGuesses, type GuessOptions } from '../guessing/guesswork';
+import { analyzeSensitivity, type GuessOptions } from '../guessing/guesswork';
 import type { Guesswork, TriedGuess, Variation } from '../guessing/types';
-import { weakestOf } from '../guessing/weakest';
+import { weakestParts } from '../guessing/weakest';
 import type { Report } from '../resilience/findings';
-import type { BreakingPlan } from '../resilience/jobs';
+import type { ResiliencePlan } from '../resilience/jobs';
 import { makeReport, type ReportOptions } from '../resilience/report';
-import { askOf, planOf, resultOf } from './breaking';
+import { inThreadRunner, planOf, resultOf } from './breaking';
 
 /** The tolerance for a capacity: the quick search uses one seed, and stops when its bounds are 25% apart. */
-const OFF = 1.25;
+const TOLERANCE = 1.25;
 
-export async function guessworkOf(plan: BreakingPlan, options: GuessOptions = {}, threads = 1) {
-  const ask = askOf(plan, threads);
+export async function guessworkOf(plan: ResiliencePlan, options: GuessOptions = {}, threads = 1) {
+  const ask = inThreadRunner(plan, threads);
   const report = resultOf(await makeReport(plan, ask, options));
-  return { report, work: await tryGuesses(kinds, plan, report, ask, options) };
+  return { report, work: await analyzeSensitivity(kinds, plan, report, ask, options) };
 }
 
 async function reportWith(scenario: Scenario, target: string, value: number, options: ReportOptions) {
@@ -29,29 +29,29 @@ async function reportWith(scenario: Scenario, target: string, value: number, opt
   const edit =
     param === COUNT ? setCount(kinds, scenario, name, value) : setParam(kinds, scenario, name, param, value);
   const plan = planOf(made(edit));
-  return resultOf(await makeReport(plan, askOf(plan), options));
+  return resultOf(await makeReport(plan, inThreadRunner(plan), options));
 }
 
-function untrueOf({ weakest, tipsPerSec, isOverloaded }: Variation, whole: Report): string[] {
-  const { load, says } = whole;
+function contradictionsOf({ weakest, tipsPerSec, isOverloaded }: Variation, fullReport: Report): string[] {
+  const { load, says } = fullReport;
   const [low, high] = load?.tips ? load.perSec : [Infinity, Infinity];
-  const isNamed = weakest.length === 0 || weakest.includes(whole.weakest ?? '');
+  const isNamed = weakest.length === 0 || weakest.includes(fullReport.weakest ?? '');
   return [
-    (weakest.toSorted().join() !== weakestOf(whole).join() || !isNamed) &&
-      `the weakest are ${weakestOf(whole).join()}, not ${weakest.join()}: ${says}`,
+    (weakest.toSorted().join() !== weakestParts(fullReport).join() || !isNamed) &&
+      `the weakest are ${weakestParts(fullReport).join()}, not ${weakest.join()}: ${says}`,
     tipsPerSec !== null &&
-      (tipsPerSec * OFF < low || tipsPerSec > high * OFF) &&
+      (tipsPerSec * TOLERANCE < low || tipsPerSec > high * TOLERANCE) &&
       `it tips over at ${low}–${high}, not near ${tipsPerSec}`,
     isOverloaded &&
-      !(load?.tips && load.times[0] < OFF * 1.1) &&
+      !(load?.tips && load.times[0] < TOLERANCE * 1.1) &&
       `it bears ${load?.times[0] ?? 0} times its load`,
   ].filter((one) => one !== false);
 }
 
-const tippingOf = ({ load }: Report): number => (load?.tips ? (load.perSec[0] + load.perSec[1]) / 2 : NaN);
+const capacityOf = ({ load }: Report): number => (load?.tips ? (load.perSec[0] + load.perSec[1]) / 2 : NaN);
 
 /** The claims of the analysis that a full report contradicts. */
-export async function untrueClaims(
+export async function contradictedClaims(
   scenario: Scenario,
   report: Report,
   work: Guesswork,
@@ -62,9 +62,12 @@ export async function untrueClaims(
   for (const guess of work.tried) {
     const loads: number[] = [];
     for (const is of [guess.halved, guess.doubled]) {
-      const whole = is ? await reportWith(scenario, guess.target, is.value, options) : report;
-      if (is) untrue.push(...untrueOf(is, whole).map((one) => `${guess.target} = ${is.value}: ${one}`));
-      loads.push(tippingOf(is?.tipsPerSec === null ? report : whole));
+      const fullReport = is ? await reportWith(scenario, guess.target, is.value, options) : report;
+      if (is)
+        untrue.push(
+          ...contradictionsOf(is, fullReport).map((one) => `${guess.target} = ${is.value}: ${one}`),
+        );
+      loads.push(capacityOf(is?.tipsPerSec === null ? report : fullReport));
     }
     const swing = Math.max(...loads) / Math.min(...loads);
     if (swing > 0) swings.push({ guess, swing });

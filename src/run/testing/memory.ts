@@ -6,7 +6,7 @@ setFlagsFromString('--expose-gc');
 const collectGarbage = runInNewContext('gc') as () => void;
 
 /** Bytes of objects and buffers that are still in use. */
-export function livingBytes(): number {
+export function liveHeapBytes(): number {
   // Objects that the first collection frees may have kept others alive.
   collectGarbage();
   collectGarbage();

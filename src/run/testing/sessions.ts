@@ -6,7 +6,7 @@ import { canonicalWorld } from '../../kernel/testing/canonical';
 import { builtIn } from '../../scenario/parts';
 import type { Scenario } from '../../scenario/types';
 import { createLog, type InputLog } from '../history/log';
-import { Session, type Act, type RunSpec, type SessionOptions } from '../session';
+import { Session, type ActionRequest, type RunSpec, type SessionOptions } from '../session';
 
 /** The load balancing lab with the preset of the higher rate, so that a few seconds contain some thousand events. */
 export const balancing: Scenario = lab.scenario;
@@ -89,7 +89,7 @@ export function momentOf(session: Session): unknown {
 }
 
 /** Generates random user actions for the `chain` scenario. */
-export const chainActs: fc.Arbitrary<Act> = fc
+export const chainActs: fc.Arbitrary<ActionRequest> = fc
   .tuple(
     fc.constantFrom<[string, string, (number | string)[]]>(
       ['crash', 'back', []],

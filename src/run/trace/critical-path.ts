@@ -8,13 +8,13 @@ import type { Hop } from './hop';
 export function markCritical(hops: readonly Hop[]): void {
   // Work that a queue delivers later has no parent either, but the client does not wait for it.
   const roots = hops.filter(({ parent, from }) => parent < 0 && from === hops[0].from);
-  const last = lastBefore(roots, Infinity);
+  const last = lastEndedBy(roots, Infinity);
   if (last === null || last.end === 'open') return;
   followBack(hops, roots, last.sentUs, last.endedUs ?? last.sentUs);
 }
 
 /** The call that ended last, up to a time. */
-function lastBefore(hops: readonly Hop[], untilUs: number): Hop | null {
+function lastEndedBy(hops: readonly Hop[], untilUs: number): Hop | null {
   let last: Hop | null = null;
   for (const hop of hops) {
     const { endedUs, end } = hop;
@@ -37,12 +37,12 @@ function followBack(
   const own: { fromUs: number; toUs: number }[] = [];
   let atUs = untilUs;
   while (atUs > fromUs) {
-    const last = lastBefore(calls, atUs);
+    const last = lastEndedBy(calls, atUs);
     const endedUs = last?.endedUs ?? fromUs;
     if (last === null || endedUs <= fromUs) break;
     if (endedUs < atUs) own.push({ fromUs: endedUs, toUs: atUs });
     markHop(hops, last, endedUs);
-    const sentUs = markLate(calls, last);
+    const sentUs = markEarlierAttempts(calls, last);
     if (sentUs >= atUs) return own;
     atUs = sentUs;
   }
@@ -68,7 +68,7 @@ function markHop(hops: readonly Hop[], hop: Hop, endedUs: number): void {
  * attempt is retried or hedged only when the one before it is late or has failed.
  * @returns the time at which the first attempt was sent
  */
-function markLate(calls: readonly Hop[], hop: Hop): number {
+function markEarlierAttempts(calls: readonly Hop[], hop: Hop): number {
   let next = hop;
   while (next.attempt > 1) {
     const { from, call, attempt, sentUs } = next;

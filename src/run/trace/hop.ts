@@ -2,7 +2,7 @@
 import type { Status } from '../../kernel/message';
 
 /** An interval, in microseconds of simulated time. */
-export interface Stretch {
+export interface TimeInterval {
   fromUs: number;
   toUs: number;
 }
@@ -34,9 +34,9 @@ export interface Hop {
   deadlineUs: number;
   end: HopEnd;
   /** The callee's own record of its work on the request: `waiting`, `serving`. */
-  spans: (Stretch & { name: string })[];
+  spans: (TimeInterval & { name: string })[];
   /** The periods during which the whole request waited only for this hop. */
-  critical: Stretch[];
+  critical: TimeInterval[];
   /** The request message of this attempt on the network. */
   message: { link: number; number: number };
 }

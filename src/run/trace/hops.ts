@@ -7,15 +7,15 @@ import { ENTRY, type Recorder } from '../../kernel/trace';
 import { markCritical } from './critical-path';
 import type { Hop } from './hop';
 
-type When = 'arrivedUs' | 'answeredUs' | 'endedUs';
+type HopTimeField = 'arrivedUs' | 'answeredUs' | 'endedUs';
 
-class Reader {
+class HopCollector {
   readonly hops: Hop[] = [];
   private readonly byKey = new Map<string, Hop>();
 
   send(message: Message, atUs: number): void {
     const { role, type, from, status } = message;
-    if (role === 'request') this.ask(message, atUs);
+    if (role === 'request') this.addHop(message, atUs);
     else if (role === 'reply')
       this.set(message, message.to, { answeredUs: atUs, end: status ?? 'completed' });
     else if (type === CANCEL) {
@@ -40,7 +40,7 @@ class Reader {
     this.byKey.get(keyOf(message.from, message))?.spans.push({ name, fromUs, toUs });
   }
 
-  private ask(message: Message, atUs: number): void {
+  private addHop(message: Message, atUs: number): void {
     const { from, to, type, attempt, call, deadlineUs, link, number } = message;
     const parent = this.parentOf(message, atUs);
     const hop: Hop = {
@@ -66,13 +66,13 @@ class Reader {
   }
 
   /** Known values stay. When a message arrives twice, the first arrival counts. The first recorded end is final. */
-  private set(message: Message, caller: string, news: Partial<Pick<Hop, When | 'end'>>): void {
+  private set(message: Message, caller: string, update: Partial<Pick<Hop, HopTimeField | 'end'>>): void {
     const hop = this.byKey.get(keyOf(caller, message));
     if (hop === undefined) return;
-    if (news.end !== undefined && hop.endedUs === null) hop.end = news.end;
-    hop.arrivedUs ??= news.arrivedUs ?? null;
-    hop.answeredUs ??= news.answeredUs ?? null;
-    hop.endedUs ??= news.endedUs ?? null;
+    if (update.end !== undefined && hop.endedUs === null) hop.end = update.end;
+    hop.arrivedUs ??= update.arrivedUs ?? null;
+    hop.answeredUs ??= update.answeredUs ?? null;
+    hop.endedUs ??= update.endedUs ?? null;
   }
 
   /**
@@ -98,15 +98,19 @@ function keyOf(caller: string, { call, attempt }: Message): string {
 }
 
 /** Sets the end of calls without a response: they timed out, or are no longer needed. */
-function conclude(hops: readonly Hop[], nowUs: number): void {
+function closeUnanswered(hops: readonly Hop[], nowUs: number): void {
   for (const hop of hops) {
     if (hop.endedUs !== null) continue;
-    const quicker = hops.find(
+    const winner = hops.find(
       (one) =>
-        one !== hop && one.from === hop.from && one.call === hop.call && one.endedUs !== null && isDone(one),
+        one !== hop &&
+        one.from === hop.from &&
+        one.call === hop.call &&
+        one.endedUs !== null &&
+        succeeded(one),
     );
     const parent = hop.parent < 0 ? undefined : hops[hop.parent];
-    const unneededUs = Math.min(quicker?.endedUs ?? Infinity, parent?.answeredUs ?? Infinity);
+    const unneededUs = Math.min(winner?.endedUs ?? Infinity, parent?.answeredUs ?? Infinity);
     const givenUpUs = hop.deadlineUs > 0 && hop.deadlineUs <= nowUs ? hop.deadlineUs : Infinity;
     const endedUs = Math.min(unneededUs, givenUpUs);
     if (endedUs === Infinity) continue;
@@ -115,17 +119,17 @@ function conclude(hops: readonly Hop[], nowUs: number): void {
   }
 }
 
-function isDone({ end }: Hop): boolean {
+function succeeded({ end }: Hop): boolean {
   return end !== 'open' && end !== 'lost' && end !== 'unneeded' && isGood(end);
 }
 
 /** The tree in depth-first order: each hop precedes its children, and the attempts of a call are adjacent. */
-function inOrder(hops: readonly Hop[]): Hop[] {
+function inTreeOrder(hops: readonly Hop[]): Hop[] {
   const ordered: Hop[] = [];
   const firstOf = ({ from, call }: Hop): number =>
     hops.findIndex((one) => one.from === from && one.call === call);
-  const add = (of: number, parent: number): void => {
-    const children = hops.filter((hop) => hop.parent === of);
+  const add = (oldParent: number, parent: number): void => {
+    const children = hops.filter((hop) => hop.parent === oldParent);
     // Sorting keeps the order of equal elements, so the attempts of a call stay together.
     for (const hop of children.sort((a, b) => firstOf(a) - firstOf(b)))
       add(hops.indexOf(hop), ordered.push({ ...hop, parent }) - 1);
@@ -136,26 +140,26 @@ function inOrder(hops: readonly Hop[]): Hop[] {
 
 /** Every attempt made for a request, as far as the trace reaches back. */
 export function hopsOf(recorder: Recorder, request: number, nowUs: number): Hop[] {
-  const reader = new Reader();
+  const collector = new HopCollector();
   const { kinds, subjects, times, size } = recorder;
   for (let i = recorder.first; i < recorder.written; i++) {
     const at = i % size;
     const code = kinds[at];
     if (code === ENTRY.span) {
       const span = subjects[at] as { name: string; fromUs: number; request: number; message: Message };
-      if (span.request === request) reader.span(span, times[at]);
+      if (span.request === request) collector.span(span, times[at]);
     } else if (code === ENTRY.send || code === ENTRY.deliver) {
       const message = subjects[at] as Message;
       if (message.request !== request) continue;
-      if (code === ENTRY.send) reader.send(message, times[at]);
-      else reader.deliver(message, times[at]);
+      if (code === ENTRY.send) collector.send(message, times[at]);
+      else collector.deliver(message, times[at]);
     } else if (code === ENTRY.drop) {
       const { message } = subjects[at] as { message: Message };
-      if (message.request === request) reader.lose(message);
+      if (message.request === request) collector.lose(message);
     }
   }
-  conclude(reader.hops, nowUs);
-  const hops = inOrder(reader.hops);
+  closeUnanswered(collector.hops, nowUs);
+  const hops = inTreeOrder(collector.hops);
   markCritical(hops);
   return hops;
 }

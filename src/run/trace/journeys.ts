@@ -8,11 +8,11 @@ import type { Recorder } from '../../kernel/trace';
 import { ENTRY } from '../../kernel/trace';
 import type { Hop } from './hop';
 import { hopsOf } from './hops';
-import type { Traced } from '../history/past';
+import type { TraceSource } from '../history/past';
 import type { Session } from '../session';
 
 /** Selects the request whose journey is wanted. */
-export type JourneyAsk = (
+export type JourneyQuery = (
   | { which: 'newest' | 'slowest' }
   | { which: 'request'; request: number }
   /** The request that a message belongs to, in flight or not. */
@@ -49,31 +49,35 @@ export interface JourneysView {
 }
 
 /** The number of latest requests that are compared. */
-const RECENT = 100;
+const MAX_RECENT = 100;
 
 /** The data collected about a request while the trace is read. */
-interface Seen extends EndedRequest {
+interface ObservedRequest extends EndedRequest {
   source: string;
   /** The time at which the last attempt times out; 0 for never. */
   deadlineUs: number;
 }
 
 /** The requests in the trace up to the playhead. */
-export function showJourneys({ recorder, playheadUs, model }: Session, ask: JourneyAsk): JourneysView {
+export function showJourneys({ recorder, playheadUs, model }: Session, query: JourneyQuery): JourneysView {
   const atUs = playheadUs;
   if (recorder === null) return { atUs, recent: [], journey: null };
   const seen = requestsIn(recorder, clientsOf(model), playheadUs);
   const recent = [...seen.values()]
-    .filter(({ endedUs, source }) => endedUs >= 0 && (ask.client ?? source) === source)
+    .filter(({ endedUs, source }) => endedUs >= 0 && (query.client ?? source) === source)
     .sort((a, b) => a.endedUs - b.endedUs)
-    .slice(-RECENT)
+    .slice(-MAX_RECENT)
     .map(({ request, startedUs, endedUs, good }) => ({ request, startedUs, endedUs, good }));
-  const wanted = seen.get(chosen(recorder, recent, ask));
+  const wanted = seen.get(selectRequest(recorder, recent, query));
   return { atUs, recent, journey: wanted === undefined ? null : journeyOf(recorder, wanted, playheadUs) };
 }
 
 /** The numbers of the client requests that were sent in an interval and failed, oldest first. */
-export function lostRequests({ recorder, sim, model }: Traced, fromUs: number, toUs: number): number[] {
+export function failedRequests(
+  { recorder, sim, model }: TraceSource,
+  fromUs: number,
+  toUs: number,
+): number[] {
   if (recorder === null) return [];
   const lost = [...requestsIn(recorder, clientsOf(model), sim.world.nowUs).values()].filter(
     ({ startedUs, endedUs, good }) => !good && endedUs >= 0 && startedUs >= fromUs && startedUs < toUs,
@@ -81,27 +85,29 @@ export function lostRequests({ recorder, sim, model }: Traced, fromUs: number, t
   return lost.map(({ request }) => request);
 }
 
-function clientsOf({ nodes }: Traced['model']): ReadonlySet<string> {
+function clientsOf({ nodes }: TraceSource['model']): ReadonlySet<string> {
   return new Set(nodes.flatMap(({ id, kind }) => (kind.isSource ? [id] : [])));
 }
 
-function chosen(recorder: Recorder, recent: readonly EndedRequest[], ask: JourneyAsk): number {
-  switch (ask.which) {
+function selectRequest(recorder: Recorder, recent: readonly EndedRequest[], query: JourneyQuery): number {
+  switch (query.which) {
     case 'newest':
       return recent.at(-1)?.request ?? 0;
     case 'slowest':
-      return recent.reduce((most, one) => (tookUs(one) > tookUs(most) ? one : most), recent[0] ?? NOBODY)
-        .request;
+      return recent.reduce(
+        (most, one) => (latencyUs(one) > latencyUs(most) ? one : most),
+        recent[0] ?? NO_REQUEST,
+      ).request;
     case 'request':
-      return ask.request;
+      return query.request;
     case 'message':
-      return requestOf(recorder, ask.link, ask.number);
+      return requestOf(recorder, query.link, query.number);
   }
 }
 
-const NOBODY: EndedRequest = { request: 0, startedUs: 0, endedUs: 0, good: false };
+const NO_REQUEST: EndedRequest = { request: 0, startedUs: 0, endedUs: 0, good: false };
 
-function tookUs({ startedUs, endedUs }: EndedRequest): number {
+function latencyUs({ startedUs, endedUs }: EndedRequest): number {
   return endedUs - startedUs;
 }
 
@@ -117,8 +123,12 @@ function requestOf(recorder: Recorder, link: number, number: number): number {
 }
 
 /** All requests of clients whose beginning is still in the trace, by number. */
-function requestsIn(recorder: Recorder, clients: ReadonlySet<string>, nowUs: number): Map<number, Seen> {
-  const seen = new Map<number, Seen>();
+function requestsIn(
+  recorder: Recorder,
+  clients: ReadonlySet<string>,
+  nowUs: number,
+): Map<number, ObservedRequest> {
+  const seen = new Map<number, ObservedRequest>();
   const { kinds, subjects, times, size } = recorder;
   for (let i = recorder.first; i < recorder.written; i++) {
     const at = i % size;
@@ -131,30 +141,31 @@ function requestsIn(recorder: Recorder, clients: ReadonlySet<string>, nowUs: num
       if (!clients.has(message.from)) continue;
       const known = seen.get(request);
       if (known !== undefined) known.deadlineUs = message.deadlineUs;
-      else if (message.attempt === 1) seen.set(request, begun(message, times[at]));
+      else if (message.attempt === 1) seen.set(request, startRequest(message, times[at]));
     } else if (kind === ENTRY.deliver && role === 'reply') {
       const known = seen.get(request);
-      if (known?.source === message.to && !known.good) end(known, times[at], message.status ?? 'completed');
+      if (known?.source === message.to && !known.good)
+        endRequest(known, times[at], message.status ?? 'completed');
     }
   }
   for (const one of seen.values()) {
-    const givenUp = one.deadlineUs > 0 && one.deadlineUs <= nowUs;
-    if (!one.good && givenUp && one.endedUs < one.deadlineUs) one.endedUs = one.deadlineUs;
+    const hasTimedOut = one.deadlineUs > 0 && one.deadlineUs <= nowUs;
+    if (!one.good && hasTimedOut && one.endedUs < one.deadlineUs) one.endedUs = one.deadlineUs;
   }
   return seen;
 }
 
-function begun({ request, from, deadlineUs }: Message, atUs: number): Seen {
+function startRequest({ request, from, deadlineUs }: Message, atUs: number): ObservedRequest {
   return { request, source: from, startedUs: atUs, endedUs: -1, good: false, deadlineUs };
 }
 
-function end(one: Seen, atUs: number, status: Status): void {
+function endRequest(one: ObservedRequest, atUs: number, status: Status): void {
   one.endedUs = atUs;
   one.good = isGood(status);
   one.deadlineUs = 0;
 }
 
-function journeyOf(recorder: Recorder, one: Seen, nowUs: number): Journey {
+function journeyOf(recorder: Recorder, one: ObservedRequest, nowUs: number): Journey {
   const { request, startedUs, endedUs, good } = one;
   const ended = endedUs >= 0 ? endedUs : null;
   return { request, startedUs, endedUs: ended, good, hops: hopsOf(recorder, request, nowUs) };

@@ -4,7 +4,7 @@ import { lab as quorum } from '../../labs/quorum-store/lab';
 import { lab as raft } from '../../labs/raft/lab';
 import { runFor, sessionOf } from '../../labs/testing/runs';
 import { builtIn } from '../../scenario/parts';
-import { experimentRun } from '../grading/experiment';
+import { runExperiment } from '../grading/experiment';
 import { showHistory } from './operations';
 
 const ALL = { fromUs: 0, toUs: 1e12, key: null };
@@ -13,7 +13,7 @@ const BUSY = { timeout: 60_000 };
 function broken() {
   const experiment = quorum.experiments.find(({ id }) => id === 'new-then-old');
   if (!experiment) throw new Error('There is no such experiment.');
-  return experimentRun(builtIn, quorum, experiment, false);
+  return runExperiment(builtIn, quorum, experiment, false);
 }
 
 describe('operations of all clients', BUSY, () => {

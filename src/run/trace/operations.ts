@@ -63,7 +63,7 @@ export interface HistoryQuery {
 }
 
 /** A sub-history that is not linearizable. Later operations cannot change that. */
-export interface Flaw {
+export interface LinearizabilityViolation {
   readonly part: readonly Recorded[];
   readonly misfit: Recorded;
   readonly order: readonly Recorded[];
@@ -71,12 +71,12 @@ export interface Flaw {
 }
 
 /** The limits of a check: the operations of a key, and the configurations that the search may visit. */
-const MOST_OPERATIONS = 1_000;
-const MOST_CONFIGURATIONS = 20_000;
+const MAX_OPERATIONS = 1_000;
+const MAX_CONFIGURATIONS = 20_000;
 /** The most operations that are sent to the view. More could not be distinguished on screen. */
-const MOST_SHOWN = 600;
+const MAX_SHOWN = 600;
 
-interface Owned {
+interface NodeHistory {
   node: string;
   history: ClientHistory;
 }
@@ -85,27 +85,27 @@ interface Owned {
 export function showHistory(
   { sim, playheadUs }: Session,
   query: HistoryQuery,
-  flaw: Flaw | null,
-): { shown: HistoryView; flaw: Flaw | null } {
-  const owned = sim.world.nodes.flatMap((node): Owned[] => {
+  flaw: LinearizabilityViolation | null,
+): { shown: HistoryView; flaw: LinearizabilityViolation | null } {
+  const histories = sim.world.nodes.flatMap((node): NodeHistory[] => {
     const history =
       sim.kindOf(node).keepsHistory && diskOf(node, kindName<{ durable: ClientHistory }>(node.kind));
     return history ? [{ node: node.id, history }] : [];
   });
-  const recorded = owned.flatMap(({ history }) => operationsOf(history));
-  const found = flaw !== null && isStill(flaw, recorded) ? flaw : null;
-  const judged = found ? judgedBy(found) : judge(recorded);
-  const all = owned.flatMap((one) => listOf(one, judged));
+  const recorded = histories.flatMap(({ history }) => operationsOf(history));
+  const found = flaw !== null && stillApplies(flaw, recorded) ? flaw : null;
+  const check = found ? resultOfViolation(found) : checkLinearizability(recorded);
+  const all = histories.flatMap((one) => operationViews(one, check));
   const wanted = all.filter((one) => isWanted(one, query));
   const shown: HistoryView = {
-    operations: wanted.sort((a, b) => a.invokedUs - b.invokedUs).slice(-MOST_SHOWN),
-    sessions: sessionsOf(owned, wanted),
+    operations: wanted.sort((a, b) => a.invokedUs - b.invokedUs).slice(-MAX_SHOWN),
+    sessions: sessionsOf(histories, wanted),
     keys: [...new Set(all.map(({ key }) => key))].sort((a, b) => a - b),
     atUs: playheadUs,
-    verdict: judged.verdict,
-    says: judged.says,
+    verdict: check.verdict,
+    says: check.says,
   };
-  return { shown, flaw: judged.flaw };
+  return { shown, flaw: check.flaw };
 }
 
 function isWanted(one: OperationView, { fromUs, toUs, key }: HistoryQuery): boolean {
@@ -114,56 +114,59 @@ function isWanted(one: OperationView, { fromUs, toUs, key }: HistoryQuery): bool
 }
 
 /** The sessions of present nodes, and those with operations in the interval. */
-function sessionsOf(owned: readonly Owned[], shown: readonly OperationView[]): HistoryView['sessions'] {
-  return owned.flatMap(({ node, history }) => {
+function sessionsOf(
+  histories: readonly NodeHistory[],
+  shown: readonly OperationView[],
+): HistoryView['sessions'] {
+  return histories.flatMap(({ node, history }) => {
     const mine = shown.filter((one) => one.node === node).map(({ client }) => client);
     const open = history.open.flatMap((one) => (one === null ? [] : [one.session]));
-    const ids = [...new Set([...mine, ...open])].sort((a, b) => numberOf(a) - numberOf(b));
+    const ids = [...new Set([...mine, ...open])].sort((a, b) => sessionNumber(a) - sessionNumber(b));
     return ids.map((id) => ({ id, node }));
   });
 }
 
-function numberOf(session: string): number {
+function sessionNumber(session: string): number {
   return Number(session.slice(session.lastIndexOf('/') + 1));
 }
 
-interface Judged {
+interface CheckResult {
   verdict: HistoryView['verdict'];
   says: string;
-  flaw: Flaw | null;
+  flaw: LinearizabilityViolation | null;
   /** For each record, its linearization point and its position in the order of its key. */
   effects: Map<OperationRecord | OpenOperation, { us: number; place: number }>;
   failing: ReadonlySet<OperationRecord | OpenOperation>;
   misfit: OperationRecord | OpenOperation | null;
 }
 
-function judge(recorded: readonly Recorded[]): Judged {
+function checkLinearizability(recorded: readonly Recorded[]): CheckResult {
   const operations = recorded.map(({ checked }) => checked);
   const byKey = new Map<string, number>();
   for (const { command } of operations) byKey.set(command.key, (byKey.get(command.key) ?? 0) + 1);
   const none = { flaw: null, effects: new Map(), failing: new Set<never>(), misfit: null };
-  if ([...byKey.values()].some((count) => count > MOST_OPERATIONS)) {
-    const says = `A key has more than ${MOST_OPERATIONS} operations: they are not checked any more.`;
+  if ([...byKey.values()].some((count) => count > MAX_OPERATIONS)) {
+    const says = `A key has more than ${MAX_OPERATIONS} operations: they are not checked any more.`;
     return { ...none, verdict: 'unknown', says };
   }
-  const verdict = checkHistory(keyValueModel(), operations, MOST_CONFIGURATIONS);
-  if (verdict.verdict === 'notLinearizable') return judgedBy(flawOf(recorded, verdict));
+  const verdict = checkHistory(keyValueModel(), operations, MAX_CONFIGURATIONS);
+  if (verdict.verdict === 'notLinearizable') return resultOfViolation(minimizeViolation(recorded, verdict));
   if (verdict.verdict === 'unknown') return { ...none, verdict: 'unknown', says: verdict.sentence };
   const says = `One order explains all ${operations.length} operations.`;
-  const effects = effectsOf(verdict.order.map((index) => recorded[index]));
+  const effects = linearizationPoints(verdict.order.map((index) => recorded[index]));
   return { ...none, verdict: 'linearizable', says, effects };
 }
 
-function flawOf(
+function minimizeViolation(
   recorded: readonly Recorded[],
   verdict: LinearizabilityVerdict & { verdict: 'notLinearizable' },
-): Flaw {
+): LinearizabilityViolation {
   const { misfit, order, shard, sentence } = verdict;
   const operations = recorded.map(({ checked }) => checked);
   const ofKey = [...operations.keys()].filter((index) => operations[index].command.key === shard);
   const breaksUs = operations[misfit].returnedAt ?? Infinity;
   const before = ofKey.filter((index) => operations[index].calledAt <= breaksUs);
-  const part = smallestPart(keyValueModel(), operations, before, MOST_CONFIGURATIONS);
+  const part = smallestPart(keyValueModel(), operations, before, MAX_CONFIGURATIONS);
   return {
     part: part.map((index) => recorded[index]),
     misfit: recorded[misfit],
@@ -173,25 +176,25 @@ function flawOf(
 }
 
 /** Whether all operations of a violation are still in the history. The user may have rewound or edited the past. */
-function isStill({ part, misfit }: Flaw, recorded: readonly Recorded[]): boolean {
+function stillApplies({ part, misfit }: LinearizabilityViolation, recorded: readonly Recorded[]): boolean {
   const there = new Set(recorded.map(({ record }) => record));
   return [...part, misfit].every(({ record }) => there.has(record));
 }
 
-function judgedBy(flaw: Flaw): Judged {
+function resultOfViolation(flaw: LinearizabilityViolation): CheckResult {
   return {
     verdict: 'notLinearizable',
     says: flaw.says,
     flaw,
-    effects: effectsOf(flaw.order),
+    effects: linearizationPoints(flaw.order),
     failing: new Set(flaw.part.map(({ record }) => record)),
     misfit: flaw.misfit.record,
   };
 }
 
 /** Places each linearization point as early as the operation's invocation and the operations before it allow. */
-function effectsOf(order: readonly Recorded[]): Judged['effects'] {
-  const effects: Judged['effects'] = new Map();
+function linearizationPoints(order: readonly Recorded[]): CheckResult['effects'] {
+  const effects: CheckResult['effects'] = new Map();
   const places = new Map<string, number>();
   let us = -Infinity;
   for (const { record, checked } of order) {
@@ -203,24 +206,25 @@ function effectsOf(order: readonly Recorded[]): Judged['effects'] {
   return effects;
 }
 
-function listOf({ node, history }: Owned, judged: Judged): OperationView[] {
+function operationViews({ node, history }: NodeHistory, check: CheckResult): OperationView[] {
   const shown: OperationView[] = [];
   for (let i = 0; i < history.history.length; i++) {
     const record = logItem(history.history, i);
-    if (record) shown.push(asShown(node, record.client, record, record.outcome, record.endedUs, judged));
+    if (record)
+      shown.push(toOperationView(node, record.client, record, record.outcome, record.endedUs, check));
   }
   for (const open of history.open)
-    if (open) shown.push(asShown(node, open.session, open, 'open', null, judged));
+    if (open) shown.push(toOperationView(node, open.session, open, 'open', null, check));
   return shown;
 }
 
-function asShown(
+function toOperationView(
   node: string,
   client: string,
   record: OperationRecord | OpenOperation,
   outcome: OperationView['outcome'],
   endedUs: number | null,
-  { effects, failing, misfit }: Judged,
+  { effects, failing, misfit }: CheckResult,
 ): OperationView {
   const { operation, invokedUs, request } = record;
   const effect = effects.get(record);

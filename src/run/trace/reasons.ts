@@ -2,35 +2,35 @@
  * Finds why a message was lost, a call timed out or was rejected, or an invariant was violated. The *cause* of an
  * event is the event that scheduled it. Its *reason* is another entry that explains its outcome, such as a fault.
  */
-import type { Blamed } from '../../kernel/invariant';
+import type { BlamedEvent } from '../../kernel/invariant';
 import type { CallTimer } from '../../kernel/events';
 import { parseLinkTarget, parseSides, takesDown } from '../../kernel/input';
 import type { LostMessage, Message, Named } from '../../kernel/message';
 import type { Model } from '../../kernel/model';
 import type { TraceEntry } from '../../kernel/trace';
 import { clipsOf } from '../history/log';
-import { entryInRing, replayTime, type PastTrace } from '../history/past';
+import { entryInRing, replayTimeRange, type PastTrace } from '../history/past';
 
 /** The entries that explain the outcome of another entry: usually none or one. */
 export function reasonsOf(past: PastTrace, entry: TraceEntry): TraceEntry[] {
-  if (entry.kind === 'invariant') return reasonsOfBreak(past, entry);
+  if (entry.kind === 'invariant') return reasonsOfViolation(past, entry);
   if (entry.kind === 'drop') return reasonsOfLoss(past, entry);
   if (entry.kind === 'deliver') {
     const { connection, from } = entry.subject as Message;
-    return connection === undefined ? [] : list(endOfNode(past, from, entry));
+    return connection === undefined ? [] : toList(nodeDownEntry(past, from, entry));
   }
   if (entry.kind !== 'call') return [];
   const { purpose } = entry.subject as CallTimer;
-  if (purpose === 'giveUp') return reasonsOfSilence(past, entry);
-  return purpose === 'refused' ? reasonsOfRefusal(past, entry) : [];
+  if (purpose === 'giveUp') return reasonsOfTimeout(past, entry);
+  return purpose === 'refused' ? reasonsOfRejection(past, entry) : [];
 }
 
-function list(entry: TraceEntry | null | undefined): TraceEntry[] {
+function toList(entry: TraceEntry | null | undefined): TraceEntry[] {
   return entry ? [entry] : [];
 }
 
 /** The other events that contributed to the violation of an invariant. */
-function reasonsOfBreak(past: PastTrace, entry: TraceEntry): TraceEntry[] {
+function reasonsOfViolation(past: PastTrace, entry: TraceEntry): TraceEntry[] {
   const { model, sim } = past.traced;
   const { id } = entry.subject as { id: string };
   const index = model.invariants.findIndex((invariant) => invariant.id === id);
@@ -44,11 +44,11 @@ function reasonsOfBreak(past: PastTrace, entry: TraceEntry): TraceEntry[] {
     );
   };
   return blamed
-    .flatMap((one) => list(typeof one === 'number' ? entryOf(one) : blamedEntry(past, one)))
+    .flatMap((one) => toList(typeof one === 'number' ? entryOf(one) : blamedEntry(past, one)))
     .filter(({ event }) => event < entry.event);
 }
 
-export function blamedEntry(past: PastTrace, blamed: Blamed): TraceEntry | undefined {
+export function blamedEntry(past: PastTrace, blamed: BlamedEvent): TraceEntry | undefined {
   if (typeof blamed === 'number') return past.entriesOf(blamed)?.at(0);
   if ('atUs' in blamed) return firstEntryAt(past, blamed.atUs);
   return past.entriesOf(blamed.event)?.find(({ kind, subject }) => {
@@ -59,11 +59,11 @@ export function blamedEntry(past: PastTrace, blamed: Blamed): TraceEntry | undef
 }
 
 /** The most events that are replayed to reach a time. */
-const MOST_EVENTS = 100_000;
+const MAX_EVENTS = 100_000;
 
 function firstEntryAt({ traced }: PastTrace, atUs: number): TraceEntry | undefined {
   let first: TraceEntry | undefined;
-  replayTime(traced, atUs, atUs, MOST_EVENTS, (recorder, at) => {
+  replayTimeRange(traced, atUs, atUs, MAX_EVENTS, (recorder, at) => {
     first ??= entryInRing(recorder, at);
   });
   return first;
@@ -72,29 +72,29 @@ function firstEntryAt({ traced }: PastTrace, atUs: number): TraceEntry | undefin
 /** The fault that lost a message: its receiver going down, or a fault on the link. */
 function reasonsOfLoss(past: PastTrace, entry: TraceEntry): TraceEntry[] {
   const { message, why } = entry.subject as LostMessage;
-  if (why === 'down') return list(endOfNode(past, message.to, entry));
-  if (why === 'cut') return list(faultOnLink(past, message, entry.atUs, ['cut', 'isolate', 'partition']));
-  return why === 'loss' ? list(faultOnLink(past, message, entry.atUs, ['loss'])) : [];
+  if (why === 'down') return toList(nodeDownEntry(past, message.to, entry));
+  if (why === 'cut') return toList(faultOnLink(past, message, entry.atUs, ['cut', 'isolate', 'partition']));
+  return why === 'loss' ? toList(faultOnLink(past, message, entry.atUs, ['loss'])) : [];
 }
 
 /** The entry with which a node went down. */
-function endOfNode(past: PastTrace, id: string, { event, atUs }: TraceEntry): TraceEntry | null {
+function nodeDownEntry(past: PastTrace, id: string, { event, atUs }: TraceEntry): TraceEntry | null {
   const { marks, model, branch } = past.traced;
   const mark = marks.findLast((one) => one.kind === 'life' && one.node === id && one.event <= event);
   if (mark?.life === 'ends') {
     const node = model.nodeIndex.get(id);
-    const isIt = (one: TraceEntry): boolean => one.kind === 'node' && one.node === node;
-    return past.entriesOf(mark.event)?.find(isIt) ?? null;
+    const matches = (one: TraceEntry): boolean => one.kind === 'node' && one.node === node;
+    return past.entriesOf(mark.event)?.find(matches) ?? null;
   }
   // A long run does not keep every mark, but it keeps every input.
   const crash = clipsOf(branch.inputs, marks).findLast(
     ({ input, endsAtUs }) =>
-      takesDown(input.action) && input.target === id && isOpen(input.atUs, endsAtUs, atUs),
+      takesDown(input.action) && input.target === id && isActiveAt(input.atUs, endsAtUs, atUs),
   );
   return crash ? past.entryOfInput(crash.input) : null;
 }
 
-function isOpen(fromUs: number, toUs: number | null, atUs: number): boolean {
+function isActiveAt(fromUs: number, toUs: number | null, atUs: number): boolean {
   return fromUs <= atUs && (toUs === null || toUs >= atUs);
 }
 
@@ -108,7 +108,7 @@ function faultOnLink(
   const clip = clipsOf(past.traced.branch.inputs, past.traced.marks).findLast(
     ({ input, endsAtUs }) =>
       actions.includes(input.action) &&
-      isOpen(input.atUs, endsAtUs, atUs) &&
+      isActiveAt(input.atUs, endsAtUs, atUs) &&
       touchesLink(input.action, input.target, from, to),
   );
   return clip ? past.entryOfInput(clip.input) : null;
@@ -127,7 +127,7 @@ export function touchesLink(action: string, target: string, from: string, to: st
 }
 
 /** The last state transition of the policy that rejected a call, such as the opening of a circuit breaker. */
-function reasonsOfRefusal(past: PastTrace, entry: TraceEntry): TraceEntry[] {
+function reasonsOfRejection(past: PastTrace, entry: TraceEntry): TraceEntry[] {
   const { key, policy } = entry.subject as CallTimer;
   const { marks, model } = past.traced;
   const { id } = model.nodes[entry.node];
@@ -135,64 +135,67 @@ function reasonsOfRefusal(past: PastTrace, entry: TraceEntry): TraceEntry[] {
     (one) => one.node === id && one.moved?.machine === `${key}/${policy}` && one.event <= entry.event,
   );
   if (!mark) return [];
-  const isIt = (one: TraceEntry): boolean =>
+  const matches = (one: TraceEntry): boolean =>
     one.kind === 'mode' && (one.subject as { machine: string }).machine === mark.moved?.machine;
-  return list(past.entriesOf(mark.event)?.findLast(isIt));
+  return toList(past.entriesOf(mark.event)?.findLast(matches));
 }
 
 /** Explains a timeout: the request or its response was lost, or the last entry about it shows where it was stuck. */
-function reasonsOfSilence(past: PastTrace, gaveUp: TraceEntry): TraceEntry[] {
-  const sent = requestGivenUp(past, gaveUp);
+function reasonsOfTimeout(past: PastTrace, timeout: TraceEntry): TraceEntry[] {
+  const sent = timedOutRequest(past, timeout);
   if (sent === null) return [];
-  const fate = fateOf(past, sent, gaveUp);
+  const fate = traceUntilTimeout(past, sent, timeout);
   if (fate.drop !== null) return [fate.drop];
-  if (fate.last === null) return list(faultOnLink(past, sent, gaveUp.atUs, ['latency']));
+  if (fate.last === null) return toList(faultOnLink(past, sent, timeout.atUs, ['latency']));
   const { node } = fate.last;
   return [
     fate.last,
-    ...list(node < 0 ? null : faultOnNode(past, past.traced.model, node, fate.last, gaveUp)),
+    ...toList(node < 0 ? null : faultOnNode(past, past.traced.model, node, fate.last, timeout)),
   ];
 }
 
 /** The request that timed out. An attempt is sent in the same event that starts its timer. */
-function requestGivenUp(past: PastTrace, { cause, node, subject }: TraceEntry): Message | null {
+function timedOutRequest(past: PastTrace, { cause, node, subject }: TraceEntry): Message | null {
   const { slot, attempt } = subject as CallTimer;
   const from = past.traced.model.nodes[node].id;
   const sent = past.entriesOf(cause)?.findLast(({ kind, subject: about }) => {
     if (kind !== 'send') return false;
     const message = about as Message;
     return (
-      message.from === from && message.callSlot === slot && message.attempt === attempt && isAsk(message)
+      message.from === from &&
+      message.callSlot === slot &&
+      message.attempt === attempt &&
+      expectsResponse(message)
     );
   });
   return sent ? (sent.subject as Message) : null;
 }
 
-function isAsk({ role }: Message): boolean {
+function expectsResponse({ role }: Message): boolean {
   return role === 'request' || role === 'control';
 }
 
 /** What happened to a request until it timed out: the last loss, and the last entry about it. */
-function fateOf(
+function traceUntilTimeout(
   past: PastTrace,
   sent: Message,
-  gaveUp: TraceEntry,
+  timeout: TraceEntry,
 ): { drop: TraceEntry | null; last: TraceEntry | null } {
   const events = new Set<number>();
   let drop: TraceEntry | null = null;
   let last: TraceEntry | null = null;
-  past.visit(gaveUp.cause, gaveUp.event - 1, (entry) => {
+  past.visit(timeout.cause, timeout.event - 1, (entry) => {
     const { kind, event, cause, subject } = entry;
     const message = messageOf(entry);
-    const itself = message !== null && message.link === sent.link && message.number === sent.number;
-    const mine = message !== null && sent.request > 0 && message.request === sent.request;
+    const isSameMessage = message !== null && message.link === sent.link && message.number === sent.number;
+    const isSameRequest = message !== null && sent.request > 0 && message.request === sent.request;
     if (kind === 'drop') {
-      if (itself || mine || events.has(cause) || events.has(event)) drop = entry;
+      if (isSameMessage || isSameRequest || events.has(cause) || events.has(event)) drop = entry;
       return;
     }
-    if (kind === 'input' || kind === 'send' || event === gaveUp.cause) return;
+    if (kind === 'input' || kind === 'send' || event === timeout.cause) return;
     const starts = kind === 'deliver' || kind === 'timer' || kind === 'work' || kind === 'call';
-    if (!starts || !(itself || mine || events.has(cause))) return;
+    if (!starts || !(isSameMessage || isSameRequest || events.has(cause))) return;
     // A source that starts its next request does not work on this one.
     if (kind === 'timer' && isRoot(past.traced.model, entry.node, subject)) return;
     events.add(event);
@@ -211,16 +214,16 @@ function faultOnNode(
   past: PastTrace,
   model: Model,
   node: number,
-  heard: TraceEntry,
-  gaveUp: TraceEntry,
+  lastSeen: TraceEntry,
+  timeout: TraceEntry,
 ): TraceEntry | null {
   const { id } = model.nodes[node];
   const clip = clipsOf(past.traced.branch.inputs, past.traced.marks).findLast(
     ({ input, endsAtUs }) =>
       ['slow', 'pause', 'crash', 'kill', 'isolate', 'drift'].includes(input.action) &&
       input.target === id &&
-      input.atUs <= gaveUp.atUs &&
-      (endsAtUs === null || endsAtUs >= heard.atUs),
+      input.atUs <= timeout.atUs &&
+      (endsAtUs === null || endsAtUs >= lastSeen.atUs),
   );
   return clip ? past.entryOfInput(clip.input) : null;
 }

@@ -12,7 +12,7 @@ import {
   type Recorder,
   type TraceEntry,
 } from '../../kernel/trace';
-import { describe } from '../words';
+import { describeEntry } from '../describe-trace';
 
 /** The requested rows of the log. Everything except `before` and `limit` is optional. */
 export interface TraceQuery {
@@ -76,14 +76,14 @@ function rowKind({ kind, subject }: TraceEntry): RowKind {
 
 /** An entry as a row; null for entries without a description. */
 export function rowOf(model: Model, entry: TraceEntry): EntryRow | null {
-  const said = describe(model, entry);
-  if (said === null) return null;
+  const description = describeEntry(model, entry);
+  if (description === null) return null;
   const { event, cause, atUs } = entry;
-  return { event, cause, atUs, kind: rowKind(entry), message: messageOf(entry), ...said };
+  return { event, cause, atUs, kind: rowKind(entry), message: messageOf(entry), ...description };
 }
 
 /** The node that a note is about, when another node wrote it. */
-function aboutOf({ kind, subject }: TraceEntry): string | undefined {
+function noteSubject({ kind, subject }: TraceEntry): string | undefined {
   return kind === 'log' ? (subject as Note).about : undefined;
 }
 
@@ -99,13 +99,13 @@ export function traceRows(model: Model, recorder: Recorder, query: TraceQuery): 
     if (event <= after || (rows.length >= limit && event !== rows[rows.length - 1].event)) break;
     const kind = rowKind(entry);
     if (kinds !== null && !kinds.includes(kind)) continue;
-    const said = describe(model, entry);
-    if (!said) continue;
-    if (node !== null && said.node !== node && aboutOf(entry) !== node) continue;
-    if (wanted !== '' && !said.text.toLowerCase().includes(wanted)) continue;
+    const description = describeEntry(model, entry);
+    if (!description) continue;
+    if (node !== null && description.node !== node && noteSubject(entry) !== node) continue;
+    if (wanted !== '' && !description.text.toLowerCase().includes(wanted)) continue;
     const number = recorder.first + i;
     const later = laterInEvent(recorder, number % recorder.size);
-    rows.push({ entry: number, later, event, cause, atUs, kind, message: messageOf(entry), ...said });
+    rows.push({ entry: number, later, event, cause, atUs, kind, message: messageOf(entry), ...description });
   }
   return rows;
 }

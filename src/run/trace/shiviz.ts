@@ -8,7 +8,7 @@ import type { Message } from '../../kernel/message';
 import type { Model } from '../../kernel/model';
 import { entryAt, entryCount, type TraceEntry } from '../../kernel/trace';
 import { rowOf } from './rows';
-import { entryInRing, replayTime, type Traced } from '../history/past';
+import { entryInRing, replayTimeRange, type TraceSource } from '../history/past';
 
 /** Reads an event of the log. */
 export const SHIVIZ_PATTERN = String.raw`(?<time>\S+) (?<event>.*)\n(?<host>\S*) (?<clock>\{.*\})`;
@@ -31,7 +31,7 @@ export class ShivizWriter {
   private readonly lines: string[] = [SHIVIZ_PATTERN, ''];
   private readonly clocks = new Map<string, Map<string, number>>();
   /** The clocks of messages in flight, by link and number. */
-  private readonly carried = new Map<string, ReadonlyMap<string, number>>();
+  private readonly messageClocks = new Map<string, ReadonlyMap<string, number>>();
   /** The current action of the user. All entries of the same event happen after it. */
   private action: { event: number; clock: ReadonlyMap<string, number>; seenBy: Set<string> } | null = null;
   private fromUs = -1;
@@ -59,9 +59,9 @@ export class ShivizWriter {
       return;
     }
     if (row.node === null) return;
-    const known = kind === 'deliver' ? (this.carried.get(keyOf(subject as Message)) ?? null) : null;
+    const known = kind === 'deliver' ? (this.messageClocks.get(keyOf(subject as Message)) ?? null) : null;
     const clock = this.write(row.node, row.text, entry.atUs, known ?? this.actionFor(event, row.node));
-    if (kind === 'send') this.carried.set(keyOf(subject as Message), clock);
+    if (kind === 'send') this.messageClocks.set(keyOf(subject as Message), clock);
   }
 
   private actionFor(event: number, host: string): ReadonlyMap<string, number> | null {
@@ -116,7 +116,7 @@ function keyOf({ link, number }: Message): string {
  * replayed.
  */
 export function shivizLog(
-  traced: Traced & { readonly playheadUs: number },
+  traced: TraceSource & { readonly playheadUs: number },
   fromUs: number,
   toUs: number,
   mostEvents: number,
@@ -128,14 +128,14 @@ export function shivizLog(
     const inside = entry.atUs >= fromUs && entry.atUs <= endUs && entry.event <= sim.world.events;
     if (inside && !writer.isCut) writer.take(entry);
   };
-  const kept = recorder !== null && entryCount(recorder) > 0 ? entryAt(recorder, 0) : null;
-  if (recorder !== null && kept !== null && (kept.event === 0 || kept.atUs < fromUs)) {
+  const oldest = recorder !== null && entryCount(recorder) > 0 ? entryAt(recorder, 0) : null;
+  if (recorder !== null && oldest !== null && (oldest.event === 0 || oldest.atUs < fromUs)) {
     for (let i = 0; i < entryCount(recorder); i++) take(entryAt(recorder, i));
   } else {
-    const look: Parameters<typeof replayTime>[4] = (ring, at) => {
+    const visit: Parameters<typeof replayTimeRange>[4] = (ring, at) => {
       take(entryInRing(ring, at));
     };
-    replayTime(traced, fromUs, endUs, Infinity, look, () => writer.isCut);
+    replayTimeRange(traced, fromUs, endUs, Infinity, visit, () => writer.isCut);
   }
   return writer.log();
 }

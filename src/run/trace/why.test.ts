@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { forEachInFlight } from '../../kernel/network';
 import { chain, openSession } from '../testing/sessions';
 import type { Session } from '../session';
-import { explainWhy, type Why, type WhyAsk } from './why';
+import { explainWhy, type CausalChain, type WhyQuery } from './why';
 
 function crashed(): Session {
   const session = openSession(chain);
@@ -12,13 +12,13 @@ function crashed(): Session {
   return session;
 }
 
-function why(session: Session, ask: WhyAsk): Why {
+function why(session: Session, ask: WhyQuery): CausalChain {
   const found = explainWhy(session, ask);
   if (!found) throw new Error('Nothing is known of it.');
   return found;
 }
 
-function rootsOf({ steps }: Why): (string | null)[] {
+function rootsOf({ steps }: CausalChain): (string | null)[] {
   return steps.flatMap(({ root, text }) => (root === null ? [] : [`${root}: ${text}`]));
 }
 

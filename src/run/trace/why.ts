@@ -3,15 +3,15 @@
  * is an input, an arrival of the workload, or the start. Besides its cause, a step may have a reason, such as the
  * fault that lost a message, which starts a nested chain (see `reasons.ts`).
  */
-import { seeksCase } from '../../kernel/invariant';
+import { reportsFindings } from '../../kernel/invariant';
 import type { CallTimer } from '../../kernel/events';
 import type { Message, Named } from '../../kernel/message';
 import { forEachInFlight } from '../../kernel/network';
 import { CAUSE, STRIDE } from '../../kernel/queue';
 import type { TraceEntry } from '../../kernel/trace';
 import { forCases } from '../for-cases';
-import { lostRequests } from './journeys';
-import { PastTrace, type Traced } from '../history/past';
+import { failedRequests } from './journeys';
+import { PastTrace, type TraceSource } from '../history/past';
 import { reasonsOf } from './reasons';
 import { rowOf, type EntryRow } from './rows';
 
@@ -21,7 +21,7 @@ import { rowOf, type EntryRow } from './rows';
 export type EntryName = { later: number } | { link: number; number: number; sent: boolean };
 
 /** The subject of the question. */
-export type WhyAsk =
+export type WhyQuery =
   /** An event. `entry` selects one of its entries; otherwise the state transition of `node` is meant. */
   | { about: 'event'; event: number; entry?: EntryName; node?: string }
   /** A message in flight. */
@@ -34,7 +34,7 @@ export type WhyAsk =
   | { about: 'node'; node: string };
 
 /** The kinds of roots at which a chain ends. */
-export type Root = 'input' | 'arrival' | 'start';
+export type RootKind = 'input' | 'arrival' | 'start';
 
 /** One step of a chain. */
 export interface WhyStep extends EntryRow {
@@ -42,12 +42,12 @@ export interface WhyStep extends EntryRow {
   part: 'itself' | 'cause' | 'reason' | 'next';
   /** 0 for the chain itself. The chain of a reason has one more than the step that it explains. */
   depth: number;
-  root: Root | null;
+  root: RootKind | null;
   /** The message of the step, which the page highlights: its link, number and sending time. */
   flight: { link: number; number: number; sentAtUs: number } | null;
 }
 
-export interface Why {
+export interface CausalChain {
   /**
    * The steps from the subject of the question back to its roots. A reason follows the step that it explains. The
    * steps of a counterexample to an invariant are in forward order instead.
@@ -58,21 +58,21 @@ export interface Why {
 }
 
 /** The limit of steps in a chain. */
-const MOST_STEPS = 120;
+const MAX_STEPS = 120;
 /** The limit for each chain of a counterexample, so that none uses up the steps of the others. */
-const MOST_IN_CASE = 12;
+const MAX_COUNTEREXAMPLE_STEPS = 12;
 /** The limit on the nesting of reasons. */
-const MOST_DEPTH = 4;
+const MAX_DEPTH = 4;
 const TOO_OLD = 'What came before lies too far back to be replayed.';
 const TOO_LONG = 'What came before is left out: the chain is very long.';
 
 /** The chain of causes of the subject of a question; null when that subject does not exist. */
-export function explainWhy(traced: Traced, ask: WhyAsk): Why | null {
+export function explainWhy(traced: TraceSource, query: WhyQuery): CausalChain | null {
   const past = new PastTrace(traced);
-  if (ask.about === 'lost') return explainLoss(past, ask);
+  if (query.about === 'lost') return explainFailedRequest(past, query);
   const { parts } = forCases;
   const story =
-    parts && ask.about === 'event' && !ask.entry && !ask.node ? parts.caseStory(past, ask.event) : [];
+    parts && query.about === 'event' && !query.entry && !query.node ? parts.caseStory(past, query.event) : [];
   const steps = story.flatMap(({ entry, part, said }) => {
     const row = rowOf(traced.model, entry);
     // Only lost messages are highlighted, so that their links stand out.
@@ -80,20 +80,23 @@ export function explainWhy(traced: Traced, ask: WhyAsk): Why | null {
     return row ? { ...row, ...said, part, depth: 0, root: null, flight } : [];
   });
   if (steps.length > 0) return { steps, cut: null };
-  const entry = findAsked(past, ask);
+  const entry = findSubject(past, query);
   if (entry === null) return null;
-  return new Explanation(past).of(entry);
+  return new ChainBuilder(past).build(entry);
 }
 
 /** How many failed requests are examined for one that leads back to an input. */
-const MOST_LOST = 12;
+const MAX_FAILED_EXAMINED = 12;
 
 /** Explains one of the failed requests, if possible one whose chain leads to a user action. */
-function explainLoss(past: PastTrace, { fromUs, toUs }: WhyAsk & { about: 'lost' }): Why | null {
-  let first: Why | null = null;
-  for (const request of lostRequests(past.traced, fromUs, toUs).slice(0, MOST_LOST)) {
+function explainFailedRequest(
+  past: PastTrace,
+  { fromUs, toUs }: WhyQuery & { about: 'lost' },
+): CausalChain | null {
+  let first: CausalChain | null = null;
+  for (const request of failedRequests(past.traced, fromUs, toUs).slice(0, MAX_FAILED_EXAMINED)) {
     const entry = findEndOfRequest(past, request);
-    const why = entry && new Explanation(past).of(entry);
+    const why = entry && new ChainBuilder(past).build(entry);
     if (why?.steps.some(({ root }) => root === 'input')) return why;
     first ??= why;
   }
@@ -101,62 +104,62 @@ function explainLoss(past: PastTrace, { fromUs, toUs }: WhyAsk & { about: 'lost'
 }
 
 /** A step of a chain before it is formatted. */
-interface Draft {
+interface DraftStep {
   entry: TraceEntry;
   part: WhyStep['part'];
-  root: Root | null;
+  root: RootKind | null;
 }
 
-class Explanation {
+class ChainBuilder {
   private readonly past: PastTrace;
   private readonly steps: WhyStep[] = [];
   private cut: string | null = null;
   /** Events that the chain already contains. The chain of a reason ends when it reaches one of them. */
-  private readonly told = new Set<number>();
+  private readonly includedEvents = new Set<number>();
 
   constructor(past: PastTrace) {
     this.past = past;
   }
 
-  of(entry: TraceEntry): Why {
-    this.tell(entry, 'itself', 0);
+  build(entry: TraceEntry): CausalChain {
+    this.addChain(entry, 'itself', 0);
     return { steps: this.steps, cut: this.cut };
   }
 
   /** Adds a chain. Its causes are followed to the root first, so that chains of reasons end at it, not the reverse. */
-  private tell(entry: TraceEntry, part: WhyStep['part'], depth: number): void {
+  private addChain(entry: TraceEntry, part: WhyStep['part'], depth: number): void {
     const { model } = this.past.traced;
     for (const draft of this.follow(entry, part)) {
       const row = rowOf(model, draft.entry);
       if (row === null) continue;
-      if (this.steps.length >= MOST_STEPS) {
+      if (this.steps.length >= MAX_STEPS) {
         this.cut = TOO_LONG;
         return;
       }
       this.steps.push({ ...row, part: draft.part, depth, root: draft.root, flight: flightOf(draft.entry) });
-      if (draft.root !== null || depth >= MOST_DEPTH) continue;
-      for (const reason of reasonsOf(this.past, draft.entry)) this.tell(reason, 'reason', depth + 1);
+      if (draft.root !== null || depth >= MAX_DEPTH) continue;
+      for (const reason of reasonsOf(this.past, draft.entry)) this.addChain(reason, 'reason', depth + 1);
     }
   }
 
   /** An entry and its chain of causes, up to a root or an event that is already included. */
-  private follow(first: TraceEntry, firstPart: WhyStep['part']): Draft[] {
-    const drafts: Draft[] = [];
+  private follow(first: TraceEntry, firstPart: WhyStep['part']): DraftStep[] {
+    const drafts: DraftStep[] = [];
     let entry = first;
     let part = firstPart;
-    const isCase = seeksCase(this.past.traced.model);
-    while (drafts.length < MOST_STEPS) {
-      if (isCase && drafts.length >= MOST_IN_CASE) {
+    const isCase = reportsFindings(this.past.traced.model);
+    while (drafts.length < MAX_STEPS) {
+      if (isCase && drafts.length >= MAX_COUNTEREXAMPLE_STEPS) {
         this.cut = TOO_LONG;
         break;
       }
       const head = this.headOf(entry);
       if (head === null) break;
-      const known = this.told.has(entry.event);
+      const known = this.includedEvents.has(entry.event);
       if (known && part === 'cause') break;
       drafts.push({ entry, part, root: null });
       if (known) break;
-      this.told.add(entry.event);
+      this.includedEvents.add(entry.event);
       if (head !== entry) drafts.push({ entry: head, part: 'cause', root: null });
       const root = rootOf(this.past, head);
       if (root !== null) {
@@ -190,7 +193,7 @@ function sameEntry(a: TraceEntry, b: TraceEntry): boolean {
 }
 
 /** The kind of root when nothing in the run caused the event; otherwise null. */
-function rootOf({ traced }: PastTrace, head: TraceEntry): Root | null {
+function rootOf({ traced }: PastTrace, head: TraceEntry): RootKind | null {
   if (head.kind === 'input') return 'input';
   if (head.kind === 'timer') {
     const { roots = [] } = traced.model.nodes[head.node].kind;
@@ -213,32 +216,32 @@ function messageIn(subject: unknown): Message {
 
 // Finds the trace entry that the question is about.
 
-function findAsked(past: PastTrace, ask: Exclude<WhyAsk, { about: 'lost' }>): TraceEntry | null {
-  switch (ask.about) {
+function findSubject(past: PastTrace, query: Exclude<WhyQuery, { about: 'lost' }>): TraceEntry | null {
+  switch (query.about) {
     case 'event':
-      return findInEvent(past, ask);
+      return findInEvent(past, query);
     case 'message':
-      return findMessage(past, ask.link, ask.number);
+      return findMessage(past, query.link, query.number);
     case 'request':
-      return findEndOfRequest(past, ask.request);
+      return findEndOfRequest(past, query.request);
     case 'node':
-      return findLastChange(past, ask.node);
+      return findLastChange(past, query.node);
   }
 }
 
-function findInEvent(past: PastTrace, ask: WhyAsk & { about: 'event' }): TraceEntry | null {
+function findInEvent(past: PastTrace, query: WhyQuery & { about: 'event' }): TraceEntry | null {
   const { model } = past.traced;
-  const entries = past.entriesOf(ask.event) ?? [];
-  const named = ask.entry && findNamed(entries, ask.entry);
+  const entries = past.entriesOf(query.event) ?? [];
+  const named = query.entry && findNamed(entries, query.entry);
   if (named) return named;
-  const broken = ask.node === undefined && entries.find(({ kind }) => kind === 'invariant');
-  if (broken) return broken;
+  const violation = query.node === undefined && entries.find(({ kind }) => kind === 'invariant');
+  if (violation) return violation;
   const rows = entries.map((entry) => rowOf(model, entry));
   const changes = entries.filter(
-    (_, i) => rows[i]?.kind === 'mode' && (ask.node === undefined || rows[i].node === ask.node),
+    (_, i) => rows[i]?.kind === 'mode' && (query.node === undefined || rows[i].node === query.node),
   );
-  const told = entries.find((_, i) => rows[i] !== null);
-  return (ask.node === undefined ? undefined : changes[0]) ?? told ?? null;
+  const firstDescribed = entries.find((_, i) => rows[i] !== null);
+  return (query.node === undefined ? undefined : changes[0]) ?? firstDescribed ?? null;
 }
 
 function findNamed(entries: readonly TraceEntry[], name: EntryName): TraceEntry | undefined {
@@ -258,10 +261,10 @@ function findMessage(past: PastTrace, link: number, number: number): TraceEntry 
       sentBy = sim.world.queue.records[slot * STRIDE + CAUSE];
   });
   const entries = sentBy < 0 ? null : past.entriesOf(sentBy);
-  const isIt = ({ kind, subject }: TraceEntry): boolean =>
+  const matches = ({ kind, subject }: TraceEntry): boolean =>
     kind === 'send' && (subject as Message).link === link && (subject as Message).number === number;
   // When the user duplicated a message, its first sending is in an earlier event than the sending of the copy.
-  return entries?.find(isIt) ?? entries?.[0] ?? null;
+  return entries?.find(matches) ?? entries?.[0] ?? null;
 }
 
 /** The end of a request as its source saw it, or the last known entry about it. */
@@ -274,7 +277,7 @@ function findEndOfRequest(past: PastTrace, request: number): TraceEntry | null {
     last: null,
     end: null,
   };
-  const look = (entry: TraceEntry): void => {
+  const visit = (entry: TraceEntry): void => {
     const { kind, subject, node, cause } = entry;
     const { first } = known;
     if (kind === 'call' && first !== null && cause === known.sentBy) {
@@ -289,7 +292,7 @@ function findEndOfRequest(past: PastTrace, request: number): TraceEntry | null {
     known.last = entry;
     if (kind === 'deliver' && message.role === 'reply' && message.to === first?.from) known.end = entry;
   };
-  past.visit(Math.max(0, recorder.events[recorder.first % recorder.size] + 1), sim.world.events, look);
+  past.visit(Math.max(0, recorder.events[recorder.first % recorder.size] + 1), sim.world.events, visit);
   return known.end ?? known.last;
 }
 
@@ -302,7 +305,7 @@ function findLastChange(past: PastTrace, node: string): TraceEntry | null {
   if (!mark) return null;
   const { model } = past.traced;
   const kind = mark.kind === 'mode' ? 'mode' : 'node';
-  const isIt = (entry: TraceEntry): boolean =>
+  const matches = (entry: TraceEntry): boolean =>
     entry.kind === kind && model.nodes[entry.node].id === node && rowOf(model, entry)?.kind === kind;
-  return past.entriesOf(mark.event)?.findLast(isIt) ?? null;
+  return past.entriesOf(mark.event)?.findLast(matches) ?? null;
 }

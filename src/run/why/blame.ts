@@ -2,22 +2,22 @@
 import { parseLinkTarget } from '../../kernel/input';
 import type { Clip } from '../history/log';
 import { countWords, numberWord } from '../narration/quantities';
-import { actWords, hits, overlaps } from './acts';
-import type { Case } from './case';
-import type { Caption } from './story';
-import type { Blame } from './trouble';
-import { caption, namesWords } from './wording';
-import { isStale } from './wrongs';
+import { describeAction, targetsNode, overlaps } from './user-actions';
+import type { RequestFacts } from './request-facts';
+import type { Caption } from './types';
+import type { Blame } from './diagnosis';
+import { caption, formatNodeList } from './wording';
+import { isStale } from './anomalies';
 
-export interface Blamed {
+export interface CauseCaption {
   caption: Caption;
   act: Clip | null;
 }
 
 /** @returns null when the trace shows no cause */
-export function blameCaption(told: Case): Blamed | null {
-  const { blame, loss } = told.trouble;
-  if (blame) return { caption: blamed(told, blame), act: blame.act };
+export function blameCaption(facts: RequestFacts): CauseCaption | null {
+  const { blame, loss } = facts.diagnosis;
+  if (blame) return { caption: captionForBlame(facts, blame), act: blame.act };
   if (loss) {
     const { from, to } = loss.message;
     const says =
@@ -25,31 +25,34 @@ export function blameCaption(told: Case): Blamed | null {
     if (loss.why === 'down' || loss.why === 'loss')
       return { caption: caption({ ...loss, node: to }, 'lost', says), act: null };
   }
-  return crowded(told) ?? afterAct(told);
+  return captionForContention(facts) ?? captionForCorrelation(facts);
 }
 
 /** Where and when to show a lasting cause: halfway through the request's wait, but while the action is in effect. */
-function midway({ trouble: { hop, arrival, node }, one, endUs }: Case, act?: Clip | null) {
-  const fromUs = arrival?.atUs ?? one.start.atUs;
+function midpointOfWait(
+  { diagnosis: { hop, arrival, node }, request, endUs }: RequestFacts,
+  act?: Clip | null,
+) {
+  const fromUs = arrival?.atUs ?? request.start.atUs;
   const halfUs = Math.round((fromUs + Math.min(endUs, hop?.answeredUs ?? hop?.endedUs ?? endUs)) / 2);
   const lastUs = act?.lasts && (act.endsAtUs ?? 0) > fromUs ? (act.endsAtUs ?? 0) - 1 : Infinity;
   return { node, atUs: Math.min(endUs, Math.max(Math.min(halfUs, lastUs), act?.input.atUs ?? 0)) };
 }
 
-function stateWords({ input: { action, args } }: Clip): string {
+function describeNodeFault({ input: { action, args } }: Clip): string {
   if (action === 'slow') return `works ${numberWord(Number(args[0]))} times slower`;
   return action === 'pause' ? 'stands still' : 'is down';
 }
 
-function blamed(told: Case, blame: Blame): Caption {
-  const { model, trouble, one } = told;
-  const { node, loss, refusal, hop } = trouble;
+function captionForBlame(facts: RequestFacts, blame: Blame): Caption {
+  const { model, diagnosis, request } = facts;
+  const { node, loss, refusal, hop } = diagnosis;
   const { input } = blame.act;
-  const you = (named = ''): string => `you ${actWords(model, input, named)}`;
-  const at = midway(told, blame.act);
+  const you = (named = ''): string => `you ${describeAction(model, input, named)}`;
+  const at = midpointOfWait(facts, blame.act);
   if (blame.how === 'node') {
-    const isUncopied = one.wrong?.name === 'lostWrites' && input.action !== 'slow';
-    const state = `{${blame.node}} ${isUncopied ? 'stops before the next primary has a copy' : stateWords(blame.act)}`;
+    const isUnreplicated = request.wrong?.name === 'lostWrites' && input.action !== 'slow';
+    const state = `{${blame.node}} ${isUnreplicated ? 'stops before the next primary has a copy' : describeNodeFault(blame.act)}`;
     const opened =
       refusal?.policy === 'circuit-breaker' &&
       `Too many calls to {${blame.node}} failed: ${you(blame.node)}.`;
@@ -57,13 +60,13 @@ function blamed(told: Case, blame: Blame): Caption {
     return caption({ ...at, node: blame.node }, label, opened, `${state}: ${you(blame.node)}.`);
   }
   if (blame.how === 'apart') {
-    const names = namesWords(blame.others);
-    const isOld = isStale(one.wrong?.name);
+    const names = formatNodeList(blame.others);
+    const isStaleRead = isStale(request.wrong?.name);
     const isAll = blame.loss.why !== 'loss' && blame.loss.why !== 'input';
-    const what = isOld
+    const what = isStaleRead
       ? `{${node}} has missed messages from ${names}`
       : `{${node}} ${isAll ? 'cannot reach' : 'loses messages to'} ${names}`;
-    const isDown = blame.loss.why === 'down' && !isOld;
+    const isDown = blame.loss.why === 'down' && !isStaleRead;
     const action =
       isDown && blame.others.length > 1 ? `you took them down` : you(isDown ? blame.others[0] : 'link');
     return caption(at, 'cut off', `${what}: ${action}.`, `{${node}} loses messages: ${you('link')}.`);
@@ -85,37 +88,39 @@ function blamed(told: Case, blame: Blame): Caption {
 }
 
 /** Blames the other requests in the node: blocked workers, a cache stampede, or a grown queue. */
-function crowded(told: Case): Blamed | null {
-  const { crowd, trouble, acts, model, scan, endUs } = told;
-  const { arrival, node } = trouble;
-  if (!crowd || !arrival) return null;
-  const earlier = acts.filter(({ input }) => input.atUs <= arrival.atUs);
-  const you = (act: Clip, named = ''): string => `you ${actWords(model, act.input, named)}`;
-  const cause = (act: Clip | null, label: string, ...says: (string | false)[]): Blamed => ({
+function captionForContention(facts: RequestFacts): CauseCaption | null {
+  const { contention, diagnosis, actions, model, scan, endUs } = facts;
+  const { arrival, node } = diagnosis;
+  if (!contention || !arrival) return null;
+  const earlier = actions.filter(({ input }) => input.atUs <= arrival.atUs);
+  const you = (act: Clip, named = ''): string => `you ${describeAction(model, act.input, named)}`;
+  const cause = (act: Clip | null, label: string, ...says: (string | false)[]): CauseCaption => ({
     act,
-    caption: caption(midway(told, act), label, ...says),
+    caption: caption(midpointOfWait(facts, act), label, ...says),
   });
-  const { heldBy, sameKey, retries, abandoned } = crowd;
-  const isCrowded = arrival.isQueued || crowd.isFull;
-  const holder =
+  const { heldBy, sameKey, retries, abandoned } = contention;
+  const isCrowded = arrival.isQueued || contention.isFull;
+  const blockingAction =
     heldBy &&
-    earlier.findLast((act) => overlaps(act, arrival.atUs, endUs) && hits(model, act.input, heldBy.node));
-  if (isCrowded && heldBy && holder) {
+    earlier.findLast(
+      (act) => overlaps(act, arrival.atUs, endUs) && targetsNode(model, act.input, heldBy.node),
+    );
+  if (isCrowded && heldBy && blockingAction) {
     const held = `${heldBy.workers} of ${heldBy.of} workers wait for {${heldBy.node}}`;
-    const at = { ...midway(told, holder), node: heldBy.node };
-    const says = `${held}: ${you(holder, heldBy.node)}.`;
-    return { act: holder, caption: caption(at, 'no free worker', says, `${held}.`) };
+    const at = { ...midpointOfWait(facts, blockingAction), node: heldBy.node };
+    const says = `${held}: ${you(blockingAction, heldBy.node)}.`;
+    return { act: blockingAction, caption: caption(at, 'no free worker', says, `${held}.`) };
   }
-  const act = earlier.findLast(({ input }) => hits(model, input, node)) ?? earlier.at(-1) ?? null;
-  if (told.missed !== null && sameKey > 1) {
-    const herd = `{${node}} has ${sameKey + 1} reads of this key`;
-    const emptied = earlier.findLast(({ input }) => hits(model, input, told.missed ?? ''));
+  const act = earlier.findLast(({ input }) => targetsNode(model, input, node)) ?? earlier.at(-1) ?? null;
+  if (facts.missed !== null && sameKey > 1) {
+    const stampede = `{${node}} has ${sameKey + 1} reads of this key`;
+    const emptied = earlier.findLast(({ input }) => targetsNode(model, input, facts.missed ?? ''));
     return cause(
       emptied ?? null,
       'same key',
-      !!emptied && `${herd}: ${you(emptied)}.`,
-      !!emptied && `${herd}, after your change to {${told.missed}}.`,
-      `${herd} at once.`,
+      !!emptied && `${stampede}: ${you(emptied)}.`,
+      !!emptied && `${stampede}, after your change to {${facts.missed}}.`,
+      `${stampede} at once.`,
     );
   }
   if (!isCrowded) return null;
@@ -144,14 +149,14 @@ function crowded(told: Case): Blamed | null {
  * The fallback when no causal path leads from an action to the request. It names the action only if no request had
  * this outcome before it.
  */
-function afterAct(told: Case): Blamed | null {
-  const { acts, model, trouble, one } = told;
-  const earlier = acts.filter(({ input }) => input.atUs <= told.endUs);
-  const act = earlier.findLast(({ input }) => hits(model, input, trouble.node)) ?? earlier.at(-1);
-  if (!act || !told.isNewSince(act.input.atUs)) return null;
-  const what = one.wrong ? 'This' : told.fate === 'failed' ? 'Such failures' : 'Such waits';
-  const says = [`you ${actWords(model, act.input)}`, 'your last change'].map(
+function captionForCorrelation(facts: RequestFacts): CauseCaption | null {
+  const { actions, model, diagnosis, request } = facts;
+  const earlier = actions.filter(({ input }) => input.atUs <= facts.endUs);
+  const act = earlier.findLast(({ input }) => targetsNode(model, input, diagnosis.node)) ?? earlier.at(-1);
+  if (!act || !facts.isNewSince(act.input.atUs)) return null;
+  const what = request.wrong ? 'This' : facts.fate === 'failed' ? 'Such failures' : 'Such waits';
+  const says = [`you ${describeAction(model, act.input)}`, 'your last change'].map(
     (it) => `${what} began after ${it}.`,
   );
-  return { act, caption: caption(midway(told, act), 'your act', ...says) };
+  return { act, caption: caption(midpointOfWait(facts, act), 'your act', ...says) };
 }

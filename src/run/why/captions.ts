@@ -3,31 +3,39 @@ import type { Model } from '../../kernel/model';
 import { withArticle, spell } from '../../scenario/wording';
 import type { Hop } from '../trace/hop';
 import { countWords } from '../narration/quantities';
-import { nodeOf } from './acts';
-import type { Case } from './case';
-import { blameCaption, type Blamed } from './blame';
-import { causeWords, isReason } from './cause';
-import type { Caption } from './story';
-import { togetherCaption } from './together';
-import { wentWell, type Trouble } from './trouble';
-import { caption, inOrder, senderWords, tookWords } from './wording';
-import { isStale, WRONGS } from './wrongs';
+import { nodeOf } from './user-actions';
+import type { RequestFacts } from './request-facts';
+import { blameCaption, type CauseCaption } from './blame';
+import { describeCause, isReason } from './cause';
+import type { Caption } from './types';
+import { combinedFaultsCaption } from './combined-faults';
+import { hopSucceeded, type Diagnosis } from './diagnosis';
+import { caption, makeChronological, describeSender, formatLatency } from './wording';
+import { isStale, ANOMALIES } from './anomalies';
 
-export function captionsOf(told: Case): { captions: Caption[]; act: Blamed['act'] } {
-  const single = told.fate === 'answered' ? null : blameCaption(told);
-  const cause = told.fate === 'answered' ? null : (togetherCaption(told, single) ?? single);
-  const captions = [wanted(told), turned(told), ...(cause ? [cause.caption] : []), ended(told)];
-  return { captions: inOrder(captions), act: cause?.act ?? null };
+export function captionsOf(facts: RequestFacts): { captions: Caption[]; act: CauseCaption['act'] } {
+  const singleCause = facts.fate === 'answered' ? null : blameCaption(facts);
+  const cause = facts.fate === 'answered' ? null : (combinedFaultsCaption(facts, singleCause) ?? singleCause);
+  const captions = [
+    startCaption(facts),
+    turningPointCaption(facts),
+    ...(cause ? [cause.caption] : []),
+    endCaption(facts),
+  ];
+  return { captions: makeChronological(captions), act: cause?.act ?? null };
 }
 
 /** The cache that a read missed just before it went on to another node; null if there was none. */
-export function missedCache(model: Model, { hops, hop }: Trouble): string | null {
+export function missedCache(model: Model, { hops, hop }: Diagnosis): string | null {
   const isCache = (id: string): boolean => nodeOf(model, id).kind.glyph === 'cache';
   if (hop?.type !== 'read' || isCache(hop.to)) return null;
   if (isCache(hop.from)) return hop.from;
   const asked = hops.find(
     (one) =>
-      one.from === hop.from && isCache(one.to) && wentWell(one) && (one.endedUs ?? Infinity) <= hop.sentUs,
+      one.from === hop.from &&
+      isCache(one.to) &&
+      hopSucceeded(one) &&
+      (one.endedUs ?? Infinity) <= hop.sentUs,
   );
   return asked?.to ?? null;
 }
@@ -39,36 +47,36 @@ function nounOf(model: Model, { from, to, type }: Hop): string {
   return withArticle(own ?? (NOUNS.includes(type) ? type : 'request'));
 }
 
-function wanted({ model, one, trouble: { hops } }: Case): Caption {
+function startCaption({ model, request, diagnosis: { hops } }: RequestFacts): Caption {
   const first = hops.at(0);
-  const { node } = one.start;
+  const { node } = request.start;
   // The diagram may draw the client as a phone, so the caption says that it is the client.
-  const who = senderWords(node).replace(/^\{/, nodeOf(model, node).kind.isSource ? 'The client {' : '{');
+  const who = describeSender(node).replace(/^\{/, nodeOf(model, node).kind.isSource ? 'The client {' : '{');
   const sends = first && `${who} sends ${nounOf(model, first)} to {${first.to}}.`;
-  return caption(one.start, 'asks', sends, `${who} begins a request.`);
+  return caption(request.start, 'asks', sends, `${who} begins a request.`);
 }
 
-function turned(told: Case): Caption {
-  const { one, trouble, crowd, missed, fate } = told;
-  const { hop, node, arrival, loss, refusal } = trouble;
+function turningPointCaption(facts: RequestFacts): Caption {
+  const { request, diagnosis, contention, missed, fate } = facts;
+  const { hop, node, arrival, loss, refusal } = diagnosis;
   const me = `{${node}}`;
   if (refusal) {
     const { policy, to } = refusal;
     const why = isReason(policy)
-      ? causeWords({ reason: policy, part: node }, true)
+      ? describeCause({ reason: policy, part: node }, true)
       : `its ${spell(policy).replaceAll('-', ' ')} refuses`;
     const says = policy === '' ? `${me} has nobody to ask.` : `${me} does not call {${to}}: ${why}.`;
     return caption(refusal, 'no call', says);
   }
-  if (!hop) return caption(one.start, 'waits', `It does not leave ${me}.`);
+  if (!hop) return caption(request.start, 'waits', `It does not leave ${me}.`);
   const sent = { node: hop.from, atUs: hop.sentUs };
   const answered = { node, atUs: hop.answeredUs ?? hop.sentUs };
-  if (isStale(one.wrong?.name)) return caption(answered, 'old copy', `${me} answers from an old copy.`);
-  if (one.wrong?.name === 'lostWrites')
+  if (isStale(request.wrong?.name)) return caption(answered, 'old copy', `${me} answers from an old copy.`);
+  if (request.wrong?.name === 'lostWrites')
     return caption(answered, 'confirmed', `${me} stores the write and confirms it.`);
-  if (one.wrong?.name === 'chargedAgain') {
-    const by = one.wrong.node;
-    const first = trouble.hops.find((each) => each.to === by && each.answeredUs !== null);
+  if (request.wrong?.name === 'chargedAgain') {
+    const by = request.wrong.node;
+    const first = diagnosis.hops.find((each) => each.to === by && each.answeredUs !== null);
     return caption(
       { node: by, atUs: first?.answeredUs ?? hop.sentUs },
       'charged',
@@ -93,7 +101,7 @@ function turned(told: Case): Caption {
     );
   }
   if (hop.end === 'rejected') {
-    const isFull = isAtOnce && crowd?.isFull === true;
+    const isFull = isAtOnce && contention?.isFull === true;
     const full = arrival.ahead > 0 ? `its queue is full, ${arrival.ahead} wait` : 'all its workers are busy';
     const refuses = isFull ? `${me} refuses it: ${full}.` : `${me} refuses it.`;
     return caption(answered, 'refused', misses && `${misses}. ${refuses}`, refuses);
@@ -102,7 +110,7 @@ function turned(told: Case): Caption {
     return caption(answered, 'error', `${me} answers with an error.`);
   if (misses) return caption(arrival, 'miss', `${misses}, and goes on to ${me}.`);
   const reaches = hop.parent < 0 ? `It reaches ${me}` : `{${hop.from}} passes it on to ${me}`;
-  if (!wentWell(hop))
+  if (!hopSucceeded(hop))
     return caption(
       arrival,
       'waits',
@@ -112,26 +120,34 @@ function turned(told: Case): Caption {
   return caption(
     arrival,
     'served',
-    `${reaches}, which ${tookUs === 0 ? 'answers at once' : `takes ${tookWords(tookUs)}`}.`,
+    `${reaches}, which ${tookUs === 0 ? 'answers at once' : `takes ${formatLatency(tookUs)}`}.`,
   );
 }
 
-function ended({ model, scan, one, fate, trouble: { hops }, endUs, usualUs }: Case): Caption {
-  const { start, end, wrong, unpaid } = one;
-  const me = senderWords(start.node);
+function endCaption({
+  model,
+  scan,
+  request,
+  fate,
+  diagnosis: { hops },
+  endUs,
+  usualUs,
+}: RequestFacts): Caption {
+  const { start, end, wrong, unpaid } = request;
+  const me = describeSender(start.node);
   if (wrong) {
-    const { label, ends } = WRONGS[wrong.name];
+    const { label, ends } = ANOMALIES[wrong.name];
     return caption(
       wrong,
       label,
-      ends.replace('{me}', senderWords(wrong.node)),
+      ends.replace('{me}', describeSender(wrong.node)),
       ends.replace('{me}', `{${wrong.node}}`),
     );
   }
-  const tries = hops.filter(({ parent, type }) => parent < 0 && type === hops[0].type);
+  const attempts = hops.filter(({ parent, type }) => parent < 0 && type === hops[0].type);
   // Calls that follow a successful one are further steps, not retries.
-  const isRetried = tries.length > 1 && !tries.slice(0, -1).some(wentWell);
-  const after = `${isRetried ? `${tries.length} tries and ` : ''}${tookWords(endUs - start.atUs)}`;
+  const isRetried = attempts.length > 1 && !attempts.slice(0, -1).some(hopSucceeded);
+  const after = `${isRetried ? `${attempts.length} tries and ` : ''}${formatLatency(endUs - start.atUs)}`;
   if (!end)
     return caption(
       { node: start.node, atUs: endUs },
@@ -141,9 +157,9 @@ function ended({ model, scan, one, fate, trouble: { hops }, endUs, usualUs }: Ca
   if (end.status === 'degraded')
     return caption(end, 'fallback', `After ${after}, ${me} gets only a fallback answer.`);
   if (end.status === 'completed') {
-    const by = tries.at(-1)?.to ?? '';
+    const by = attempts.at(-1)?.to ?? '';
     const leads = nodeOf(model, by).kind.narration?.leads?.mode;
-    const isNew = scan.traced.marks.some(
+    const isNewLeader = scan.traced.marks.some(
       ({ node, moved, atUs }) =>
         node === by && moved && moved.change.to === leads && atUs > start.atUs && atUs <= endUs,
     );
@@ -151,12 +167,12 @@ function ended({ model, scan, one, fate, trouble: { hops }, endUs, usualUs }: Ca
       fate === 'slow' &&
       usualUs !== null &&
       endUs - start.atUs > 2 * usualUs &&
-      ` Usual: ${tookWords(usualUs)}.`;
+      ` Usual: ${formatLatency(usualUs)}.`;
     const gets = `After ${after}, ${me} gets its answer.`;
     return caption(
       end,
       'answered',
-      isNew && `The new ${spell(leads ?? '')} {${by}} answers, after ${after}.`,
+      isNewLeader && `The new ${spell(leads ?? '')} {${by}} answers, after ${after}.`,
       usual && gets + usual,
       gets,
     );

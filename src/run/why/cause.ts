@@ -2,7 +2,7 @@
 import { linked } from '../../nodes/serving/phrases';
 import type { Arrival } from './scan';
 
-export interface Cause {
+export interface FailureCause {
   reason: keyof typeof CLAUSES;
   /** Fills `{me}` in the template: the group or single node where the cause lies. */
   part: string;
@@ -54,11 +54,11 @@ const CLAUSES = {
   refuses: '{me} does not accept them',
 };
 
-export const isReason = (id: string): id is Cause['reason'] => Object.hasOwn(CLAUSES, id);
+export const isReason = (id: string): id is FailureCause['reason'] => Object.hasOwn(CLAUSES, id);
 
 /** The cause as a clause, with node names in braces. */
-export function causeWords(
-  { reason, part, others = [], what = '', limit = '' }: Cause,
+export function describeCause(
+  { reason, part, others = [], what = '', limit = '' }: FailureCause,
   isShort = false,
 ): string {
   const words: Record<string, string> = { me: `{${part}}`, it: linked(others), what, limit };

@@ -2,25 +2,25 @@
 import { findingIn } from '../../kernel/invariant';
 import { US_PER_S } from '../../kernel/time';
 import type { Clip } from '../history/log';
-import type { Traced } from '../history/past';
-import { actsUntil, actWords } from './acts';
+import type { TraceSource } from '../history/past';
+import { actionsUntil, describeAction } from './user-actions';
 import { captionsOf, missedCache } from './captions';
-import { Choice } from './choice';
-import { crowdAt } from './crowd';
-import { legsOf, triesOf } from './way';
-import { scanRun, type Followed, type Scan } from './scan';
-import { sequenceOf } from './sequence';
-import type { Bar, Fate, Replay, ReplayAsk } from './story';
-import { lastUs, troubleOf } from './trouble';
-import { ofReport, withoutBraces } from './wording';
-import { WRONGS } from './wrongs';
+import { RequestSelector } from './request-selector';
+import { contentionAt } from './contention';
+import { legsOf, attemptBars } from './request-path';
+import { scanRun, type ScannedRequest, type Scan } from './scan';
+import { aftermathCaptions } from './sequence';
+import type { TimeBar, RequestOutcome, Replay, ReplayQuery } from './types';
+import { requestEndUs, diagnose } from './diagnosis';
+import { attributeToReport, withoutBraces } from './wording';
+import { ANOMALIES } from './anomalies';
 
 /** Limits of the interval that is scanned: its length, its approximate events, and its lead before the first action. */
-const LONGEST_US = 30 * US_PER_S;
-const EVENTS = 120_000;
+const MAX_SCAN_US = 30 * US_PER_S;
+const MAX_SCAN_EVENTS = 120_000;
 const BASELINE_US = 3 * US_PER_S;
 
-const QUESTIONS: Readonly<Record<Exclude<Fate, 'wrong'>, string>> = {
+const QUESTIONS: Readonly<Record<Exclude<RequestOutcome, 'wrong'>, string>> = {
   failed: 'Why did this request fail?',
   slow: 'Why did this request take so long?',
   open: 'Why does this request still wait?',
@@ -28,30 +28,30 @@ const QUESTIONS: Readonly<Record<Exclude<Fate, 'wrong'>, string>> = {
 };
 
 /** @returns null when there is nothing to replay */
-export function replayOf(traced: Traced, ask: ReplayAsk): Replay | null {
-  const replay = replayOfUser(traced, ask);
-  return replay && ask.isOfReport ? ofReport(replay) : replay;
+export function buildReplay(traced: TraceSource, query: ReplayQuery): Replay | null {
+  const replay = buildUserReplay(traced, query);
+  return replay && query.isOfReport ? attributeToReport(replay) : replay;
 }
 
-function replayOfUser(traced: Traced, ask: ReplayAsk): Replay | null {
-  const { untilUs, about, not = [], isAnswered = false } = ask;
+function buildUserReplay(traced: TraceSource, query: ReplayQuery): Replay | null {
+  const { untilUs, about, not: excluded = [], isAnswered = false } = query;
   // A counterexample to an invariant is not about one request. Its causal chains explain it (see `trace/why.ts`).
   if (about?.about === 'event' && findingIn(traced.sim)) return null;
   const { events, nowUs } = traced.sim.world;
   const earliestUs = Math.max(
     0,
-    untilUs - Math.min(LONGEST_US, Math.round((EVENTS * nowUs) / (events + 1)) || LONGEST_US),
+    untilUs - Math.min(MAX_SCAN_US, Math.round((MAX_SCAN_EVENTS * nowUs) / (events + 1)) || MAX_SCAN_US),
   );
-  const acts = actsUntil(traced, untilUs);
-  const firstUs = acts.find(({ input }) => input.atUs >= earliestUs)?.input.atUs ?? 0;
+  const actions = actionsUntil(traced, untilUs);
+  const firstUs = actions.find(({ input }) => input.atUs >= earliestUs)?.input.atUs ?? 0;
   const fromUs = about?.about === 'request' ? earliestUs : Math.max(earliestUs, firstUs - BASELINE_US);
   const scan = scanRun(traced, fromUs, untilUs);
-  const choice = new Choice(scan, acts);
-  const one = choice.of(ask);
-  if (one) return storyOf(scan, acts, choice, one);
-  if (about?.about === 'request' || isAnswered || not.length > 0) return null;
-  const act = acts.at(-1);
-  const captions = act && act.input.atUs >= fromUs ? sequenceOf(scan, act, ask.impact) : null;
+  const selector = new RequestSelector(scan, actions);
+  const request = selector.select(query);
+  if (request) return explainRequest(scan, actions, selector, request);
+  if (about?.about === 'request' || isAnswered || excluded.length > 0) return null;
+  const act = actions.at(-1);
+  const captions = act && act.input.atUs >= fromUs ? aftermathCaptions(scan, act, query.impact) : null;
   if (act && captions)
     return {
       request: null,
@@ -59,45 +59,50 @@ function replayOfUser(traced: Traced, ask: ReplayAsk): Replay | null {
       captions,
       legs: [],
       tries: [],
-      act: barOf(scan, act),
+      act: actionBar(scan, act),
     };
-  const answered = about?.about === 'event' ? undefined : choice.of({ ...ask, isAnswered: true });
-  return answered ? storyOf(scan, acts, choice, answered) : null;
+  const answered = about?.about === 'event' ? undefined : selector.select({ ...query, isAnswered: true });
+  return answered ? explainRequest(scan, actions, selector, answered) : null;
 }
 
-function storyOf(scan: Scan, acts: readonly Clip[], choice: Choice, one: Followed): Replay {
+function explainRequest(
+  scan: Scan,
+  actions: readonly Clip[],
+  selector: RequestSelector,
+  request: ScannedRequest,
+): Replay {
   const { model } = scan.traced;
-  const trouble = troubleOf(scan, acts, one);
-  const fate = choice.fateOf(one) ?? 'open';
-  const endUs = lastUs(one, scan);
+  const diagnosis = diagnose(scan, actions, request);
+  const fate = selector.outcomeOf(request) ?? 'open';
+  const endUs = requestEndUs(request, scan);
   const { captions, act } = captionsOf({
     model,
     scan,
-    acts,
-    one,
+    actions,
+    request,
     fate,
     endUs,
-    trouble,
-    crowd: trouble.arrival ? crowdAt(scan.traced, trouble.arrival) : null,
-    missed: missedCache(model, trouble),
-    usualUs: choice.usualOf(one)?.medianUs ?? null,
-    isNewSince: (us) => choice.isNewSince(fate, us),
+    diagnosis,
+    contention: diagnosis.arrival ? contentionAt(scan.traced, diagnosis.arrival) : null,
+    missed: missedCache(model, diagnosis),
+    usualUs: selector.baselineLatency(request)?.medianUs ?? null,
+    isNewSince: (us) => selector.isNewSince(fate, us),
   });
-  const isFallback = one.end?.status === 'degraded';
+  const isFallback = request.end?.status === 'degraded';
   const plain = isFallback
     ? 'Why did this request get a fallback?'
     : QUESTIONS[fate === 'wrong' ? 'failed' : fate];
   return {
-    request: { number: one.number, fate },
-    question: one.wrong ? WRONGS[one.wrong.name].question : plain,
+    request: { number: request.number, fate },
+    question: request.wrong ? ANOMALIES[request.wrong.name].question : plain,
     captions,
-    legs: legsOf(one, endUs),
-    tries: triesOf(one, trouble, endUs),
-    act: act && barOf(scan, act),
+    legs: legsOf(request, endUs),
+    tries: attemptBars(request, diagnosis, endUs),
+    act: act && actionBar(scan, act),
   };
 }
 
-function barOf({ traced, untilUs }: Scan, { input, endsAtUs }: Clip): Bar {
-  const says = `You ${withoutBraces(actWords(traced.model, input))}`;
+function actionBar({ traced, untilUs }: Scan, { input, endsAtUs }: Clip): TimeBar {
+  const says = `You ${withoutBraces(describeAction(traced.model, input))}`;
   return { fromUs: input.atUs, toUs: Math.min(untilUs, endsAtUs ?? untilUs), says };
 }

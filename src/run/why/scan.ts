@@ -7,8 +7,8 @@ import type { Impact } from '../../kernel/narration';
 import { createRecorder, entryAt, entryCount, type TraceEntry } from '../../kernel/trace';
 import type { SimNode, World } from '../../kernel/world';
 import { checkpointAtEvent, checkpointAtTime } from '../history/checkpoints';
-import { replayFrom, type Traced } from '../history/past';
-import { isStale, isWrong, type WrongName } from './wrongs';
+import { replayFrom, type TraceSource } from '../history/past';
+import { isStale, isAnomaly, type AnomalyName } from './anomalies';
 
 export interface Moment {
   atUs: number;
@@ -25,7 +25,7 @@ export interface Arrival extends Moment {
 }
 
 /** Everything that the scan has observed about one client request. */
-export interface Followed {
+export interface ScannedRequest {
   number: number;
   start: Moment;
   end: (Moment & { status: Status }) | null;
@@ -37,15 +37,15 @@ export interface Followed {
   /** When a retry was due, but the retry budget had no token for it. */
   unpaid: Moment | null;
   /** The consistency anomaly that it met, such as a stale read or a lost write. */
-  wrong: (Moment & { name: WrongName }) | null;
+  wrong: (Moment & { name: AnomalyName }) | null;
 }
 
 export interface Scan {
-  traced: Traced;
+  traced: TraceSource;
   fromUs: number;
   untilUs: number;
   /** By request number, in the order in which they began. */
-  requests: Map<number, Followed>;
+  requests: Map<number, ScannedRequest>;
   losses: (LostMessage & { atUs: number; event: number })[];
   /** Each increase of an impact counter, with the name of the metric without its node. */
   counts: (Moment & { metric: string; by: number })[];
@@ -56,14 +56,14 @@ export interface Scan {
 }
 
 /** The size of the trace buffer. It holds the entries of one event, and any beyond this number are not read. */
-const ENTRIES = 1_024;
-const MOST_EVENTS = 250_000;
+const MAX_ENTRIES_PER_EVENT = 1_024;
+const MAX_EVENTS = 250_000;
 
-export function scanRun(traced: Traced, fromUs: number, untilUs: number): Scan {
-  const recorder = createRecorder(ENTRIES);
+export function scanRun(traced: TraceSource, fromUs: number, untilUs: number): Scan {
+  const recorder = createRecorder(MAX_ENTRIES_PER_EVENT);
   const sim = replayFrom(traced, checkpointAtTime(traced.kept, fromUs - 1), recorder);
   sim.advance(fromUs - 1);
-  const before = pilesOf(sim);
+  const before = readImpactGauges(sim);
   const scan: Scan = {
     traced,
     fromUs,
@@ -74,8 +74,8 @@ export function scanRun(traced: Traced, fromUs: number, untilUs: number): Scan {
     broken: [],
     piled: [],
   };
-  const reader = new Reader(scan, sim);
-  for (let left = MOST_EVENTS; left > 0; left--) {
+  const reader = new ScanReader(scan, sim);
+  for (let left = MAX_EVENTS; left > 0; left--) {
     const call = nextCall(sim);
     recorder.first = recorder.written;
     if (sim.advance(untilUs, 1) === 0) break;
@@ -85,11 +85,11 @@ export function scanRun(traced: Traced, fromUs: number, untilUs: number): Scan {
     );
     if (left === 1) scan.untilUs = sim.world.nowUs;
   }
-  scan.piled = pilesOf(sim).map((pile, i) => ({ ...pile, before: before[i].now }));
+  scan.piled = readImpactGauges(sim).map((pile, i) => ({ ...pile, before: before[i].now }));
   return scan;
 }
 
-function pilesOf({ model, world }: Simulation): Omit<Scan['piled'][number], 'before'>[] {
+function readImpactGauges({ model, world }: Simulation): Omit<Scan['piled'][number], 'before'>[] {
   return model.nodes.flatMap(({ id, kind }) =>
     (kind.narration?.impact ?? []).flatMap((impact) => {
       const place = model.catalog.places.get(`${id}.${impact.metric}`);
@@ -101,8 +101,12 @@ function pilesOf({ model, world }: Simulation): Omit<Scan['piled'][number], 'bef
 }
 
 /** The world just after an event. */
-export function worldAfter(traced: Traced, event: number): World {
-  const sim = replayFrom(traced, checkpointAtEvent(traced.kept, event), createRecorder(ENTRIES));
+export function worldAfter(traced: TraceSource, event: number): World {
+  const sim = replayFrom(
+    traced,
+    checkpointAtEvent(traced.kept, event),
+    createRecorder(MAX_ENTRIES_PER_EVENT),
+  );
   sim.advance(Infinity, event - sim.world.events);
   return sim.world;
 }
@@ -121,7 +125,7 @@ export function messageOf({ kind, subject }: TraceEntry): Message | null {
   return kind === 'drop' || kind === 'span' ? (subject as { message: Message }).message : null;
 }
 
-function unpaidAt({ policies }: SimNode): number {
+function deniedRetriesAt({ policies }: SimNode): number {
   let sum = 0;
   for (const list of policies.values())
     for (const { id, state } of list) if (id === 'retry') sum += (state as { unpaid: number }).unpaid;
@@ -132,7 +136,7 @@ function unpaidAt({ policies }: SimNode): number {
  * Fills a `Scan` event by event. The trace has no entries for the end of a request or for impact, so these are
  * detected as counters that grow during an event.
  */
-class Reader {
+class ScanReader {
   private readonly scan: Scan;
   private readonly sim: Simulation;
   private readonly counters: Float64Array;
@@ -140,8 +144,8 @@ class Reader {
   private readonly queued: number[];
   private readonly unpaid: number[];
   /** For each node, the impact counters that it can increase. */
-  private readonly harms: { metric: string; index: number }[][];
-  private begun: number;
+  private readonly impactCounters: { metric: string; index: number }[][];
+  private lastRequestNumber: number;
 
   constructor(scan: Scan, sim: Simulation) {
     const { model, world } = sim;
@@ -149,16 +153,16 @@ class Reader {
     this.scan = scan;
     this.sim = sim;
     this.counters = world.metrics.counters.slice();
-    this.begun = world.requests;
-    this.unpaid = world.nodes.map(unpaidAt);
+    this.lastRequestNumber = world.requests;
+    this.unpaid = world.nodes.map(deniedRetriesAt);
     this.queues = model.nodes.map(({ id }) => places.get(`${id}.queueLength`)?.index);
     this.queued = model.nodes.map((_, index) => this.queueAt(index));
-    this.harms = model.nodes.map(({ id, kind }) =>
+    this.impactCounters = model.nodes.map(({ id, kind }) =>
       Object.keys({ ...kind.metrics, ...kind.runMetrics }).flatMap((metric) => {
         const place = places.get(`${id}.${metric}`) ?? places.get(metric);
-        const isDamage =
-          isWrong(metric) || kind.narration?.impact?.some((impact) => impact.metric === metric) === true;
-        return isDamage && place?.type === 'counter' ? [{ metric, index: place.index }] : [];
+        const isImpact =
+          isAnomaly(metric) || kind.narration?.impact?.some((impact) => impact.metric === metric) === true;
+        return isImpact && place?.type === 'counter' ? [{ metric, index: place.index }] : [];
       }),
     );
   }
@@ -170,7 +174,7 @@ class Reader {
     const { atUs, event } = head;
     const index = head.kind === 'drop' ? -1 : head.node;
     const at = { atUs, event, node: index < 0 ? '' : sim.model.nodes[index].id };
-    while (this.begun < sim.world.requests) this.begin(at, entries);
+    while (this.lastRequestNumber < sim.world.requests) this.begin(at, entries);
     for (const entry of entries) {
       scan.requests.get(messageOf(entry)?.request ?? 0)?.entries.push(entry);
       if (entry.kind === 'drop') scan.losses.push({ ...(entry.subject as LostMessage), atUs, event });
@@ -181,43 +185,43 @@ class Reader {
     const message = head.kind === 'deliver' ? (head.subject as Message) : null;
     const replies = entries.flatMap((one) => (one.kind === 'send' ? (one.subject as Message) : []));
     const reply = replies.find(({ role }) => role === 'reply');
-    const own = scan.requests.get(call?.request ?? (message?.request || (reply?.request ?? 0)));
-    if (own && message?.role === 'request') {
+    const request = scan.requests.get(call?.request ?? (message?.request || (reply?.request ?? 0)));
+    if (request && message?.role === 'request') {
       const ahead = this.queued[index];
-      own.arrivals.push({ ...at, message, ahead, isQueued: this.queueAt(index) > ahead });
+      request.arrivals.push({ ...at, message, ahead, isQueued: this.queueAt(index) > ahead });
     }
     const timer = head.subject as CallTimer;
-    if (own && call && timer.purpose === 'refused')
-      own.refusals.push({ ...at, policy: timer.policy, to: call.to });
-    this.readNode(index, at, own);
+    if (request && call && timer.purpose === 'refused')
+      request.refusals.push({ ...at, policy: timer.policy, to: call.to });
+    this.readNode(index, at, request);
   }
 
   private begin(at: Moment, entries: readonly TraceEntry[]): void {
-    const number = ++this.begun;
+    const number = ++this.lastRequestNumber;
     const node = entries.map(messageOf).find((message) => message?.request === number)?.from ?? at.node;
     const nothing = { end: null, entries: [], arrivals: [], refusals: [], unpaid: null, wrong: null };
     if (node !== '') this.scan.requests.set(number, { number, start: { ...at, node }, ...nothing });
   }
 
-  private readNode(index: number, moment: Moment, own?: Followed): void {
+  private readNode(index: number, moment: Moment, request?: ScannedRequest): void {
     const { model, world } = this.sim;
     const { id, kind } = model.nodes[index];
     const at = { ...moment, node: id };
     this.queued[index] = this.queueAt(index);
-    const unpaid = unpaidAt(world.nodes[index]);
-    if (own && unpaid > this.unpaid[index]) own.unpaid = at;
+    const unpaid = deniedRetriesAt(world.nodes[index]);
+    if (request && unpaid > this.unpaid[index]) request.unpaid = at;
     this.unpaid[index] = unpaid;
     for (const status of kind.isSource ? STATUSES : []) {
-      const ended = this.grown(model.nodeMetrics[index].requests + requestOffset(status));
-      if (ended > 0 && own?.start.node === id) own.end = { ...at, status };
+      const ended = this.takeCounterIncrease(model.nodeMetrics[index].requests + requestOffset(status));
+      if (ended > 0 && request?.start.node === id) request.end = { ...at, status };
     }
-    for (const { metric, index: place } of this.harms[index]) {
-      const by = this.grown(place);
+    for (const { metric, index: place } of this.impactCounters[index]) {
+      const by = this.takeCounterIncrease(place);
       if (by <= 0) continue;
       this.scan.counts.push({ ...at, metric, by });
       // Only the source of a read can judge whether the response is stale.
-      if (!isWrong(metric) || (isStale(metric) && own?.start.node !== id)) continue;
-      const victim = metric === 'lostWrites' ? this.lostWrite(index, at) : own;
+      if (!isAnomaly(metric) || (isStale(metric) && request?.start.node !== id)) continue;
+      const victim = metric === 'lostWrites' ? this.findLostWrite(index, at) : request;
       if (victim) victim.wrong ??= { ...at, name: metric };
     }
   }
@@ -227,13 +231,13 @@ class Reader {
    * primary acknowledged is among them. A loss is counted when that node acknowledges too late, or when another takes
    * over.
    */
-  private lostWrite(index: number, { event, node }: Moment): Followed | undefined {
+  private findLostWrite(index: number, { event, node }: Moment): ScannedRequest | undefined {
     const { model, world } = this.sim;
     const { group } = model.nodes[index];
     const { state, stateSinceUs: modeSinceUs } = world.nodes[index];
     const { durable } = state as { durable?: { primary?: string } };
     const tookOver = durable?.primary === node && modeSinceUs === world.nowUs;
-    let [newest, found]: [number, Followed | undefined] = [-1, undefined];
+    let [newest, found]: [number, ScannedRequest | undefined] = [-1, undefined];
     for (const one of this.scan.requests.values()) {
       const entry = one.entries.find((each) => {
         const { role, type, status, from } = messageOf(each) ?? {};
@@ -251,7 +255,7 @@ class Reader {
     return this.sim.model.nodes[this.sim.indexOf(id)].group;
   }
 
-  private grown(place: number): number {
+  private takeCounterIncrease(place: number): number {
     const now = this.sim.world.metrics.counters[place];
     const by = now - this.counters[place];
     this.counters[place] = now;

@@ -8,21 +8,21 @@ import type { Clip } from '../history/log';
 import type { Mark } from '../history/marks';
 import { countWords } from '../narration/quantities';
 import { spell } from '../../scenario/wording';
-import { actWords } from './acts';
+import { describeAction } from './user-actions';
 import type { Scan } from './scan';
-import type { Caption, ReplayAsk } from './story';
-import { caption, fits, inOrder } from './wording';
+import type { Caption, ReplayQuery } from './types';
+import { caption, fitsCaption, makeChronological } from './wording';
 
 /** @returns null when nothing worth a caption has followed */
-export function sequenceOf(scan: Scan, act: Clip, impact: ReplayAsk['impact']): Caption[] | null {
+export function aftermathCaptions(scan: Scan, action: Clip, impact: ReplayQuery['impact']): Caption[] | null {
   const { model } = scan.traced;
-  const { atUs, target } = act.input;
+  const { atUs, target } = action.input;
   const hit = parseLinkTarget(target)?.to ?? parseParamTarget(target)?.node ?? target;
   const node = model.nodeIndex.has(hit) ? hit : '';
   const first = caption(
     { node, atUs },
     'your act',
-    `You ${actWords(model, act.input)}.`,
+    `You ${describeAction(model, action.input)}.`,
     'You changed the system.',
   );
   const counted =
@@ -33,17 +33,17 @@ export function sequenceOf(scan: Scan, act: Clip, impact: ReplayAsk['impact']): 
           `The result: ${countWords(Math.round(impact.total), '', '').trim()} ${impact.says}.`,
         )
       : null;
-  const last = brokenOf(scan, atUs) ?? impactOf(scan, atUs) ?? counted;
+  const last = violationCaption(scan, atUs) ?? impactCaption(scan, atUs) ?? counted;
   const untilUs = last?.atUs ?? scan.untilUs;
-  const news = newsOf(scan, atUs, untilUs);
+  const reactions = reactionCaptions(scan, atUs, untilUs);
   // The system's reactions are more informative than a lost message, so they get the limited places first.
-  const followed = [...news, ...lossOf(scan, act, untilUs)].slice(0, last ? 2 : 3);
+  const followed = [...reactions, ...lostMessageCaptions(scan, action, untilUs)].slice(0, last ? 2 : 3);
   followed.sort((a, b) => a.atUs - b.atUs);
   const all = [first, ...followed, ...(last ? [last] : [])];
-  return all.length > 1 ? inOrder(all) : null;
+  return all.length > 1 ? makeChronological(all) : null;
 }
 
-function lossOf({ losses }: Scan, { input }: Clip, untilUs: number): Caption[] {
+function lostMessageCaptions({ losses }: Scan, { input }: Clip, untilUs: number): Caption[] {
   const loss = losses.find(({ atUs, why }) => atUs >= input.atUs && atUs <= untilUs && why !== 'loss');
   if (!loss) return [];
   const { from, to } = loss.message;
@@ -51,19 +51,23 @@ function lossOf({ losses }: Scan, { input }: Clip, untilUs: number): Caption[] {
 }
 
 /** Captions for notes and state transitions of a type that did not occur just before the action, each type once. */
-function newsOf({ traced: { marks, model }, fromUs }: Scan, sinceUs: number, untilUs: number): Caption[] {
-  const sortOf = ({ text }: Mark): string => text.replace(/\d+/g, '#');
-  const seen = new Set(marks.filter(({ atUs }) => atUs >= fromUs && atUs < sinceUs).map(sortOf));
+function reactionCaptions(
+  { traced: { marks, model }, fromUs }: Scan,
+  sinceUs: number,
+  untilUs: number,
+): Caption[] {
+  const patternOf = ({ text }: Mark): string => text.replace(/\d+/g, '#');
+  const seen = new Set(marks.filter(({ atUs }) => atUs >= fromUs && atUs < sinceUs).map(patternOf));
   return marks.flatMap((mark) => {
-    if (mark.atUs <= sinceUs || mark.atUs > untilUs || seen.has(sortOf(mark))) return [];
-    const says = markWords(model, mark);
-    if (says === null || !fits(says)) return [];
-    seen.add(sortOf(mark));
+    if (mark.atUs <= sinceUs || mark.atUs > untilUs || seen.has(patternOf(mark))) return [];
+    const says = describeMark(model, mark);
+    if (says === null || !fitsCaption(says)) return [];
+    seen.add(patternOf(mark));
     return caption(mark, mark.node, says);
   });
 }
 
-function markWords(model: Model, { kind, node, text, moved }: Mark): string | null {
+function describeMark(model: Model, { kind, node, text, moved }: Mark): string | null {
   const index = model.nodeIndex.get(node);
   if (index === undefined) return null;
   if (kind === 'note' || kind === 'life') {
@@ -78,14 +82,14 @@ function markWords(model: Model, { kind, node, text, moved }: Mark): string | nu
   if (!moved) return null;
   const { machine, change } = moved;
   const [it, policy = ''] = machine.split('/');
-  const answer = (model.policies.get(policy) ?? model.nodes[index].kind.narration)?.answers?.[change.to];
-  if (answer !== undefined && (model.nodeIndex.has(it) || !answer.includes('{it}')))
-    return `${answer.replaceAll('{me}', `{${node}}`).replaceAll('{it}', `{${it}}`)}.`;
+  const template = (model.policies.get(policy) ?? model.nodes[index].kind.narration)?.answers?.[change.to];
+  if (template !== undefined && (model.nodeIndex.has(it) || !template.includes('{it}')))
+    return `${template.replaceAll('{me}', `{${node}}`).replaceAll('{it}', `{${it}}`)}.`;
   if (machine === '') return `{${node}} is now “${spell(change.to)}”.`;
   return model.nodeIndex.has(it) ? `{${node}} now counts {${it}} as “${spell(change.to)}”.` : null;
 }
 
-function brokenOf({ broken }: Scan, sinceUs: number): Caption | null {
+function violationCaption({ broken }: Scan, sinceUs: number): Caption | null {
   const entry = broken.findLast(({ atUs }) => atUs >= sinceUs);
   if (!entry) return null;
   const { title, says } = entry.subject as { title: string; says: string };
@@ -100,7 +104,7 @@ function brokenOf({ broken }: Scan, sinceUs: number): Caption | null {
 }
 
 /** An impact metric that a kind declares: a counter that grew only after the action, or else a gauge that has grown. */
-function impactOf({ counts, traced: { model }, untilUs, piled }: Scan, sinceUs: number): Caption | null {
+function impactCaption({ counts, traced: { model }, untilUs, piled }: Scan, sinceUs: number): Caption | null {
   for (const { id, kind } of model.nodes) {
     for (const { metric, one, many } of kind.narration?.impact ?? []) {
       const all = counts.filter((each) => each.node === id && each.metric === metric);

@@ -2,12 +2,12 @@
 import { US_PER_MS } from '../../kernel/time';
 import { timeWords } from '../narration/quantities';
 import type { Moment } from './scan';
-import type { Caption, Replay } from './story';
+import type { Caption, Replay } from './types';
 
-const MOST_WORDS = 14;
+const MAX_WORDS = 14;
 
-export function fits(says: string): boolean {
-  return says.split(' ').length <= MOST_WORDS;
+export function fitsCaption(says: string): boolean {
+  return says.split(' ').length <= MAX_WORDS;
 }
 
 /** A caption with the first of its wordings that is short enough, or else with the last. */
@@ -17,12 +17,12 @@ export function caption(
   ...wordings: (string | false | undefined)[]
 ): Caption {
   const all = wordings.filter((one) => typeof one === 'string');
-  const says = (all.find(fits) ?? all[all.length - 1]).replace(/^one of/, 'One of');
+  const says = (all.find(fitsCaption) ?? all[all.length - 1]).replace(/^one of/, 'One of');
   return { says, label, node, atUs, event };
 }
 
 /** Makes the times non-decreasing: a caption that would precede the one before it gets that one's time. */
-export function inOrder(captions: readonly Caption[]): Caption[] {
+export function makeChronological(captions: readonly Caption[]): Caption[] {
   const ordered: Caption[] = [];
   for (const one of captions) {
     const last = ordered.at(-1);
@@ -32,19 +32,19 @@ export function inOrder(captions: readonly Caption[]): Caption[] {
   return ordered;
 }
 
-export function tookWords(us: number): string {
+export function formatLatency(us: number): string {
   return us < US_PER_MS ? 'under 1 ms' : timeWords(us);
 }
 
 /** `{s1} or {s2}`; more than three are counted. */
-export function namesWords(ids: readonly string[]): string {
+export function formatNodeList(ids: readonly string[]): string {
   if (ids.length > 3) return `${ids.length} other nodes`;
   const names = ids.map((id) => `{${id}}`);
   return names.length > 1 ? `${names.slice(0, -1).join(', ')} or ${names[names.length - 1]}` : names[0];
 }
 
 /** The sender of a request. A name such as `clients` stands for many. */
-export function senderWords(id: string): string {
+export function describeSender(id: string): string {
   return /[^s]s$/.test(id) ? `one of the {${id}}` : `{${id}}`;
 }
 
@@ -52,7 +52,7 @@ export function withoutBraces(says: string): string {
   return says.replace(/[{}]/g, '');
 }
 
-const OF_REPORT: Readonly<Record<string, string>> = {
+const REPORT_WORDING: Readonly<Record<string, string>> = {
   You: 'The report',
   you: 'the report',
   'your act': 'the fault',
@@ -60,14 +60,14 @@ const OF_REPORT: Readonly<Record<string, string>> = {
 };
 
 /** Rewords a replay so that it attributes the faults to the resilience report, not to the user. */
-export function ofReport({ question, captions, act, ...rest }: Replay): Replay {
+export function attributeToReport({ question, captions, act, ...rest }: Replay): Replay {
   // Text in braces and quotes is skipped, because a node may be called `you` too.
-  const told = (words: string): string =>
-    words.replace(/\{.*?\}|“.*?”|\b(?:your act|your|[yY]ou)\b/g, (one) => OF_REPORT[one] ?? one);
+  const reword = (words: string): string =>
+    words.replace(/\{.*?\}|“.*?”|\b(?:your act|your|[yY]ou)\b/g, (one) => REPORT_WORDING[one] ?? one);
   return {
     ...rest,
-    question: told(question),
-    captions: captions.map((one) => ({ ...one, says: told(one.says), label: told(one.label) })),
-    act: act && { ...act, says: told(act.says) },
+    question: reword(question),
+    captions: captions.map((one) => ({ ...one, says: reword(one.says), label: reword(one.label) })),
+    act: act && { ...act, says: reword(act.says) },
   };
 }

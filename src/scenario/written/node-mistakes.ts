@@ -1,6 +1,6 @@
 /** The mistakes of a node that only its kind shows: in its parameters and references. */
 import type { AnyNodeKind } from '../../kernel/contract';
-import { combinationProblem, defaultParams, heldValue, namesIn, paramProblem } from '../../kernel/params';
+import { combinationProblem, defaultParams, coerceValue, namesIn, paramProblem } from '../../kernel/params';
 import type { Catalogue } from '../catalogue';
 import { NEEDS } from '../needs';
 import { tableMistakes } from '../table-checks';
@@ -60,7 +60,7 @@ function paramMistakes(
       return [{ says, path, right: () => rightParam(kind, name) }];
     }
     const spec = kind.params[name];
-    const held = heldValue(spec, value);
+    const held = coerceValue(spec, value);
     const says = paramProblem(`${id}.${name}`, spec, held);
     if (says !== null) return [{ says, path }];
     values[name] = held;

@@ -107,7 +107,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'app/features/export/svg-pen',
     'app/features/narration/key-names',
     'app/features/outage/marks',
-    'app/state/lesson/line',
+    'app/state/lesson/narration',
     'ui/colours',
     'ui/format',
     'ui/text-width',
@@ -197,7 +197,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'run/resilience/report-words',
     'run/resilience/no-return',
     'run/resilience/no-return-words',
-    'run/resilience/rescues',
+    'run/resilience/mitigations',
     'types:run/resilience/findings',
     'run/guessing/guesswork',
     'run/guessing/words',
@@ -213,7 +213,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'patterns/web-defences/index',
     'run/history/log',
     // Links and files open with the scenario of their version, as on the command line.
-    'run/history/made-with',
+    'run/history/saved-moment',
     'types:scenario',
     // The page only uses its address and never runs it.
     'worker/main',

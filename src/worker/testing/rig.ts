@@ -1,9 +1,9 @@
 /** A test harness around `Host`, with a fake clock and a manual scheduler. */
 import type {
-  Answer,
+  ResponseOf,
   Frame,
   FromWorker,
-  JobAsk,
+  JobRequest,
   JobKind,
   Jobs,
   RequestType,
@@ -28,7 +28,7 @@ export class Rig {
   readonly transferred: (ArrayBufferLike[] | undefined)[] = [];
   readonly host: Host;
   /** Real milliseconds that pass at every read of the clock. A high value simulates a slow machine. */
-  lookMs = 0;
+  msPerClockRead = 0;
   nowMs = 0;
   private readonly waiting: (() => void)[] = [];
   private requests = 0;
@@ -39,7 +39,7 @@ export class Rig {
         this.posted.push(message);
         this.transferred.push(transfer);
       },
-      clockMs: () => (this.nowMs += this.lookMs),
+      clockMs: () => (this.nowMs += this.msPerClockRead),
       later: (action) => this.waiting.push(action),
       loadClaims,
     });
@@ -61,14 +61,14 @@ export class Rig {
   }
 
   /** Runs the host's next scheduled callback. */
-  goOn(): void {
+  runNext(): void {
     this.waiting.shift()?.();
   }
 
   /** Sends a tick for a run, and calls the host until it has no more work. */
   tick(elapsedMs: number, speed: number, run = 1): void {
     this.send(elapsedMs, speed, run);
-    while (this.busy) this.goOn();
+    while (this.busy) this.runNext();
   }
 
   /** Sends a tick without calling the host again. */
@@ -84,23 +84,23 @@ export class Rig {
       const found = await this.answerTo(request);
       if (found) return found;
       if (!this.busy) throw new Error('The host owes an answer and does nothing.');
-      this.goOn();
+      this.runNext();
     }
   }
 
   /** Sends a request and returns its result. Throws when the request is rejected. */
-  async ask<T extends RequestType>(type: T, ask: Requests[T]['ask'], run = 1): Promise<Answer<T>> {
+  async ask<T extends RequestType>(type: T, ask: Requests[T]['ask'], run = 1): Promise<ResponseOf<T>> {
     const answer = await this.reply({ type, ...ask }, run);
     if (!answer.ok) throw new Error(answer.problem);
-    return answer.value as Answer<T>;
+    return answer.value as ResponseOf<T>;
   }
 
   job<K extends JobKind>(kind: K, plan: Jobs[K]['plan'], job: Jobs[K]['job']): Promise<Jobs[K]['result']> {
-    return this.ask('job', { kind, plan, job } as JobAsk) as Promise<Jobs[K]['result']>;
+    return this.ask('job', { kind, plan, job } as JobRequest) as Promise<Jobs[K]['result']>;
   }
 
   /** The number of `busy` heartbeats that the host has sent. */
-  get signs(): number {
+  get heartbeats(): number {
     return this.posted.filter(({ type }) => type === 'busy').length;
   }
 

@@ -1,16 +1,16 @@
 /** The zoom that a link carries. Without a zoom the moment alone gives the range. */
 import type { Moment } from '../../../scenario/moment';
 import { create } from 'zustand';
-import type { Opened } from '../../../protocol/messages';
+import type { RunDescription } from '../../../protocol/messages';
 import { useLab } from '../../state/run/store';
 import { stepOf, type Range } from '../time-axis';
 import { useChartView } from './view';
 
-export const useBrought = create<{ link: { range: Range; opened: Opened | null; us: number } | null }>(
-  () => ({
-    link: null,
-  }),
-);
+export const useBrought = create<{
+  link: { range: Range; opened: RunDescription | null; us: number } | null;
+}>(() => ({
+  link: null,
+}));
 
 /** Call this when the run of the moment is on screen. */
 export function bringRange({ chart, us }: Moment): void {

@@ -1,5 +1,5 @@
 import { Ellipsis } from 'lucide-react';
-import { withCode } from '../../state/loading/on-demand';
+import { loadAndRun } from '../../state/loading/on-demand';
 import { MenuButton } from '../../state/loading/menus';
 import { useLab } from '../../state/run/store';
 import type { Chart, Frame } from '../model/chart';
@@ -10,7 +10,7 @@ import { resetZoom, useChartView } from './view';
 /** The zoom of all charts, and the downloads of one. The code of those is loaded on demand. */
 export function ChartMenu({ chart, frame }: { chart: Chart; frame: Frame }) {
   const download = (form: 'CSV' | 'PNG') => (): void => {
-    void withCode(
+    void loadAndRun(
       'The code that saves charts',
       () => import('./downloads'),
       async ({ downloadCsv, downloadPng }) => {

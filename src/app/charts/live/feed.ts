@@ -1,10 +1,10 @@
 /** Keeps a row of charts up to date. It is requested only when something has changed on which it depends. */
-import type { RowAsk, RowData } from '../../../protocol/messages';
+import type { ChartRowRequest, ChartRowData } from '../../../protocol/messages';
 import { fixOnScreen } from '../../state/resilience/on-screen';
 import { controller } from '../../state/run/controller';
 import { useForecast } from '../../state/run/forecast';
 import { usePinnedRun } from '../../state/run/pinned-run';
-import { besideOf, useLab } from '../../state/run/store';
+import { comparisonRunOf, useLab } from '../../state/run/store';
 import { namedClips, titledClips } from '../bands';
 import { firstRunAsk, rowAsk, type RowSetting } from '../model/ask';
 import type { Chart } from '../model/chart';
@@ -40,7 +40,7 @@ function dependencies(): readonly unknown[] {
     clips,
     marks,
     step === null,
-    besideOf(state)?.run,
+    comparisonRunOf(state)?.run,
     usePinnedRun.getState().us,
     branch,
     us,
@@ -57,7 +57,7 @@ export class RowReader {
   isUnfinished = false;
   private readonly setting: RowSetting;
   private readonly script: Script | undefined;
-  private firstRun: RowData | null = null;
+  private firstRun: ChartRowData | null = null;
   private comparedUs = -1;
   private last: Row | null = null;
 
@@ -74,8 +74,8 @@ export class RowReader {
     const ask = rowAsk(setting, range, us, held !== null);
     this.isUnfinished = false;
     const [data, forecast, other] = await Promise.all([
-      controller.look('row', ask),
-      held && controller.look('forecast', { act: held.act, row: ask }),
+      controller.tryRequest('row', ask),
+      held && controller.tryRequest('forecast', { act: held.act, row: ask }),
       held ? undefined : this.otherRun(ask, us),
     ]);
     if (!data) return null;
@@ -104,27 +104,27 @@ export class RowReader {
     );
   }
 
-  private async otherRun(ask: RowAsk, us: number): Promise<RowInput['other']> {
+  private async otherRun(ask: ChartRowRequest, us: number): Promise<RowInput['other']> {
     const state = useLab.getState();
-    const beside = besideOf(state);
+    const beside = comparisonRunOf(state);
     if (beside) {
-      const data = await controller.look('row', ask, beside.run);
+      const data = await controller.tryRequest('row', ask, beside.run);
       this.isUnfinished = data !== null && data.atUs < us && data.atUs !== this.comparedUs;
       this.comparedUs = data?.atUs ?? -1;
       return data ? { name: beside.title, data, isFirstRun: false } : undefined;
     }
     // These runs are whole, so each is read once.
     const [step, unfixed] = [stepAt(this.setting.subject, us), fixOnScreen(state)?.ghost];
-    const whole = (fromUs: number, toUs: number): RowAsk => ({ ...ask, range: { fromUs, toUs } });
+    const whole = (fromUs: number, toUs: number): ChartRowRequest => ({ ...ask, range: { fromUs, toUs } });
     if (step?.firstRun) {
       const row = firstRunAsk(ask, step);
-      this.firstRun ??= await controller.look('ghost', { ...step.firstRun.ask, row });
+      this.firstRun ??= await controller.tryRequest('ghost', { ...step.firstRun.ask, row });
       return this.firstRun
         ? { name: step.firstRun.names.before, data: this.firstRun, isFirstRun: true }
         : undefined;
     }
     if (!unfixed || us > unfixed.toUs) return undefined;
-    this.firstRun ??= await controller.look('ghost', { ...unfixed, row: whole(0, unfixed.toUs) });
+    this.firstRun ??= await controller.tryRequest('ghost', { ...unfixed, row: whole(0, unfixed.toUs) });
     return this.firstRun ? { name: 'without the fix', data: this.firstRun, isFirstRun: false } : undefined;
   }
 }

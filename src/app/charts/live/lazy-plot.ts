@@ -1,4 +1,4 @@
 /** Recharts is large, so it is loaded after the page has shown the diagram and the numbers. */
-import { part } from '../../state/loading/part';
+import { lazyComponent } from '../../state/loading/lazy-component';
 
-export const Plot = part('The chart', async () => (await import('./plot')).Plot, { waiting: null });
+export const Plot = lazyComponent('The chart', async () => (await import('./plot')).Plot, { waiting: null });

@@ -1,6 +1,6 @@
 import { signalFiguresOf, type SignalFigure } from '../../../scenario/signal-figures';
 import { hasHitRatio, scopeOf, type SignalScope } from '../../../scenario/signals';
-import { lessonStepOn, lessonFor } from '../../state/lesson/store';
+import { currentLessonStep, lessonFor } from '../../state/lesson/store';
 import { useShownCards } from '../../state/open-views';
 import { NONE, useLab } from '../../state/run/store';
 import { hasRequests } from '../model/ask';
@@ -16,7 +16,7 @@ export function shownSignals(): SignalsView {
   const state = useLab.getState();
   const { lab, opened } = state;
   if (!lab || !opened) return { scope: {}, figures: NONE };
-  const { figure } = subjectOf(lab, lessonFor(state), lessonStepOn(state));
+  const { figure } = subjectOf(lab, lessonFor(state), currentLessonStep(state));
   const isCache = ({ id, glyph }: (typeof opened.nodes)[number]): boolean =>
     glyph === 'cache' && hasHitRatio(id, (metric) => opened.metrics.some(({ name }) => name === metric));
   return {

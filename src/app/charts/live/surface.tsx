@@ -1,6 +1,6 @@
 import { useRef, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
 import type { Lab } from '../../../scenario/types';
-import { usePointed } from '../../state/pointed';
+import { useHoveredLink } from '../../state/pointed';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import type { Chart } from '../model/chart';
@@ -31,7 +31,7 @@ export function Surface({ row, lab, chart, plot, range, describedBy, children }:
   const cursor = useChartView((view) => view.cursor);
   const selected = useChartView((view) => view.selected);
   // The requests that the words under the pointer are about.
-  const named = usePointed(({ at }) => (at && 'asked' in at ? at.asked : null));
+  const named = useHoveredLink(({ at }) => (at && 'asked' in at ? at.asked : null));
   const surface = useRef<HTMLDivElement>(null);
   const selectsFromUs = useRef<number | null>(null);
   const readout = cursor && readoutAt(row, lab, chart, cursor.us);

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
 import type { Lab } from '../../../scenario/types';
-import { lessonStepNumber, lessonStepOn, useLesson } from '../../state/lesson/store';
+import { lessonStepNumber, currentLessonStep, useLesson } from '../../state/lesson/store';
 import { useShownCards } from '../../state/open-views';
 import { useLab } from '../../state/run/store';
 import type { RowSetting } from '../model/ask';
@@ -13,7 +13,7 @@ export function useRowSetting(charts: RowSetting['charts']): RowSetting | null {
   const [lab, opened, staged] = [
     useLab((state) => state.lab),
     useLab((state) => state.opened),
-    useLab(lessonStepOn),
+    useLab(currentLessonStep),
   ];
   const lesson = useLesson((state) => (state.lab === lab ? state.lesson : null));
   const left = useLab((state) => Math.max(0, state.spec ? (lessonStepNumber() ?? 0) - 1 : 0));

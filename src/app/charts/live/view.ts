@@ -1,6 +1,6 @@
 /** What the user has done to the charts: their zoom, and the window that is pointed at. */
 import { create } from 'zustand';
-import type { Opened } from '../../../protocol/messages';
+import type { RunDescription } from '../../../protocol/messages';
 import { currentBranch } from '../../../run/history/log';
 import { NONE, useLab } from '../../state/run/store';
 import type { SpreadBand } from '../model/lab-chart';
@@ -38,7 +38,7 @@ useLab.subscribe((state, before) => {
 /** The ranges that contain nine of ten runs that differ only in their seed. */
 interface Spreads {
   /** The run and the inputs from which the ranges were computed. They do not apply to any other run. */
-  of: Opened | null;
+  of: RunDescription | null;
   inputs: unknown;
   /** The ranges by the interval that each point covers, because values over short intervals spread more. */
   steps: ReadonlyMap<number, Readonly<Record<string, readonly SpreadBand[]>>>;

@@ -1,5 +1,5 @@
 /** What the row of charts asks of a run. */
-import type { Opened, RowAsk } from '../../../protocol/messages';
+import type { RunDescription, ChartRowRequest } from '../../../protocol/messages';
 import { currentChartId, gridAt, PLAIN_GRID, scopeOf } from '../../../scenario/signals';
 import type { ChartSpec, Lab } from '../../../scenario/types';
 import type { Range } from '../time-axis';
@@ -8,7 +8,7 @@ import type { ChartedStep, Subject } from './subject';
 /** What the charts depend on besides the data of the run. */
 export interface RowSetting {
   lab: Lab;
-  opened: Pick<Opened, 'nodes' | 'metrics' | 'params'>;
+  opened: Pick<RunDescription, 'nodes' | 'metrics' | 'params'>;
   subject: Subject;
   /** The nodes and groups on screen, where those are not all. */
   shown: readonly string[] | null;
@@ -21,7 +21,7 @@ export interface RowSetting {
 /** A system without requests shows so many charts of its own in the row. */
 const OWN_IN_ROW = 3;
 
-export function hasRequests({ nodes }: Pick<Opened, 'nodes'>): boolean {
+export function hasRequests({ nodes }: Pick<RunDescription, 'nodes'>): boolean {
   return nodes.some(({ isSource }) => isSource);
 }
 
@@ -71,7 +71,12 @@ export function labSpecs(setting: RowSetting): ChartSpec[] {
   return lab.charts.filter(({ id }) => id === currentChartId(charts.id, lab.charts));
 }
 
-export function rowAsk(setting: RowSetting, range: Range, playheadUs: number, isForecast = false): RowAsk {
+export function rowAsk(
+  setting: RowSetting,
+  range: Range,
+  playheadUs: number,
+  isForecast = false,
+): ChartRowRequest {
   const { lab, subject, shown, charts } = setting;
   const { figure, step } = subject;
   return {
@@ -89,6 +94,6 @@ export function rowAsk(setting: RowSetting, range: Range, playheadUs: number, is
 }
 
 /** Of the run with which a step is compared, the row needs only the signals of the whole step. */
-export function firstRunAsk(ask: RowAsk, { staged: { now, endUs } }: ChartedStep): RowAsk {
+export function firstRunAsk(ask: ChartRowRequest, { staged: { now, endUs } }: ChartedStep): ChartRowRequest {
   return { ...ask, range: { fromUs: now.atUs, toUs: endUs }, lesson: null, specs: [], node: undefined };
 }

@@ -1,9 +1,9 @@
 /** The first chart of the row: the figure that the lab is about, ending in the narration's number. */
-import type { LessonData, StagedLessonStep, Track } from '../../../protocol/messages';
+import type { LessonChartData, StagedLessonStep, LessonRunSeries } from '../../../protocol/messages';
 import type { Counted } from '../../../scenario/lesson';
 import type { Ink } from '../../../ui/colours';
 import { afterNumber, formatNumber } from '../../../ui/format';
-import { written } from '../../state/lesson/line';
+import { formatLessonNumber } from '../../state/lesson/narration';
 import { formatTime } from '../time-axis';
 import type { Chart, Frame, Point, Reading, Series } from './chart';
 import { dots, highest, pairsOf, topOf, valueAt } from './shapes';
@@ -11,11 +11,11 @@ import { stepAt, type ChartedStep, type Subject } from './subject';
 
 export interface LessonInput {
   subject: Subject;
-  data: LessonData;
+  data: LessonChartData;
   frame: Frame;
   atUs: number;
   /** The run that this one is compared with outside a step. */
-  other?: { name: string; data: LessonData };
+  other?: { name: string; data: LessonChartData };
   leastTop: number;
 }
 
@@ -32,7 +32,7 @@ const LEAST_TOP = 4;
 /** During a step the chart draws the very numbers from which the narration is written. */
 function trackPoints(
   { now, everyUs }: StagedLessonStep,
-  track: Track,
+  track: LessonRunSeries,
   untilUs: number,
   isRecovery: boolean,
 ): Point[] {
@@ -49,7 +49,7 @@ function coursesInStep({ data, atUs }: LessonInput, step: ChartedStep, figure: C
   const recovery = atUs >= staged.toldUs ? step.recovery : undefined;
   const isCount = figure.stat === 'count';
   const earlier = isCount ? [] : pairsOf(data.points).filter(({ us }) => us < staged.now.atUs);
-  const course = (track: Track, words: string, before: Point[]): Course => {
+  const course = (track: LessonRunSeries, words: string, before: Point[]): Course => {
     const points = [...before, ...trackPoints(staged, track, atUs, recovery !== undefined)];
     return { points, value: points.at(-1)?.value ?? (isCount ? 0 : NaN), words };
   };
@@ -77,7 +77,7 @@ function coursesInFreePlay({ data, other, atUs, frame }: LessonInput, figure: Co
       ];
 }
 
-function subtitleOf({ stat }: Counted, { member, sinceUs }: LessonData, { forecast }: Frame): string {
+function subtitleOf({ stat }: Counted, { member, sinceUs }: LessonChartData, { forecast }: Frame): string {
   const when = forecast === undefined ? 'now' : 'forecast';
   if (stat === 'last') return member ? `${when}, at the fullest server` : when;
   return `${stat === 'count' ? 'total ' : ''}since ${formatTime(sinceUs)}`;
@@ -99,7 +99,7 @@ function inksOf(
 }
 
 function readingOf({ value, words }: Course, ink: Ink): Reading {
-  const number = value < 1e6 || Number.isNaN(value) ? written(value) : formatNumber(value);
+  const number = value < 1e6 || Number.isNaN(value) ? formatLessonNumber(value) : formatNumber(value);
   return { number, words: afterNumber(number, words), ink, value };
 }
 
@@ -152,7 +152,7 @@ export function lessonChart(input: LessonInput): Chart {
     readings: readings.sort((a, b) => (b.value ?? 0) - (a.value ?? 0) || 0),
     series,
     top,
-    topLabel: written(top),
+    topLabel: formatLessonNumber(top),
     table: {
       unit: '',
       columns: [own, ...(other ? [other] : [])].map(({ words, points }) => ({

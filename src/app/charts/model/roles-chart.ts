@@ -1,5 +1,5 @@
 /** The lesson chart of a protocol with a leader: the role of each server, and the time without a leader. */
-import type { Mark, Opened } from '../../../protocol/messages';
+import type { Mark, RunDescription } from '../../../protocol/messages';
 import type { Ink } from '../../../ui/colours';
 import { epochInk } from '../../../ui/epochs';
 import { epochOf, familyOf, lookOf } from '../roles/roles';
@@ -8,7 +8,7 @@ import { formatTime, type Range } from '../time-axis';
 import type { Chart, Frame, Point, Series } from './chart';
 
 export interface RolesInput {
-  nodes: Opened['nodes'];
+  nodes: RunDescription['nodes'];
   marks: readonly Mark[];
   frame: Frame;
   sinceUs: number;

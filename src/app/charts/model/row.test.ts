@@ -5,18 +5,18 @@ import { loadLesson } from '../../../labs/lessons';
 import { freePlays, labsForLaws } from '../../../labs/testing/free-play';
 import { loadLab } from '../../../labs/index';
 import { sessionOf } from '../../../labs/testing/runs';
-import { runsOf, stageLessonStep } from '../../../run/lesson/stage';
+import { createStepRunner, stageLessonStep } from '../../../run/lesson/stage';
 import { clipsOf } from '../../../run/history/log';
-import { rowData } from '../../../run/metrics/row';
-import { sourcesOf } from '../../../run/metrics/scope';
-import { narrate, Without } from '../../../run/narration/index';
+import { chartRowData } from '../../../run/metrics/row';
+import { signalSourcesOf } from '../../../run/metrics/scope';
+import { narrate, CounterfactualRun } from '../../../run/narration/index';
 import { textOf } from '../../../run/narration/parts';
 import { Session } from '../../../run/session';
 import type { SignalScope } from '../../../scenario/signals';
 import type { Lab } from '../../../scenario/types';
 import { formatLatency, formatRate, formatRatio } from '../../../scenario/signal-format';
-import { openedOf } from '../../../worker/opened';
-import { lessonStepSentence } from '../../state/lesson/line';
+import { describeRun } from '../../../worker/opened';
+import { lessonStepSentence } from '../../state/lesson/narration';
 import { pixelOf } from '../time-axis';
 import { rowAsk } from './ask';
 import { Labels } from './labels';
@@ -33,12 +33,12 @@ const labs = await Promise.all(
 function rowAt(session: Session, lab: Lab, subject: Subject, firstRun?: Session) {
   const { model, playheadUs, branch, marks, sim } = session;
   const node = model.nodes.find(({ kind }) => !kind.isSource)?.id;
-  const setting = { lab, opened: openedOf(model, []), subject, shown: null, charts: 'all', node } as const;
+  const setting = { lab, opened: describeRun(model, []), subject, shown: null, charts: 'all', node } as const;
   const range = rangeAt(subject, playheadUs);
   const ask = rowAsk(setting, range, playheadUs);
-  const data = rowData(session, ask);
+  const data = chartRowData(session, ask);
   const absent = new Set(sim.world.nodes.filter(({ present }) => !present).map(({ id }) => id));
-  const other = firstRun && { name: 'first run', data: rowData(firstRun, ask), isFirstRun: true };
+  const other = firstRun && { name: 'first run', data: chartRowData(firstRun, ask), isFirstRun: true };
   return {
     data,
     scope: ask.scope,
@@ -125,9 +125,9 @@ let quotes = 0;
 
 /** A signal in the narration is the number of its chart, unless the sentence names other clients. */
 function expectQuotedFromCharts({ first, more, signals }: Row, session: Session, scope: SignalScope): void {
-  const text = textOf(narrate(session, new Without(Infinity), { scope, step: null })?.parts ?? []);
+  const text = textOf(narrate(session, new CounterfactualRun(Infinity), { scope, step: null })?.parts ?? []);
   const readings = (id: string) => [...first, ...more].find((chart) => chart.id === id)?.readings ?? [];
-  const { nodes, names } = sourcesOf(session.model, scope);
+  const { nodes, names } = signalSourcesOf(session.model, scope);
   const ids = nodes.map((index) => session.model.nodes[index].id).join('(?:, | and )');
   const whose = (word: string) => (names.length > 0 ? ` ${word} ${ids}` : '');
   const charted: [pattern: string, number: string | undefined][] = [
@@ -174,7 +174,7 @@ describe.each(labs)('the charts of $id', ({ lab, lesson: ownLesson }) => {
     const shown = sessionOf(lab);
     const staged = stageLessonStep(shown, ask, () => undefined);
     const subject = subjectOf(lab, ownLesson, staged);
-    const runs = runsOf(shown, ask, () => undefined);
+    const runs = createStepRunner(shown, ask, () => undefined);
     const { spec, log } = runs('now').session;
     const session = new Session(shown.catalogue, { ...spec, log }, { clockMs: () => 0 });
     for (const us of [(staged.now.atUs + staged.toldUs) / 2 + 1234, staged.toldUs]) {
@@ -214,7 +214,8 @@ describe('the narration and the lesson chart after one fault', () => {
     session.advance(10_500_000);
     const { row, scope } = rowAt(session, lab, subjectOf(lab, lesson, null));
     expectQuotedFromCharts(row, session, scope);
-    const { parts } = narrate(session, new Without(Infinity), { scope, step: null }) ?? expect.fail(fault);
+    const { parts } =
+      narrate(session, new CounterfactualRun(Infinity), { scope, step: null }) ?? expect.fail(fault);
     return { row, lesson: row.first[0], text: textOf(parts) };
   }
 

@@ -1,5 +1,5 @@
 /** Builds the row of charts for one point in time. Pure: the page, exported videos and story pages all use it. */
-import type { Clip, Mark, RowData, SignalData } from '../../../protocol/messages';
+import type { Clip, Mark, ChartRowData, SignalData } from '../../../protocol/messages';
 import { currentChartId } from '../../../scenario/signals';
 import { bandsFor } from '../bands';
 import { isMoment } from '../slider/range';
@@ -16,14 +16,14 @@ import { stepAt } from './subject';
 
 export interface RowInput extends RowSetting {
   range: Range;
-  data: RowData;
+  data: ChartRowData;
   clips: readonly Clip[];
   marks: readonly Mark[];
   /** Nodes that are not part of the system now. */
   absent: ReadonlySet<string>;
   /** The first run of a step, or a run that the user compares. */
-  other?: { name: string; data: RowData; isFirstRun: boolean };
-  forecast?: { words: string; data: RowData };
+  other?: { name: string; data: ChartRowData; isFirstRun: boolean };
+  forecast?: { words: string; data: ChartRowData };
   /** The charts of a moment before in the same step, whose scales do not shrink. */
   earlier?: readonly Chart[];
 }
@@ -66,7 +66,7 @@ function faultsOf({ clips, subject, data }: RowInput): Fault[] {
 function signalInput(
   input: RowInput,
   frame: Frame,
-  pick: (data: RowData) => SignalData | null,
+  pick: (data: ChartRowData) => SignalData | null,
   prefix = '',
 ): SignalInput | null {
   const { data, forecast, other, subject, earlier } = input;

@@ -1,5 +1,5 @@
 /** What the lesson chart is about, and the run with which a step compares it. */
-import type { LessonStepAsk, StagedLessonStep } from '../../../protocol/messages';
+import type { LessonStepRequest, StagedLessonStep } from '../../../protocol/messages';
 import {
   lessonStepsOf,
   countedOf,
@@ -10,7 +10,7 @@ import {
 } from '../../../scenario/lesson';
 import type { StepGrid } from '../../../scenario/signals';
 import type { Lab } from '../../../scenario/types';
-import { namesOf, troubleOf } from '../../state/lesson/line';
+import { runLabelsOf, faultLabelOfStep } from '../../state/lesson/narration';
 
 export interface Subject {
   /** The lab's own figure; null for failed requests. */
@@ -31,7 +31,7 @@ export interface ChartedStep {
   /** The words for the figure that the outcome compares in place of the totals. */
   recovery?: string;
   firstRun: {
-    ask: LessonStepAsk;
+    ask: LessonStepRequest;
     /** Null where the chart does not draw what the step compares. */
     figure: Counted | null;
     /** The names of both runs. */
@@ -56,13 +56,13 @@ export function subjectOf(
   const firstRun = {
     ask: { lesson, index: staged.index, press: staged.press },
     figure: countedOf(lesson, lessonStep.id, lessonStep.before.figure),
-    names: namesOf(lesson, lessonStep),
+    names: runLabelsOf(lesson, lessonStep),
   };
   const isFix = fix !== null && lessonStep.id === 'cure';
   const step: ChartedStep = {
     staged,
     grid: stepGridOf(lab, lesson, staged.now.atUs, staged.endUs),
-    fault: troubleOf(lesson, staged),
+    fault: faultLabelOfStep(lesson, staged),
     tone: isFix ? 'fixed' : isCost(lesson, lessonStep.id) ? 'cost' : 'damage',
     recovery: isFix ? fix.recovery : undefined,
     firstRun: lessonStep.id === 'break' || showsRoles ? null : firstRun,

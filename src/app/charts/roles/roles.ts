@@ -1,5 +1,5 @@
 /** The styles of a cluster's states on its lanes, and their explanations. Pure. */
-import type { ClusterWords } from '../../../protocol/messages';
+import type { ClusterLabels } from '../../../protocol/messages';
 import type { Lane, Span } from './spans';
 
 /** The styles that the style sheet defines. */
@@ -78,9 +78,9 @@ const ELECTION: Family = {
 const FAMILIES = [LEASE, FAILOVER, ELECTION];
 
 /** All lanes of a kind have the same family, so that the key names it once. */
-const declared = new WeakMap<ClusterWords, Family>();
+const declared = new WeakMap<ClusterLabels, Family>();
 
-function declaredFamily(words: ClusterWords): Family {
+function declaredFamily(words: ClusterLabels): Family {
   const roles = Object.entries(words.roles);
   const family = declared.get(words) ?? {
     looks: new Map(roles.map(([mode, { look }]) => [mode, look])),

@@ -1,7 +1,7 @@
 /**
  * Derives the states of nodes over time (such as leader or follower) from the marks, the run's notable events. Pure.
  */
-import type { ClusterWords, Mark } from '../../../protocol/messages';
+import type { ClusterLabels, Mark } from '../../../protocol/messages';
 
 /** A time range in which a machine keeps its state and its term. */
 export interface Span {
@@ -26,7 +26,7 @@ export interface Lane {
   machine: string;
   spans: readonly Span[];
   /** The words of the node's kind, if it has its own. */
-  words?: ClusterWords;
+  words?: ClusterLabels;
 }
 
 /** The states of a node at the start of the run and now. Its changes come from the marks. */

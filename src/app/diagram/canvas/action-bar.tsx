@@ -4,7 +4,7 @@ import { classes } from '../../../ui/classes';
 import { BAR } from '../layout/bars';
 import type { Card, Picture } from '../layout/types';
 import { useLab } from '../../state/run/store';
-import { THUMB } from '../../state/sheet';
+import { TOUCH_SCREEN } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
 import { ActionButtons } from './action-buttons';
 import styles from './action-bar.module.css';
@@ -25,7 +25,7 @@ export function ActionBar({ picture, cables }: { picture: Picture; cables: reado
     (state) => showsState(state) && (state.step !== null || picture.width < LEAST_WIDTH),
   );
   const isNarrow = picture.width < BAR.widths[0];
-  const place = useMedia(THUMB) || isTight || isNarrow ? null : placeFor(selection, picture, cables);
+  const place = useMedia(TOUCH_SCREEN) || isTight || isNarrow ? null : placeFor(selection, picture, cables);
   const isAtThing = place !== null;
   useEffect(() => {
     useBarPlace.setState({ isAtThing });

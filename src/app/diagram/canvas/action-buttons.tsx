@@ -14,9 +14,9 @@ import {
 import { useState, type MouseEvent } from 'react';
 import { Tip } from '../../../ui/tip';
 import { classes } from '../../../ui/classes';
-import { act } from '../../state/actions/action';
+import { inputHandler } from '../../state/actions/action';
 import { CRASH_HELP, KILL_HELP } from '../../state/down-words';
-import { part } from '../../state/loading/part';
+import { lazyComponent } from '../../state/loading/lazy-component';
 import { useLab, type Selection } from '../../state/run/store';
 import { askWhy } from '../../state/why/ask-why';
 import styles from './action-bar.module.css';
@@ -25,7 +25,7 @@ import { showsState } from './shows-state';
 
 type Thing = Exclude<Selection, { kind: 'message' }>;
 
-const MainValues = part('The state', async () => (await import('./main-values')).MainValues, {
+const MainValues = lazyComponent('The state', async () => (await import('./main-values')).MainValues, {
   waiting: null,
 });
 
@@ -65,7 +65,7 @@ function NodeButtons({ id }: { id: string }) {
       title: `×${factor}`,
       Icon: Hourglass,
       run: () => {
-        act('slow', id, factor)();
+        inputHandler('slow', id, factor)();
         setSlow(false);
       },
     });
@@ -86,12 +86,19 @@ function NodeButtons({ id }: { id: string }) {
           title: 'Restart',
           Icon: Power,
           help: 'It starts again from what is on its disk.',
-          run: act('restart', id),
+          run: inputHandler('restart', id),
         }
-      : { title: 'Crash', Icon: Zap, help: CRASH_HELP, run: act('crash', id) },
-    { title: 'Kill', of: 'process', Icon: OctagonX, help: KILL_HELP, refusal: down, run: act('kill', id) },
+      : { title: 'Crash', Icon: Zap, help: CRASH_HELP, run: inputHandler('crash', id) },
+    {
+      title: 'Kill',
+      of: 'process',
+      Icon: OctagonX,
+      help: KILL_HELP,
+      refusal: down,
+      run: inputHandler('kill', id),
+    },
     summary.slow > 1
-      ? { title: 'Full speed', Icon: Hourglass, refusal: down, run: act('heal', id) }
+      ? { title: 'Full speed', Icon: Hourglass, refusal: down, run: inputHandler('heal', id) }
       : {
           title: 'Slow',
           Icon: Hourglass,
@@ -101,8 +108,8 @@ function NodeButtons({ id }: { id: string }) {
           },
         },
     summary.isolated
-      ? { title: 'Reconnect', Icon: Link2, run: act('heal', id) }
-      : { title: 'Cut off', Icon: Unplug, run: act('isolate', id) },
+      ? { title: 'Reconnect', Icon: Link2, run: inputHandler('heal', id) }
+      : { title: 'Cut off', Icon: Unplug, run: inputHandler('isolate', id) },
     { title: 'Why?', Icon: CircleQuestionMark, run: () => void askWhy({ about: 'node', node: id }) },
   ];
   return <Bar about={id} choices={choices} onMore={menuOf({ kind: 'node', id })} />;
@@ -121,7 +128,7 @@ function LinkButtons({ from, to }: { from: string; to: string }) {
     title,
     Icon: action === 'loss' ? MailX : Hourglass,
     run: () => {
-      act(action, target, value)();
+      inputHandler(action, target, value)();
       back();
     },
   });
@@ -137,7 +144,7 @@ function LinkButtons({ from, to }: { from: string; to: string }) {
     <Bar
       about={`${from} ${both ? '↔' : '→'} ${to}`}
       choices={[
-        { title: 'Cut', Icon: Unplug, run: act('cut', target) },
+        { title: 'Cut', Icon: Unplug, run: inputHandler('cut', target) },
         {
           title: 'Slow',
           Icon: Hourglass,
@@ -152,7 +159,7 @@ function LinkButtons({ from, to }: { from: string; to: string }) {
             setOpen('lose');
           },
         },
-        { title: 'Restore', Icon: Link2, run: act('restore', target) },
+        { title: 'Restore', Icon: Link2, run: inputHandler('restore', target) },
       ]}
       onMore={menuOf({ kind: 'link', from, to })}
     />

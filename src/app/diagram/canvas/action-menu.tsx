@@ -40,7 +40,7 @@ function useGroups(about: Selection | null): ActionGroup[] {
   useEffect(() => {
     if (node === null) return;
     let ended = false;
-    void controller.look('inspect', { node }).then((found) => {
+    void controller.tryRequest('inspect', { node }).then((found) => {
       if (!ended) setDetails(found);
     });
     return () => {

@@ -4,27 +4,27 @@
  */
 import { useEffect } from 'react';
 import { create } from 'zustand';
-import { usePointed } from '../../state/pointed';
+import { useHoveredLink } from '../../state/pointed';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
-import { litBy, type Lit } from '../../state/why/lit';
+import { highlightsOf, type ChainHighlights } from '../../state/why/highlights';
 
-export const useBlamed = create<{ blamed: Lit | null }>(() => ({ blamed: null }));
+export const useBlamed = create<{ blamed: ChainHighlights | null }>(() => ({ blamed: null }));
 
 /** Keeps the lit set in step with the pointer. */
 export function useBlaming(isWanted: boolean): void {
   const broken = useLab(({ invariants }) =>
     invariants.flatMap(({ brokenAtUs, brokenAtEvent }) => (brokenAtUs >= 0 ? [brokenAtEvent] : [])).join(' '),
   );
-  const event = usePointed(({ at }) =>
+  const event = useHoveredLink(({ at }) =>
     at && 'event' in at && broken.split(' ').includes(String(at.event)) ? at.event : undefined,
   );
   useEffect(() => {
     if (!isWanted || event === undefined) return;
     let isTold = true;
-    void controller.ask('why', { about: 'event', event }).then((chain) => {
+    void controller.request('why', { about: 'event', event }).then((chain) => {
       if (isTold && chain)
-        useBlamed.setState({ blamed: litBy(chain, useLab.getState().opened?.links ?? []) });
+        useBlamed.setState({ blamed: highlightsOf(chain, useLab.getState().opened?.links ?? []) });
     });
     return () => {
       isTold = false;

@@ -26,9 +26,9 @@ import type { Opening } from '../../../scenario/types';
 import { CanOpen, toggleCard } from '../detail/open-cards';
 import { OpenedWires } from '../detail/opened-wires';
 import { useWish } from '../detail/use-wish';
-import { openClips } from '../../state/run/open-clips';
+import { activeClips } from '../../state/run/active-faults';
 import { select, useLab } from '../../state/run/store';
-import { ROOMY, WIDE } from '../../state/sheet';
+import { LARGE_SCREEN, WIDE_SCREEN } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
 import styles from './canvas.module.css';
 import { useFitRequests } from './fit';
@@ -105,8 +105,8 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
   const paused = useLab((state) => state.life === 'paused' || state.life === 'seeking');
   const flow = useReactFlow();
   // In a small window, fingers and the wheel scroll the page.
-  const wide = useMedia(WIDE);
-  const isRoomy = useMedia(ROOMY);
+  const wide = useMedia(WIDE_SCREEN);
+  const isRoomy = useMedia(LARGE_SCREEN);
   const whole = useRef<HTMLElement>(null);
   useWholePicture(room, size, useSize(whole));
   useBlaming(own);
@@ -264,7 +264,7 @@ function selectLink(changes: EdgeChange<LinkEdge>[]): void {
 function useGraph(picture: Picture, dragged: ({ id: string } & Point) | null) {
   const opened = useLab((state) => state.opened);
   const selection = useLab((state) => state.selection);
-  const faults = useLab(useShallow(openClips));
+  const faults = useLab(useShallow(activeClips));
   const scene = useMemo<Scene>(() => sceneOf(opened?.links ?? [], picture), [opened, picture]);
   const nodes = useMemo(() => {
     const known = new Map(opened?.nodes.map((node) => [node.id, node]));

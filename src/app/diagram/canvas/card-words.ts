@@ -5,7 +5,7 @@ import { afterNumber, formatGlance, formatNumber } from '../../../ui/format';
 import { widthOf } from '../../../ui/text-width';
 import { nameWidth } from '../layout/sizes';
 import type { Card } from '../layout/types';
-import { downWord } from '../../state/down-words';
+import { downLabel } from '../../state/down-words';
 import { inFlightWhileStuck, windowWords } from './client-words';
 
 export type CardRoom = Pick<Card, 'id' | 'level' | 'width'>;
@@ -42,7 +42,7 @@ export function manyOverdue({ signals }: SummaryView): number {
 
 /** A fault in words, else the state of the node, else how busy it is. */
 export function stateOf(summary: SummaryView, fault: string): [text: string, tone: Tone] {
-  if (summary.life === 'down') return [summary.died === '' ? downWord(summary) : summary.died, 'muted'];
+  if (summary.life === 'down') return [summary.died === '' ? downLabel(summary) : summary.died, 'muted'];
   if (summary.paused) return ['paused', 'chosen'];
   if (summary.isolated) return ['cut off', 'chosen'];
   if (summary.slow > 1) return [`slow ×${formatNumber(summary.slow)}`, 'chosen'];

@@ -1,9 +1,9 @@
 /** Draws links, messages and flashes of a frame. The canvas shows only what was simulated. */
-import { LOOK, MESSAGE_STRIDE, type Traffic } from '../../../protocol/messages';
+import { MESSAGE_STYLE, MESSAGE_STRIDE, type Traffic } from '../../../protocol/messages';
 import type { Pen } from '../../../ui/pen';
 import { formatNumber } from '../../../ui/format';
 import { curvePoint, headingOnTrack, placeOnTrack, type Curve, type Point } from './geometry';
-import { flightKey, type Lit } from '../../state/why/lit';
+import { flightKey, type ChainHighlights } from '../../state/why/highlights';
 import type { Palette } from '../../../ui/colours';
 import { drawLabels, type Label } from './link-labels';
 import { isControlOnly, labelOf, sufferingOf, type Suffering } from './link-state';
@@ -21,7 +21,7 @@ export interface View {
   down: ReadonlySet<string>;
   zoom: number;
   /** The elements that a chain of causes highlights, or null. */
-  lit: Lit | null;
+  lit: ChainHighlights | null;
   /** Links that arrows stand for. They are faint while the run moves, and else drawn only for a fault or a cause. */
   replaced?: ReadonlyMap<number, boolean>;
   /** A step has paused to tell its outcome. Beside opened cards, the other messages would only distract. */
@@ -165,7 +165,7 @@ export function shareOfWay(frame: Traffic, row: number): number {
   return span > 0 ? (frame.position.us - sentUs) / span : 1;
 }
 
-const LOOKS = Object.keys(LOOK).length;
+const LOOKS = Object.keys(MESSAGE_STYLE).length;
 /** The least distance of two marks, and the length of a link that has no room for arrowheads. */
 const APART = 10;
 const SHORT_TRACK = 110;
@@ -198,7 +198,13 @@ export function drawMessages(context: Pen, scene: Scene, frame: Traffic, view: V
     if (count > 1 || (isClear && places.every((other) => Math.abs(other - place) >= APART))) {
       taken.set(kind, [...places, place]);
       drawMark(context, at, look, count, view.palette, isSmall);
-      if (view.paused && !isSmall && count === 1 && look !== LOOK.control && track.length > SHORT_TRACK)
+      if (
+        view.paused &&
+        !isSmall &&
+        count === 1 &&
+        look !== MESSAGE_STYLE.control &&
+        track.length > SHORT_TRACK
+      )
         arrowhead(context, at, headingOnTrack(track, share), view.palette);
     }
     const { chosen } = view;
@@ -220,15 +226,15 @@ function drawMark(
 ): void {
   const radius = count > 1 ? 6 + Math.min(8, Math.log2(count) * 1.4) : isSmall ? 4 : 4.6;
   context.lineWidth = isSmall ? 1.5 : 2;
-  if (look === LOOK.control) {
+  if (look === MESSAGE_STYLE.control) {
     disc(context, at, 2.2, palette.ink3, null);
     return;
   }
-  if (look === LOOK.failure || look === LOOK.refusal) {
-    const colour = look === LOOK.failure ? palette.bad : palette.warn;
+  if (look === MESSAGE_STYLE.failure || look === MESSAGE_STYLE.refusal) {
+    const colour = look === MESSAGE_STYLE.failure ? palette.bad : palette.warn;
     diamond(context, at, radius + 1, colour, palette.ground);
-    if (look === LOOK.refusal) bar(context, at, colour);
-  } else if (look === LOOK.reply) disc(context, at, radius, palette.ground, palette.acc);
+    if (look === MESSAGE_STYLE.refusal) bar(context, at, colour);
+  } else if (look === MESSAGE_STYLE.reply) disc(context, at, radius, palette.ground, palette.acc);
   else disc(context, at, radius, palette.acc, null);
   if (count > 1) {
     context.font = `650 12px ${palette.sans}`;

@@ -1,12 +1,16 @@
-import { part } from '../../state/loading/part';
+import { lazyComponent } from '../../state/loading/lazy-component';
 import type { Picture } from '../layout/types';
 import { useLab } from '../../state/run/store';
 import type { Box } from './geometry';
 import { PartitionVeils } from './partition';
 
-const SketchLayer = part('The picture of faults', async () => (await import('../sketch/layer')).SketchLayer, {
-  waiting: null,
-});
+const SketchLayer = lazyComponent(
+  'The picture of faults',
+  async () => (await import('../sketch/layer')).SketchLayer,
+  {
+    waiting: null,
+  },
+);
 
 /** The partitions of a lab, or the partitions and the failure of own code. */
 export function Faults({

@@ -1,5 +1,5 @@
 import { afterAll, beforeEach, describe, expect, it } from 'vitest';
-import { LINK_FRAME_STRIDE, type Detail } from '../../../protocol/messages';
+import { LINK_FRAME_STRIDE, type MessageDetailLevel } from '../../../protocol/messages';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import type { Box } from './geometry';
@@ -19,7 +19,10 @@ const boxes = new Map<string, Box>(
 const [a, b] = [...boxes.values()] as [Box, Box];
 const scene = makeScene(links, [[linkCurve(a, b)], [linkCurve(b, a)]]);
 
-function show(messages: number[][], change: { us?: number; detail?: Detail; links?: number } = {}): void {
+function show(
+  messages: number[][],
+  change: { us?: number; detail?: MessageDetailLevel; links?: number } = {},
+): void {
   run.frames.latest = {
     position: { branch: 'b0', us: change.us ?? 50, events: 0 },
     detail: change.detail ?? 'single',

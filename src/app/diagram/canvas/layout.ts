@@ -1,12 +1,12 @@
 /** The places that the user has given to nodes of a lab. */
 import { create } from 'zustand';
 import { OWN_LAB } from '../../../scenario/types';
-import { fieldsOf, recall, remember, type Form } from '../../state/storage/storage';
+import { fieldsOf, loadFields, saveFields, type StorageFormat } from '../../state/storage/storage';
 import type { Point } from './geometry';
 
 const NAME = 'faultline.layout.';
 /** The first pages wrote the same fields without a version. */
-const FORM: Form = { subject: 'layout', version: 1, migrations: { 0: (old) => old } };
+const FORM: StorageFormat = { subject: 'layout', version: 1, migrations: { 0: (old) => old } };
 
 type Places = Readonly<Record<string, Point>>;
 
@@ -16,7 +16,7 @@ export const useOwnPlaces = create<Places>(() => ({}));
 /** The positions that the user has chosen for nodes of a lab. Invalid stored data give none. */
 export function storedPlaces(labId: string): Places {
   if (labId === OWN_LAB) return useOwnPlaces.getState();
-  const entries = Object.entries(recall(NAME + labId, FORM)).filter((entry): entry is [string, Point] => {
+  const entries = Object.entries(loadFields(NAME + labId, FORM)).filter((entry): entry is [string, Point] => {
     const { x, y } = fieldsOf(entry[1]);
     return Number.isFinite(x) && Number.isFinite(y);
   });
@@ -26,5 +26,5 @@ export function storedPlaces(labId: string): Places {
 /** Stores the positions of moved nodes. Positions that another tab has changed meanwhile are kept. */
 export function storePlaces(labId: string, moved: Places): void {
   if (labId === OWN_LAB) useOwnPlaces.setState(moved);
-  else remember(NAME + labId, FORM, { ...storedPlaces(labId), ...moved });
+  else saveFields(NAME + labId, FORM, { ...storedPlaces(labId), ...moved });
 }

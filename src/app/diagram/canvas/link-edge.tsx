@@ -1,7 +1,7 @@
 import { BaseEdge, type Edge, type EdgeProps } from '@xyflow/react';
 import { memo } from 'react';
 import { classes } from '../../../ui/classes';
-import { lookOf, useGuide } from '../../state/guide';
+import { guideFocusOf, useGuide } from '../../state/guide';
 import { isLinkBetween, useAimed } from './aimed';
 import { useBlamed } from './blamed';
 import styles from './canvas.module.css';
@@ -15,7 +15,9 @@ export const LinkEdgeView = memo(function LinkEdgeView({ id, data, selected }: E
   const [source = '', target = ''] = id.split(' ');
   const isAimed = useAimed((aimed) => isLinkBetween(aimed.target ?? '', source, target));
   const isBlamed = useBlamed(({ blamed }) => data?.links.some((link) => blamed?.links.has(link)) === true);
-  const isShown = useGuide((state) => isLinkBetween(lookOf(state)?.link?.join('->') ?? '', source, target));
+  const isShown = useGuide((state) =>
+    isLinkBetween(guideFocusOf(state)?.link?.join('->') ?? '', source, target),
+  );
   if (!data) return null;
   return (
     <BaseEdge

@@ -3,7 +3,7 @@ import { useEffect, useRef } from 'react';
 import { type Flash, type Frame } from '../../../protocol/messages';
 import type { Pen } from '../../../ui/pen';
 import type { Picture } from '../layout/types';
-import { lessonStepOn } from '../../state/lesson/store';
+import { currentLessonStep } from '../../state/lesson/store';
 import { useLab } from '../../state/run/store';
 import { useWhy } from '../../state/why/store';
 import { drawFlash, nameTimeouts, drawLinks, drawMessages, type FlashView, type View } from './draw';
@@ -103,7 +103,7 @@ class Painter {
       down: this.down,
       zoom: this.viewport.zoom,
       lit: useWhy.getState().lit,
-      isTold: life !== 'running' && lessonStepOn(state)?.toldUs === this.frame?.position.us,
+      isTold: life !== 'running' && currentLessonStep(state)?.toldUs === this.frame?.position.us,
       replaced: useReplaced.getState().links,
     };
   }

@@ -7,14 +7,14 @@ import { classes } from '../../../ui/classes';
 import { GlyphMark } from '../../../ui/glyph';
 import { Slots } from '../../../ui/meter';
 import { Tip } from '../../../ui/tip';
-import { useLessonStepAbout, useLessonStepTrouble } from '../../state/lesson/about';
+import { useLessonStepNodes, useLessonStepFault } from '../../state/lesson/about';
 import { afterNumber } from '../../../ui/format';
 import { CanOpen, toggleCard } from '../detail/open-cards';
 import { OpenedDetail } from '../detail/parts';
 import { useIsPointed } from '../../state/pointed';
-import { part } from '../../state/loading/part';
+import { lazyComponent } from '../../state/loading/lazy-component';
 import type { Level, Picture } from '../layout/types';
-import { faultOn } from '../../state/run/open-clips';
+import { faultLabelOf } from '../../state/run/active-faults';
 import { NONE, useLab } from '../../state/run/store';
 import { useWhy } from '../../state/why/store';
 import { useAimed } from './aimed';
@@ -35,9 +35,13 @@ import styles from './node-card.module.css';
 import { useCardSummary, useSide } from './side';
 import { placeTag } from './tag-place';
 
-const NodeDetail = part('The inside of the node', async () => (await import('./node-detail')).NodeDetail, {
-  waiting: null,
-});
+const NodeDetail = lazyComponent(
+  'The inside of the node',
+  async () => (await import('./node-detail')).NodeDetail,
+  {
+    waiting: null,
+  },
+);
 
 export type CardNode = Node<
   {
@@ -78,10 +82,10 @@ export const NodeCard = memo(function NodeCard({
   const own = useSide() === 'own';
   const summary = useCardSummary(id, data.members);
   const isGroup = data.members.length > 1;
-  const fault = useLab((state) => (own ? faultOn(state, id) : ''));
+  const fault = useLab((state) => (own ? faultLabelOf(state, id) : ''));
   const marks = useMarks(id, data.members, own);
   const isBlamed = useBlamed(({ blamed }) => own && data.members.some((one) => blamed?.nodes.has(one)));
-  const trouble = useLessonStepTrouble(own ? [id, ...data.members] : NONE, apartIn(data));
+  const trouble = useLessonStepFault(own ? [id, ...data.members] : NONE, apartIn(data));
   // In a lab, a router or witness is a machine. Only those from the palette stand for something else.
   const role = useLab(({ spec }) => {
     const node = spec?.scenario.nodes.find((one) => one.id === id);
@@ -226,7 +230,7 @@ function useMarks(id: string, members: readonly string[], own: boolean): string 
   const isTold = useLab(({ step }) => own && members.includes(step?.nodes?.at(0) ?? ''));
   const lit = useWhy((state) => state.lit && members.some((one) => state.lit?.nodes.has(one)));
   const group = useLab(({ opened }) => opened?.nodes.find((node) => node.id === id)?.group);
-  const isAbout = useLessonStepAbout().some((one) => one === id || one === group);
+  const isAbout = useLessonStepNodes().some((one) => one === id || one === group);
   const isPointed = useIsPointed(id);
   const isAimed = useAimed(({ target }) => own && members.includes(target ?? ''));
   return classes(

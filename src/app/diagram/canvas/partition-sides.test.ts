@@ -4,14 +4,14 @@ import { loadLab } from '../../../labs/index';
 import { testedLabs } from '../../../labs/testing/open-lab';
 import { buildModel } from '../../../scenario/build';
 import { builtIn, loadAllParts } from '../../../scenario/parts';
-import { openedOf } from '../../../worker/opened';
+import { describeRun } from '../../../worker/opened';
 import { pictureNodes } from '../layout/first';
 import { withHidden } from './partition-sides';
 
 async function firstPicture(id: string) {
   const lab = await loadLab(id);
   if (!lab) throw new Error(`There is no lab ${id}.`);
-  const { nodes, links } = openedOf(buildModel(builtIn, lab.scenario), []);
+  const { nodes, links } = describeRun(buildModel(builtIn, lab.scenario), []);
   const absent = nodes.filter(({ present }) => !present).map((node) => node.id);
   const wish = { cards: lab.opening?.cards ?? null, opening: null, opened: [], absent };
   const drawn = pictureNodes(lab, nodes, wish).filter(({ present }) => present);

@@ -1,13 +1,13 @@
 /** The sides of a drawn partition. A node on neither side would reach both, so hidden nodes get a side too. */
-import type { Opened } from '../../../protocol/messages';
+import type { RunDescription } from '../../../protocol/messages';
 
-type Node = Pick<Opened['nodes'][number], 'id' | 'group' | 'isSource'>;
+type Node = Pick<RunDescription['nodes'][number], 'id' | 'group' | 'isSource'>;
 type Side = 0 | 1;
 type Weights = [number, number];
 type Sides = readonly [readonly string[], readonly string[]];
 
 /** @param drawn the visible nodes on each side of the line */
-export function withHidden(drawn: Sides, nodes: readonly Node[], links: Opened['links']): Sides {
+export function withHidden(drawn: Sides, nodes: readonly Node[], links: RunDescription['links']): Sides {
   const sideOf = new Map<string, Side>();
   for (const side of [0, 1] as const) for (const id of drawn[side]) sideOf.set(id, side);
   const hidden = nodes.filter(({ id }) => !sideOf.has(id));

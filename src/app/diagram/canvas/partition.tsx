@@ -3,7 +3,7 @@ import { useStore } from '@xyflow/react';
 import { useEffect, useState, type PointerEvent } from 'react';
 import { partition } from '../../state/actions/actions';
 import { controller } from '../../state/run/controller';
-import { openClips } from '../../state/run/open-clips';
+import { activeClips } from '../../state/run/active-faults';
 import { notify, useLab } from '../../state/run/store';
 import { useAimed } from './aimed';
 import styles from './canvas.module.css';
@@ -100,7 +100,7 @@ export function PartitionVeils({ boxes, isNamed }: Omit<VeilProps, 'target'>) {
   const transform = useStore((store) => store.transform);
   const clips = useLab((state) => state.clips);
   const position = useLab((state) => state.position);
-  const open = openClips({ clips, position }).filter(({ input }) => input.action === 'partition');
+  const open = activeClips({ clips, position }).filter(({ input }) => input.action === 'partition');
   const aimed = useAimed(({ target }) => target ?? '');
   const planned = cutOf(aimed, boxes);
   const [x, y, zoom] = transform;

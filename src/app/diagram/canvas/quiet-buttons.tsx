@@ -1,9 +1,9 @@
 import { HeartPulse, Scissors, TrendingUp } from 'lucide-react';
 import { Button } from '../../../ui/button';
 import { healEverything, trafficActions } from '../../state/actions/actions';
-import { openSides } from '../../state/dialogs';
+import { openPartitionDialog } from '../../state/dialogs';
 import { sourceIds } from '../../state/run/nodes';
-import { healRefusal } from '../../state/run/open-clips';
+import { whyNothingToHeal } from '../../state/run/active-faults';
 import { useLab } from '../../state/run/store';
 import { usePartitionTool } from './partition-tool';
 import styles from './quiet-buttons.module.css';
@@ -12,7 +12,7 @@ import styles from './quiet-buttons.module.css';
 export function QuietButtons() {
   const { armed, pictures } = usePartitionTool();
   const first = useLab((state) => sourceIds(state)[0]);
-  const refusal = useLab(healRefusal);
+  const refusal = useLab(whyNothingToHeal);
   const heal = healEverything();
   return (
     <div className={styles.buttons} role="group" aria-label="The whole system">
@@ -28,7 +28,7 @@ export function QuietButtons() {
         title={pictures > 0 ? 'Draw a line between two sides' : 'Choose two sides'}
         onClick={() => {
           if (pictures > 0 || armed) usePartitionTool.setState({ armed: !armed });
-          else openSides();
+          else openPartitionDialog();
         }}
       >
         <Scissors size={16} aria-hidden="true" /> Partition

@@ -1,5 +1,5 @@
 /** The data of the canvas layer: the tracks of all links, in the order of the frame. */
-import type { Opened } from '../../../protocol/messages';
+import type { RunDescription } from '../../../protocol/messages';
 import type { Picture } from '../layout/types';
 import { trackOf, type Box, type Curve, type Track } from './geometry';
 
@@ -42,7 +42,7 @@ const MESH_LINKS = 3;
  * @param groups the group of each node whose links end at its group
  */
 export function makeScene(
-  links: Opened['links'],
+  links: RunDescription['links'],
   ways: Picture['ways'],
   groups: ReadonlyMap<string, string> = new Map(),
 ): Scene {
@@ -73,7 +73,10 @@ export function makeScene(
 }
 
 /** The scene of a placed picture. */
-export function sceneOf(links: Opened['links'], { ways, cards, frames, lines, isSparse }: Picture): Scene {
+export function sceneOf(
+  links: RunDescription['links'],
+  { ways, cards, frames, lines, isSparse }: Picture,
+): Scene {
   const grids = frames.filter(({ shape }) => shape !== 'ring');
   const covered = [...cards, ...grids.map((frame) => ({ ...frame, id: frame.group }))];
   const groups = covered.flatMap(({ id, nodes }) => nodes.map((node) => [node, id] as const));

@@ -6,7 +6,7 @@ import { orderOfDrop } from '../layout/drop';
 import { foldedIn, pictureNodes, placeWished, type Wish } from '../layout/first';
 import type { Picture, Room } from '../layout/types';
 import { useLab, type Selection } from '../../state/run/store';
-import { WIDE } from '../../state/sheet';
+import { WIDE_SCREEN } from '../../state/sheet';
 import type { Box, Point } from './geometry';
 import { storedPlaces, storePlaces } from './layout';
 import { useAbsent } from './side';
@@ -28,7 +28,9 @@ const NOTHING: Picture = {
 
 function roomFor(size: Size, corner: Size | null, lane?: readonly string[]): Room {
   if (lane && size.width < NARROW)
-    return matchMedia(WIDE).matches ? { ...size, isPhone: false, lane } : { ...roomFor(size, corner), lane };
+    return matchMedia(WIDE_SCREEN).matches
+      ? { ...size, isPhone: false, lane }
+      : { ...roomFor(size, corner), lane };
   // A narrow canvas is as high as its picture, so its own height must not decide about that.
   if (size.width < NARROW) return { width: size.width, height: NARROW_HEIGHT, isPhone: true };
   if (!corner) return { ...size, isPhone: false };

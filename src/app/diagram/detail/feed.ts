@@ -1,11 +1,11 @@
 /** The details of the opened cards, asked for as long as the run moves. */
 import { useEffect } from 'react';
 import { create } from 'zustand';
-import type { DetailsAsk, DetailsView } from '../../../protocol/messages';
+import type { DetailsRequest, DetailsView } from '../../../protocol/messages';
 import { hasDrawers, loadDrawers } from '../widgets/drawers';
-import { withCode } from '../../state/loading/on-demand';
+import { loadAndRun } from '../../state/loading/on-demand';
 import { useLab } from '../../state/run/store';
-import { useLook } from '../../state/run/use-look';
+import { useWorkerQuery } from '../../state/run/use-worker-query';
 import { useWhy } from '../../state/why/store';
 
 /** The time for which marks glide to their new places is a little longer. */
@@ -14,11 +14,11 @@ const EVERY_MS = 140;
 export const useDetails = create<{ details: DetailsView | null }>(() => ({ details: null }));
 
 /** The last answer stays while the run is made anew, so that no card is empty in between. */
-export function useFeed(cards: DetailsAsk['cards']): void {
+export function useFeed(cards: DetailsRequest['cards']): void {
   const names = useLab(({ lab }) => lab?.names);
   const labId = useLab((state) => state.labId);
   const asked = useWhy(({ request }) => request ?? undefined);
-  const details = useLook('details', { cards, names: names ?? {}, asked }, EVERY_MS);
+  const details = useWorkerQuery('details', { cards, names: names ?? {}, asked }, EVERY_MS);
   useEffect(() => {
     if (!details) return;
     let isNewest = true;
@@ -27,7 +27,7 @@ export function useFeed(cards: DetailsAsk['cards']): void {
     };
     if (hasDrawers(details)) show();
     else
-      void withCode('An instrument', () => loadDrawers(details), show, 'An instrument could not be drawn.');
+      void loadAndRun('An instrument', () => loadDrawers(details), show, 'An instrument could not be drawn.');
     return () => {
       isNewest = false;
     };

@@ -1,7 +1,7 @@
 /** Renders the detail view of expanded node cards, and the sampled messages on their links. */
 import { ViewportPortal } from '@xyflow/react';
 import { memo, useEffect, type MouseEvent } from 'react';
-import type { Glyph, DetailsAsk, DetailsView } from '../../../protocol/messages';
+import type { Glyph, DetailsRequest, DetailsView } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
 import { GlyphMark } from '../../../ui/glyph';
 import { cardSummary } from '../canvas/group-summary';
@@ -103,7 +103,7 @@ export const OpenedDetail = memo(function OpenedDetail({ id, members, glyph, ...
 });
 
 export interface WiresProps {
-  cards: DetailsAsk['cards'];
+  cards: DetailsRequest['cards'];
   scene: Scene;
   room: Picture;
 }

@@ -1,7 +1,7 @@
 /** Which cards are opened: those that the lab names, until the user opens or closes one. */
 import { createContext } from 'react';
 import { create } from 'zustand';
-import type { OpenedNode } from '../../../protocol/messages';
+import type { NodeDescription } from '../../../protocol/messages';
 import type { OpenedCard, Opening } from '../../../scenario/types';
 import { NONE, useLab } from '../../state/run/store';
 
@@ -31,7 +31,7 @@ export function openedCards(opening: Opening | null): readonly OpenedCard[] {
 /** The opened cards after the user has opened or closed that of a node. A card that the lab names opens as it says. */
 export function toggled(
   now: readonly OpenedCard[],
-  { id, group }: OpenedNode,
+  { id, group }: NodeDescription,
   named: readonly OpenedCard[],
 ): OpenedCard[] {
   const isIt = (card: OpenedCard): boolean => card.id === id || card.id === group;

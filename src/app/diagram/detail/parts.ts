@@ -1,11 +1,11 @@
 /** The code of opened cards, loaded when a picture has one. */
-import { part } from '../../state/loading/part';
+import { lazyComponent } from '../../state/loading/lazy-component';
 
-export const Wires = part('The inside of the cards', async () => (await import('./index')).Wires, {
+export const Wires = lazyComponent('The inside of the cards', async () => (await import('./index')).Wires, {
   waiting: null,
 });
 
-export const OpenedDetail = part(
+export const OpenedDetail = lazyComponent(
   'The inside of the card',
   async () => (await import('./index')).OpenedDetail,
   {

@@ -2,7 +2,7 @@
  * The entry point of the diagram's layout: places the nodes of a run, with the cards and groups that the lab and the
  * user have expanded or collapsed. The page, exported videos and tests all use it.
  */
-import type { Opened } from '../../../protocol/messages';
+import type { RunDescription } from '../../../protocol/messages';
 import type { Lab, OpenedCard, Opening } from '../../../scenario/types';
 import { alsoForPrograms } from '../../state/programs/load';
 import { placePicture } from './place';
@@ -22,7 +22,10 @@ export interface Wish {
 }
 
 /** The nodes whose cards are opened, each with its entry. */
-export function openedNodes(nodes: Readonly<Opened['nodes']>, opened: readonly OpenedCard[]): OpenedCard[] {
+export function openedNodes(
+  nodes: Readonly<RunDescription['nodes']>,
+  opened: readonly OpenedCard[],
+): OpenedCard[] {
   return opened.flatMap((card) =>
     nodes
       .filter(({ id, group, hasDetail }) => hasDetail && (id === card.id || group === card.id))
@@ -31,7 +34,7 @@ export function openedNodes(nodes: Readonly<Opened['nodes']>, opened: readonly O
   );
 }
 
-export function pictureNodes(lab: Lab | null, nodes: Opened['nodes'], wish: Wish): PictureNode[] {
+export function pictureNodes(lab: Lab | null, nodes: RunDescription['nodes'], wish: Wish): PictureNode[] {
   const { cards, absent, moved = {} } = wish;
   const opened = openedNodes(nodes, wish.opened);
   return nodes.map(({ id, group, isSource }) => {
@@ -76,7 +79,7 @@ const MOST_OPENED = 6;
 export function placeWished(
   lab: Lab | null,
   nodes: readonly PictureNode[],
-  links: Opened['links'],
+  links: RunDescription['links'],
   room: Room,
   opening: Opening | null,
   open: readonly string[] = [],

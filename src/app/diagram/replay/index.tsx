@@ -1,9 +1,9 @@
 /** The captions that a *Why?* replay shows on the diagram. Their code is loaded with the first replay. */
 import type { LetterProps } from '../canvas/letter/props';
-import { part } from '../../state/loading/part';
+import { lazyComponent } from '../../state/loading/lazy-component';
 import { useWhy } from '../../state/why/store';
 
-const Overlay = part('The captions', async () => (await import('./overlay')).Overlay, {
+const Overlay = lazyComponent('The captions', async () => (await import('./overlay')).Overlay, {
   waiting: null,
 });
 

@@ -5,7 +5,7 @@ import { placeOnTrack, type Box, type Point } from '../canvas/geometry';
 import type { LetterProps } from '../canvas/letter/props';
 import { centreOf, nearestIn } from '../canvas/place-card';
 import { useSize } from '../../../ui/use-size';
-import { WIDE } from '../../state/sheet';
+import { WIDE_SCREEN } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
 import { CAPTION_PX, namedBy, placeCaptions } from './layout';
 import { usePlayer } from '../../state/why/player';
@@ -30,7 +30,7 @@ export function Overlay({
   const { captions, legs } = replay;
   const layer = useRef<HTMLDivElement>(null);
   const room = useSize(layer);
-  const isWide = useMedia(WIDE);
+  const isWide = useMedia(WIDE_SCREEN);
   const index = usePlayer((state) => state.index);
   const mask = useId();
   const { boxes, kept, ways } = useMemo(() => {
@@ -62,9 +62,9 @@ export function Overlay({
   }, [captions, heights, room, isWide, boxes, kept, ways]);
   const isOnPicture = places !== null;
   useEffect(() => {
-    usePlayer.setState({ isOnPicture });
+    usePlayer.setState({ isOnDiagram: isOnPicture });
     return () => {
-      usePlayer.setState({ isOnPicture: false });
+      usePlayer.setState({ isOnDiagram: false });
     };
   }, [isOnPicture]);
   const told = captions.slice(0, index + 1);

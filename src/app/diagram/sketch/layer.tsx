@@ -10,9 +10,9 @@ import { Drawing } from '../detail/drawing';
 import type { Picture } from '../layout/types';
 import { controller } from '../../state/run/controller';
 import { useHistory } from '../../state/run/history';
-import { openClips } from '../../state/run/open-clips';
+import { activeClips } from '../../state/run/active-faults';
 import { useLab } from '../../state/run/store';
-import { useCode } from '../../state/exercise';
+import { useExercise } from '../../state/exercise';
 import { drawSketch, saySketch, upTo } from './draw';
 import { quieted } from './quiet';
 import { cutOffBy } from '../layout/walls';
@@ -20,7 +20,7 @@ import { cutOffBy } from '../layout/walls';
 /** The sketch of the failure, while the run stands at one of its moments. */
 function useSketch(): Sketch | null {
   const hasActed = useHistory(({ past }) => past.length > 0);
-  const checked = useCode(({ watched }) => (hasActed ? null : watched?.failure?.sketch));
+  const checked = useExercise(({ watched }) => (hasActed ? null : watched?.failure?.sketch));
   const found = useLab(
     ({ invariants }) => invariants.find(({ shows }) => shows?.name === 'own-verdict')?.shows,
   );
@@ -38,7 +38,7 @@ export function SketchLayer({ placed, corner }: { placed: Picture; corner: Box |
   const [x, y, zoom] = useStore(({ transform }) => transform);
   const sketch = useSketch();
   const open = useLab(
-    useShallow((state) => openClips(state).filter(({ input }) => cutOffBy(input).length > 0)),
+    useShallow((state) => activeClips(state).filter(({ input }) => cutOffBy(input).length > 0)),
   );
   const blamed = useLab(
     useShallow(({ clips, position }) =>

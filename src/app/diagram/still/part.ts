@@ -1,7 +1,14 @@
 /** The parts of a still picture: what they are drawn from, and how they are put together. Pure. */
-import type { Clip, Glance, Opened, NodeView, SummaryView, Traffic } from '../../../protocol/messages';
+import type {
+  Clip,
+  NodeSnapshot,
+  RunDescription,
+  NodeView,
+  SummaryView,
+  Traffic,
+} from '../../../protocol/messages';
 import { widthOf } from '../../../ui/text-width';
-import { openClips } from '../../state/run/open-clips';
+import { activeClips } from '../../state/run/active-faults';
 import type { Box, Point } from '../canvas/geometry';
 import { line, ORIGIN, text, type Type, type Group, type Leg, type Mark, type Paint } from '../widgets/marks';
 import { boxOf, broken } from '../widgets/type';
@@ -9,12 +16,12 @@ import { boxOf, broken } from '../widgets/type';
 /** A run at one moment. */
 export interface Sight {
   position: Traffic['position'];
-  opened: Opened;
+  opened: RunDescription;
   summaries: readonly SummaryView[];
   /** The inputs of the run, also those that are over. */
   clips: Clip[];
   /** The data `V` of a `view.ts`, from all nodes that give it. */
-  pictures: <V extends NodeView>(name: V['name'], ask: V['ask']) => readonly Glance<V>[];
+  pictures: <V extends NodeView>(name: V['name'], ask: V['ask']) => readonly NodeSnapshot<V>[];
   /** The same from an invariant; null when none gives it. */
   invariantView: <V extends NodeView>(name: V['name']) => V['picture'] | null;
 }
@@ -32,7 +39,7 @@ export type ViewStill = (sight: Sight, width: number) => Part | null;
 
 /** The sides of the partition that is open; none without one. */
 export function splitOf({ clips, position }: Sight): string[][] {
-  const clip = openClips({ clips, position }).find(({ input }) => input.action === 'partition');
+  const clip = activeClips({ clips, position }).find(({ input }) => input.action === 'partition');
   return clip?.input.target.split('|').map((side) => side.split(',').map((id) => id.trim())) ?? [];
 }
 

@@ -5,7 +5,7 @@
 import type { SummaryView, DetailsView, Traffic } from '../../../protocol/messages';
 import { paletteOf } from '../../../ui/colours';
 import { widthOf } from '../../../ui/text-width';
-import { faultOn, openClips } from '../../state/run/open-clips';
+import { faultLabelOf, activeClips } from '../../state/run/active-faults';
 import { stateOf } from '../canvas/card-words';
 import { drawLinks, drawMessages } from '../canvas/draw';
 import { touch, type Box } from '../canvas/geometry';
@@ -65,7 +65,7 @@ export function drawCard(seen: Seen, card: Card): Part {
   const { id, nodes, level, width, height } = card;
   const [summary, node] = [summaryOf(seen, card), seen.opened.nodes.find((one) => one.id === nodes[0])];
   if (!summary || !node) return { marks: [], says: [] };
-  const fault = faultOn(seen, id);
+  const fault = faultLabelOf(seen, id);
   const ask = { ...card, summary, fault, glyph: node.glyph, details: seen.details, nowUs: seen.position.us };
   if (level !== 'opened') {
     const usual = { fill: 'raised', stroke: 'line2', thick: 1 } as const;
@@ -117,7 +117,7 @@ function frameMarks({ frames, headings = [] }: Picture): Mark[] {
 /** A straight wall where one parts the sides, and else a wall around the smaller side. */
 function wallMarks(seen: Seen, picture: Picture): Mark[] {
   const boxes = new Map(picture.cards.flatMap((card) => card.nodes.map((id): [string, Box] => [id, card])));
-  return openClips(seen).flatMap(({ input }) => {
+  return activeClips(seen).flatMap(({ input }) => {
     const cut = input.action === 'partition' && cutOf(input.target, boxes);
     if (!cut) return [];
     if (!cut.isLevel && cut.tinted.length > 0)

@@ -1,5 +1,5 @@
 /** Draws the messages of the followed case as labelled arrows, each in a row of its own. Pure. */
-import type { Arrow, Opened, DetailsView } from '../../../protocol/messages';
+import type { Arrow, RunDescription, DetailsView } from '../../../protocol/messages';
 import { widthOf } from '../../../ui/text-width';
 import type { Box, Point } from '../canvas/geometry';
 import type { Card } from '../layout/types';
@@ -204,8 +204,8 @@ export function hasArrows(
 export function replacedLinks(
   arrows: readonly Arrow[],
   cards: readonly Card[],
-  nodes: Opened['nodes'],
-  links: Opened['links'],
+  nodes: RunDescription['nodes'],
+  links: RunDescription['links'],
 ): [number, boolean][] {
   // A member that is absent has no card, but its links are drawn with those of its group.
   const shownAs = (id: string): string =>

@@ -11,7 +11,7 @@ import { copyWorld } from '../../../kernel/world';
 import { loadLesson } from '../../../labs/lessons';
 import { openLab, testedLabs } from '../../../labs/testing/open-lab';
 import { checksLayoutOf } from '../../../labs/testing/sample';
-import { play } from '../../../run/lesson/play';
+import { playLessonRun } from '../../../run/lesson/play';
 import { viewOfSummary } from '../../../run/cards/summaries';
 import { Session } from '../../../run/session';
 import { lessonStepsOf } from '../../../scenario/lesson';
@@ -51,7 +51,7 @@ function roomsOf({ opening }: Lab): [string, Room][] {
 function runsOf({ lab, lesson }: (typeof labs)[number]): [string, Session, Lab][] {
   return (lesson ? lessonStepsOf(lesson) : []).map(({ id, now, words }) => [
     id,
-    play(builtIn, lab, now, { seed: lab.scenario.seed, atSec: PRESS_SEC }).session,
+    playLessonRun(builtIn, lab, now, { seed: lab.scenario.seed, atSec: PRESS_SEC }).session,
     { ...lab, ...lesson?.picture, ...words?.picture },
   ]);
 }
@@ -109,7 +109,10 @@ describe.each(labs)('every card of $id', ({ lab, lesson }) => {
   it('can be opened, changes nothing, and looks the same after rewinding', async () => {
     const [trouble] = lesson ? lessonStepsOf(lesson) : [];
     if (!lesson) return;
-    const { session } = play(builtIn, lab, trouble.now, { seed: lab.scenario.seed, atSec: PRESS_SEC });
+    const { session } = playLessonRun(builtIn, lab, trouble.now, {
+      seed: lab.scenario.seed,
+      atSec: PRESS_SEC,
+    });
     const opened = lab.opening?.opened ?? [];
     const all = askOf(lab, session, [...lab.scenario.nodes.map(({ id }) => ({ id })), ...opened]);
     const cards = [...new Map(all.cards.map((card) => [card.id, card])).values()];

@@ -1,5 +1,5 @@
 /** Draws the last messages of a wire beside it, on the side on which their dots travel, the newest nearest to the sender. Pure. */
-import type { Opened, DetailsView } from '../../../protocol/messages';
+import type { RunDescription, DetailsView } from '../../../protocol/messages';
 import { headingOnTrack, placeOnTrack, touch, type Box, type Point, type Track } from '../canvas/geometry';
 import { LANE, type Scene } from '../canvas/scene';
 import type { Size } from '../../../ui/use-size';
@@ -93,7 +93,7 @@ function drawWire(
 /** What would cover a card, a fault or another item is left out. */
 export function drawWires(
   { wires, arrows }: Pick<DetailsView, 'wires' | 'arrows'>,
-  links: Opened['links'],
+  links: RunDescription['links'],
   scene: Scene,
   room: Picture,
 ): Mark[] {

@@ -1,11 +1,11 @@
 /** The user's actions for backups of their stored work. The code behind them is loaded on demand. */
 import type { MenuItem } from '../../../ui/menu';
-import { withCode } from '../../state/loading/on-demand';
+import { loadAndRun } from '../../state/loading/on-demand';
 
 const WHAT = 'The code for backups';
 
 export function saveAllWork(): void {
-  void withCode(
+  void loadAndRun(
     WHAT,
     () => import('./save'),
     (code) => code.saveBackup(),
@@ -14,7 +14,7 @@ export function saveAllWork(): void {
 }
 
 export function loadBackup(file: File): Promise<void> {
-  return withCode(
+  return loadAndRun(
     WHAT,
     () => import('./restore'),
     (code) => code.restoreBackup(file),

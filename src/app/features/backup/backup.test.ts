@@ -88,7 +88,7 @@ async function visit() {
   const said = (): string => page.useLab.getState().notices.at(-1)?.text ?? '';
   /** Some work of each kind. All of it differs with the number. */
   const work = async (n: number): Promise<void> => {
-    page.keepSystem({ id: 'shop', scenario: drawing(n) });
+    page.saveSystem({ id: 'shop', scenario: drawing(n) });
     page.keepFor(challenge, { design: drawing(10 + n), hints: n, best: 100 * n });
     page.keepCode('echo', { language: 'ts', source: `// draft ${n}` });
     page.keepCode('echo', { language: 'js', source: `// replaced ${n}` }, 'replaced');
@@ -101,7 +101,7 @@ async function visit() {
       answers: n === 1 ? '1n2y0n' : '2n0n0n',
       tries: {},
     });
-    page.remember('faultline.guides', page.FORM, {
+    page.saveFields('faultline.guides', page.FORM, {
       name: `Ada ${n}`,
       walks: [{ mark: 'ab12', stop: n, result }],
     });
@@ -109,8 +109,8 @@ async function visit() {
     page.tick([`lab${n}`]);
     page.keepAnswers('raft', new Map([['Why?', `Answer ${n}`]]));
     page.keepMarks('raft', new Map([['Why?', { is: 'knew', atMs: n }]]));
-    await page.shelve(page.keptOf(writeMoment(run(n)), { id: 'run', changed: true }, n, []), []);
-    page.leaveDraft(page.keptOf(writeMoment(run(10 + n)), { id: 'left', changed: true }, n, []));
+    await page.shelve(page.toStoredDraft(writeMoment(run(n)), { id: 'run', changed: true }, n, []), []);
+    page.leaveDraft(page.toStoredDraft(writeMoment(run(10 + n)), { id: 'left', changed: true }, n, []));
   };
   const save = async (): Promise<string> => {
     await page.saveBackup();
@@ -161,7 +161,7 @@ describe('a backup', () => {
     const page = await visit();
     await page.save();
     expect(page.said()).toMatch(/^Nothing was saved\. The browser’s database could not be read/);
-    page.keepSystem({ id: 'shop', scenario });
+    page.saveSystem({ id: 'shop', scenario });
     await page.save();
     expect(page.said()).toMatch(/^Saved 1 system in .* so kept runs may be missing/);
     expect(page.useLab.getState().notices.at(-1)?.tone).toBe('warn');
@@ -175,8 +175,8 @@ describe('a backup', () => {
     const file = await page.fileOf(theirs);
     await page.work(ours);
     expect(await page.restore(file)).toMatch(/your own version of \d items stays/);
-    expect(page.keptSystem('shop')?.scenario).toEqual(drawing(ours));
-    const copies = page.keptSystems().filter((one) => one.scenario.title.endsWith('(from a backup)'));
+    expect(page.loadSystem('shop')?.scenario).toEqual(drawing(ours));
+    const copies = page.savedSystems().filter((one) => one.scenario.title.endsWith('(from a backup)'));
     expect(new Set(copies.map((one) => one.scenario.seed))).toEqual(new Set([theirs, 10 + theirs]));
     expect(page.keptFor(challenge)).toEqual({ design: drawing(10 + ours), hints: 2, best: 100 });
     expect(page.keptCode('echo')?.source).toBe(`// draft ${ours}`);

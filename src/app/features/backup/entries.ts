@@ -4,7 +4,7 @@ import { between, outlawProblem } from '../../../scenario/checking';
 import { checkResult } from '../../../scenario/guide-result';
 import { checkScenario } from '../../../scenario/schema';
 import { draftIn } from '../guide/draft';
-import { scenarioIn } from '../../state/storage/systems';
+import { parseStoredScenario } from '../../state/storage/systems';
 import { timeSchema } from '../progress/answers';
 import { fieldsOf, type Fields } from '../../state/storage/storage';
 import {
@@ -37,7 +37,7 @@ const KINDS: readonly Kind[] = [
     name: /^faultline\.system\.[\w-]+$/,
     thing: 'system',
     schema: v.object({
-      scenario: passing((scenario) => scenarioIn(scenario) !== null),
+      scenario: passing((scenario) => parseStoredScenario(scenario) !== null),
       stamp: v.string(),
       savedAtMs: timeSchema,
     }),

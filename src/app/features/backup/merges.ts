@@ -3,8 +3,8 @@ import { canonical } from '../../../challenges/fairness';
 import { checkResult, writeResult, type Result } from '../../../scenario/guide-result';
 import { LIMITS } from '../../../scenario/schema';
 import { draftIn } from '../guide/draft';
-import { scenarioIn } from '../../state/storage/systems';
-import { freshId, workOf } from '../../state/storage/drafts';
+import { parseStoredScenario } from '../../state/storage/systems';
+import { randomId, workFingerprint } from '../../state/storage/drafts';
 import { fieldsOf, type Fields } from '../../state/storage/storage';
 import { freshOtherName } from './others';
 import type { Plan } from './plan';
@@ -16,7 +16,7 @@ const SYSTEM = 'faultline.system.';
 const FROM_BACKUP = ' (from a backup)';
 const FAILURES_KEPT = 5;
 
-const drawingOf = (scenario: unknown): string => canonical(scenarioIn(scenario));
+const drawingOf = (scenario: unknown): string => canonical(parseStoredScenario(scenario));
 
 function hasSystem(plan: Plan, scenario: unknown): boolean {
   const wanted = drawingOf(scenario);
@@ -32,8 +32,8 @@ function addCopy(plan: Plan, drawing: unknown, savedAtMs: unknown): boolean {
   const title = String(fieldsOf(drawing).title).slice(0, LIMITS.titleLength - FROM_BACKUP.length);
   const scenario = { ...fieldsOf(drawing), title: title + FROM_BACKUP };
   if (hasSystem(plan, scenario)) return false;
-  const id = freshId();
-  plan.write(SYSTEM + id, { id, scenario, stamp: freshId(), savedAtMs });
+  const id = randomId();
+  plan.write(SYSTEM + id, { id, scenario, stamp: randomId(), savedAtMs });
   return true;
 }
 
@@ -84,7 +84,7 @@ export const mergeCode = mergeDraft(
 
 export const mergeGuideDraft = mergeDraft(firstParts, (fields) => {
   const draft = draftIn(fields);
-  return canonical(draft && [draft.title, draft.choices, workOf(draft.moment)]);
+  return canonical(draft && [draft.title, draft.choices, workFingerprint(draft.moment)]);
 });
 
 const listIn = (list: unknown): Fields[] => (Array.isArray(list) ? list.map(fieldsOf) : []);

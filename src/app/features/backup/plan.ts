@@ -1,17 +1,17 @@
 /** The storage as it will be after a backup is restored. Nothing is stored before the whole plan is made. */
 import { canonical } from '../../../challenges/fairness';
 import {
-  formText,
+  serializeVersioned,
   isNewer,
-  namesFrom,
+  keysWithPrefix,
   readText,
-  recall,
+  loadFields,
   type Fields,
-  type Form,
+  type StorageFormat,
 } from '../../state/storage/storage';
 
 /** All entries of a backup are stored in this version. */
-export const FORM: Form = { subject: 'entry', version: 1, migrations: { 0: (old) => old } };
+export const FORM: StorageFormat = { subject: 'entry', version: 1, migrations: { 0: (old) => old } };
 
 export class Plan {
   /** The time of the backup. */
@@ -29,11 +29,11 @@ export class Plan {
   }
 
   read(name: string): Fields {
-    return this.planned.get(name) ?? recall(name, FORM);
+    return this.planned.get(name) ?? loadFields(name, FORM);
   }
 
   namesFrom(start: string): string[] {
-    return [...namesFrom(start), ...[...this.planned.keys()].filter((name) => name.startsWith(start))];
+    return [...keysWithPrefix(start), ...[...this.planned.keys()].filter((name) => name.startsWith(start))];
   }
 
   /** What a newer version of the page has written stays. */
@@ -44,6 +44,6 @@ export class Plan {
   }
 
   texts(): Map<string, string> {
-    return new Map([...this.planned].map(([name, fields]) => [name, formText(fields, FORM)]));
+    return new Map([...this.planned].map(([name, fields]) => [name, serializeVersioned(fields, FORM)]));
   }
 }

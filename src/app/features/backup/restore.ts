@@ -1,15 +1,15 @@
 /** Brings the work of a backup into this browser: all of it, or nothing. */
 import type { Checked } from '../../../patterns/reading/checked';
 import { counted } from '../../../scenario/wording';
-import { openNewest, useOwn } from '../../state/own-system';
+import { openNewest, useOwnSystem } from '../../state/own-system';
 import { mergedProgress } from '../progress/file';
 import { notify } from '../../state/run/store';
 import { leftName } from '../share/left';
 import { addAll, allShelved, unshelve } from '../share/shelf';
-import { fieldsOf, keepAll, refusalOf, type Refusal } from '../../state/storage/storage';
+import { fieldsOf, writeAll, storageFailureOf, type StorageFailure } from '../../state/storage/storage';
 import { kindOf } from './entries';
 import { MOST_BYTES, MOST_MB, readBackup, type Backup } from './file';
-import { askToKeep } from '../../state/storage/persistence';
+import { requestPersistence } from '../../state/storage/persistence';
 import { Plan } from './plan';
 import { newRuns } from './runs';
 import { ABOUT, listOfThings, type Item } from './words';
@@ -39,7 +39,7 @@ function planFor({ stored, progress, savedAtMs }: Backup): Restored & { texts: M
   return { items, doubles, texts: plan.texts() };
 }
 
-function refused(why: Refusal): Checked<never> {
+function refused(why: StorageFailure): Checked<never> {
   const problem =
     why === 'full'
       ? 'the browser’s storage has no room for it, so delete some systems or use another browser.'
@@ -54,11 +54,11 @@ async function restore(backup: Backup): Promise<Checked<Restored>> {
   try {
     if (shelved) await addAll(runs);
   } catch (error) {
-    return refused(refusalOf(error));
+    return refused(storageFailureOf(error));
   }
   const { items, doubles, texts } = planFor(backup);
   if (!shelved) for (const run of runs) texts.set(leftName(run), run.text);
-  const refusal = keepAll(texts);
+  const refusal = writeAll(texts);
   if (refusal === null)
     return {
       ok: true,
@@ -75,7 +75,7 @@ async function read(file: File): Promise<Checked<Backup>> {
 
 /** An empty builder would look as if nothing had come back. */
 function fillBuilder(): void {
-  const { stamp, scenario } = useOwn.getState().system;
+  const { stamp, scenario } = useOwnSystem.getState().system;
   if (location.hash === '#/build' && stamp === undefined && scenario.nodes.length === 0) openNewest();
 }
 
@@ -96,7 +96,7 @@ async function restoreAndTell(file: File): Promise<void> {
       ? `Brought back ${listOfThings(items)}${both}.`
       : `This browser already has all that is in ${file.name}.`;
   if (items.some(([thing]) => thing === 'system')) fillBuilder();
-  if (items.length > 0) askToKeep();
+  if (items.length > 0) requestPersistence();
   notify(says, 'calm', undefined, ABOUT);
 }
 

@@ -1,19 +1,19 @@
 /** The kept runs in a backup. The browser has them in its database, and the latest ones also in `localStorage`. */
 import { checkMoment } from '../../../scenario/moment';
 import { writeMoment } from '../../../scenario/write-moment';
-import { freshId, keptOf, workOf, type Kept } from '../../state/storage/drafts';
-import { keptFrom, readDraft } from '../../state/storage/read-draft';
+import { randomId, toStoredDraft, workFingerprint, type StoredDraft } from '../../state/storage/drafts';
+import { parseStoredDraft, readDraft } from '../../state/storage/read-draft';
 import { allLeft } from '../share/left';
 import type { Run } from './file';
 
 /** The readable runs by lab and work, the newest first, and the number of the others. */
-export function storedRuns(shelved: readonly Kept[]): { runs: Map<string, Run>; unread: number } {
-  const left = allLeft().map(({ lab, text }) => keptFrom(text, lab, 0).kept);
+export function storedRuns(shelved: readonly StoredDraft[]): { runs: Map<string, Run>; unread: number } {
+  const left = allLeft().map(({ lab, text }) => parseStoredDraft(text, lab, 0).kept);
   const runs = new Map<string, Run>();
   let unread = 0;
   for (const kept of [...shelved, ...left].sort((a, b) => b.savedAtMs - a.savedAtMs)) {
     const draft = readDraft(kept);
-    const key = draft.ok ? kept.lab + workOf(draft.value.moment) : '';
+    const key = draft.ok ? kept.lab + workFingerprint(draft.value.moment) : '';
     if (!draft.ok) unread++;
     else if (!runs.has(key)) {
       const moment = { ...writeMoment(draft.value.moment) };
@@ -24,13 +24,13 @@ export function storedRuns(shelved: readonly Kept[]): { runs: Map<string, Run>; 
 }
 
 /** The runs of a backup that the browser lacks. Each gets a new id, so it replaces none. */
-export function newRuns(theirs: readonly Run[], shelved: readonly Kept[]): Kept[] {
+export function newRuns(theirs: readonly Run[], shelved: readonly StoredDraft[]): StoredDraft[] {
   const known = new Set(storedRuns(shelved).runs.keys());
   return theirs.flatMap(({ moment, changed, savedAtMs }) => {
     const read = checkMoment(moment);
-    const key = read.ok ? read.value.lab + workOf(read.value) : '';
+    const key = read.ok ? read.value.lab + workFingerprint(read.value) : '';
     if (!read.ok || known.has(key)) return [];
     known.add(key);
-    return keptOf(writeMoment(read.value), { id: freshId(), changed }, savedAtMs, []);
+    return toStoredDraft(writeMoment(read.value), { id: randomId(), changed }, savedAtMs, []);
   });
 }

@@ -6,7 +6,7 @@ import { notify } from '../../state/run/store';
 import { keepNow } from '../share/keep';
 import { allShelved } from '../share/shelf';
 import { useShare } from '../../state/share';
-import { namesFrom, readForm, readText, type Fields } from '../../state/storage/storage';
+import { keysWithPrefix, parseVersioned, readText, type Fields } from '../../state/storage/storage';
 import { isValid, kindOf, whyNotStored } from './entries';
 import { MOST_BYTES, VERSION, type Backup } from './file';
 import { FORM } from './plan';
@@ -24,10 +24,10 @@ async function currentBackup(): Promise<{ backup: Backup; leftOut: number; hasDa
   if (useShare.getState().hasArrived) await keepNow();
   const shelved = await allShelved().catch(() => null);
   const { runs, unread } = storedRuns(shelved ?? []);
-  const names = namesFrom('faultline.').filter((name) => whyNotStored(name) === undefined);
+  const names = keysWithPrefix('faultline.').filter((name) => whyNotStored(name) === undefined);
   const stored: Record<string, Fields> = {};
   for (const name of names.sort()) {
-    const read = readForm(readText(name) ?? '', FORM);
+    const read = parseVersioned(readText(name) ?? '', FORM);
     if (read.ok && isValid(name, read.value)) stored[name] = read.value;
   }
   const head = { faultline: 'backup', version: VERSION, savedAtMs: Date.now() } as const;

@@ -1,5 +1,5 @@
 import { Button } from '../../../ui/button';
-import { isUnstored, namesFrom } from '../../state/storage/storage';
+import { isUnstored, keysWithPrefix } from '../../state/storage/storage';
 import { saveAllWork } from './actions';
 import { usePersistence } from '../../state/storage/persistence';
 import styles from './work-note.module.css';
@@ -7,7 +7,7 @@ import styles from './work-note.module.css';
 /** Says how safe the stored work is. It promises no more than the browser has. */
 export function WorkSentence() {
   const isPromised = usePersistence();
-  if (namesFrom('faultline.').some(isUnstored))
+  if (keysWithPrefix('faultline.').some(isUnstored))
     return 'This browser cannot store your work: save it as a file.';
   return isPromised
     ? 'Your work stays in this browser.'

@@ -9,12 +9,12 @@ import { disarmPartition, usePartitionTool } from '../../diagram/canvas/partitio
 import { formatSpeed } from '../../../ui/format';
 import { guideCommands } from '../guide/guide-commands';
 import { openCardCommand } from '../../diagram/detail/command';
-import { closeTool, themeInForce, toggleTheme, usePrefs } from '../../state/storage/prefs';
-import { startWith } from '../../state/run/baseline';
+import { closeTool, currentTheme, toggleTheme, usePrefs } from '../../state/storage/prefs';
+import { restartWithKnobs } from '../../state/run/baseline';
 import { controller } from '../../state/run/controller';
-import { isThere, isSource, sourceIds } from '../../state/run/nodes';
-import { takeStep, type Grain } from '../../state/run/steps';
-import { announced, leaveExperiment, skipToVerdict } from '../../state/run/experiments';
+import { isNodePresent, isSource, sourceIds } from '../../state/run/nodes';
+import { takeStep, type StepUnit } from '../../state/run/steps';
+import { startExperimentWithNotice, leaveExperiment, skipToVerdict } from '../../state/run/experiments';
 import { startOver } from '../timeline/start-over';
 import { select, type LabState } from '../../state/run/store';
 import { editCopy } from '../open-system/edit-copy';
@@ -34,8 +34,8 @@ import {
 import { saveAllWork } from '../backup/actions';
 import { exportCommands } from '../export/export-commands';
 import { whyCommands } from '../why/why-commands';
-import { leaveWhy } from '../../state/why/store';
-import { closeDialogs, openHelp, openPalette, openSides, useDialogs } from '../../state/dialogs';
+import { closeChain } from '../../state/why/store';
+import { closeDialogs, openHelp, openPalette, openPartitionDialog, useDialogs } from '../../state/dialogs';
 import { nodeOfDigit } from './digits';
 import { shortcutOf } from '../../state/actions/keys';
 import { pickScenarioFile } from './pick-file';
@@ -73,7 +73,7 @@ export function keyCommands(state: LabState): Command[] {
     make('help', 'Keys', openHelp),
     make('leave', 'Leave', () => {
       if (usePartitionTool.getState().armed) disarmPartition();
-      else if (!leaveWhy()) select(null);
+      else if (!closeChain()) select(null);
     }),
   ];
 }
@@ -116,7 +116,7 @@ export const FOUND_ONLY: ReadonlySet<string> = new Set(['Nodes', 'Links', 'Speed
 function timeCommands({ life, speed }: LabState): Command[] {
   const make = maker('Time');
   const step =
-    (grain: Grain, back = false) =>
+    (grain: StepUnit, back = false) =>
     () =>
       void takeStep(grain, back);
   const pace = (up: boolean) => () => {
@@ -184,7 +184,9 @@ function systemCommands(state: LabState): Command[] {
     openCardCommand(state),
     make('heal', heal.title, heal.run, { refusal: heal.refusal, keywords: ['repair', 'restore'] }),
     // The palette is used by keyboard, so the command that needs no pointer comes first.
-    make('sides', 'Choose partition sides', openSides, { keywords: ['split', 'network', 'partition'] }),
+    make('sides', 'Choose partition sides', openPartitionDialog, {
+      keywords: ['split', 'network', 'partition'],
+    }),
     make('partition', 'Draw partition', () => {
       showCanvas();
       usePartitionTool.setState({ armed: true });
@@ -194,7 +196,7 @@ function systemCommands(state: LabState): Command[] {
 
 /** The ids of the present nodes, in the order of the scenario. */
 function presentNodes(state: LabState): string[] {
-  return (state.opened?.nodes ?? []).map(({ id }) => id).filter((id) => isThere(state, id));
+  return (state.opened?.nodes ?? []).map(({ id }) => id).filter((id) => isNodePresent(state, id));
 }
 
 function selectCommand(name: string, id: string): Command {
@@ -290,7 +292,7 @@ function experimentCommands({ lab, trial }: LabState): Command[] {
       ]
     : [];
   const all = (lab?.experiments ?? []).map((experiment) =>
-    make(`experiment ${experiment.id}`, experiment.title, () => void announced(experiment), {
+    make(`experiment ${experiment.id}`, experiment.title, () => void startExperimentWithNotice(experiment), {
       help: experiment.expect,
       keywords: ['experiment', 'run'],
     }),
@@ -301,7 +303,7 @@ function experimentCommands({ lab, trial }: LabState): Command[] {
 function presetCommands({ lab }: LabState): Command[] {
   const make = maker('Start from');
   return (lab?.presets ?? []).map(({ id, title, help, knobs }) =>
-    make(`preset ${id}`, title, () => void startWith(knobs), {
+    make(`preset ${id}`, title, () => void restartWithKnobs(knobs), {
       help,
       keywords: ['preset', 'start'],
     }),
@@ -341,7 +343,7 @@ function pageCommands(): Command[] {
         }),
     ),
     make('fit', 'Show everything', requestFit, { keywords: ['fit view', 'zoom'] }),
-    make('theme', themeInForce() === 'dark' ? 'Light theme' : 'Dark theme', toggleTheme, {
+    make('theme', currentTheme() === 'dark' ? 'Light theme' : 'Dark theme', toggleTheme, {
       keywords: ['colours', 'mode'],
     }),
     make('stage', 'Present', enterStage, { keywords: ['stage', 'talk', 'full screen'] }),

@@ -1,5 +1,5 @@
 import { useEffect, type ComponentType, type ReactNode } from 'react';
-import { part } from '../../state/loading/part';
+import { lazyComponent } from '../../state/loading/lazy-component';
 import { showCanvas } from '../../state/sheet';
 import { useDialogs } from '../../state/dialogs';
 import { FileDrop } from './file-drop';
@@ -9,7 +9,7 @@ import { TypeAhead } from './type-ahead';
 
 /** A dialog whose code is loaded when the dialog is first opened. Until then nothing is shown. */
 function dialog(title: string, load: () => Promise<ComponentType<object>>, waiting: ReactNode = null) {
-  return part(`The dialog “${title}”`, load, {
+  return lazyComponent(`The dialog “${title}”`, load, {
     waiting,
     frame: (content) => <PlainDialog title={title}>{content}</PlainDialog>,
   });

@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'react';
-import { withCode } from '../../state/loading/on-demand';
+import { loadAndRun } from '../../state/loading/on-demand';
 import styles from './file-drop.module.css';
 import { FILE_FIELD } from './pick-file';
 
 function open(files: readonly File[]): void {
-  void withCode(
+  void loadAndRun(
     'The code that opens files',
     () => import('./scenario-file'),
     ({ openFiles }) => openFiles(files),

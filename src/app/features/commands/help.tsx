@@ -5,7 +5,7 @@ import { Switch } from '../../../ui/switch';
 import { usePrefs } from '../../state/storage/prefs';
 import { closeDialogs } from '../../state/dialogs';
 import styles from './help.module.css';
-import { KEY_ROWS, showKey, type KeyRow } from '../../state/actions/keys';
+import { KEY_ROWS, formatKey, type KeyRow } from '../../state/actions/keys';
 
 const GROUPS: readonly KeyRow['group'][] = ['Time', 'System', 'Canvas', 'Page'];
 
@@ -62,7 +62,7 @@ function Keys({ row: { commands, range } }: { row: KeyRow }) {
   return shown.map((name, index) => (
     <span key={name}>
       {index > 0 && (range ? ' … ' : ' ')}
-      <Kbd>{showKey(name)}</Kbd>
+      <Kbd>{formatKey(name)}</Kbd>
     </span>
   ));
 }

@@ -4,20 +4,20 @@ import { notify, useLab } from '../../state/run/store';
 import { leadFocus } from './bar-focus';
 import { keyCommands } from './commands';
 import { useDialogs } from '../../state/dialogs';
-import { commandOf, type KeyPlace } from '../../state/actions/keys';
+import { commandOf, type KeyContext } from '../../state/actions/keys';
 
 const TYPED_IN =
   'textarea, select, input:not([type="checkbox"], [type="radio"], [type="range"], [type="button"], [type="file"])';
 const OVERLAY = 'dialog[open], [role="dialog"]:not([data-sheet]), [role="alertdialog"], [role="menu"]';
 
-function focusOf(element: Element | null): KeyPlace['focus'] {
+function focusOf(element: Element | null): KeyContext['focus'] {
   if (!element || element === document.body) return 'page';
   if (element.matches(TYPED_IN) || (element as HTMLElement).isContentEditable) return 'text';
   if (element.matches('button:not([role]), a[href], summary')) return 'button';
   return element.matches('input, [role], [tabindex]:not([tabindex="-1"])') ? 'control' : 'page';
 }
 
-function currentPlace(): KeyPlace {
+function currentPlace(): KeyContext {
   const { open } = useDialogs.getState();
   return {
     focus: focusOf(document.activeElement),

@@ -5,7 +5,7 @@ import type { NodeDetails } from '../../../protocol/messages';
 import dialog from '../../../ui/dialog.module.css';
 import { Kbd } from '../../../ui/kbd';
 import { controller } from '../../state/run/controller';
-import { isThere } from '../../state/run/nodes';
+import { isNodePresent } from '../../state/run/nodes';
 import { useLab } from '../../state/run/store';
 import type { Command } from '../../state/actions/action';
 import { allCommands } from './commands';
@@ -21,7 +21,7 @@ export function Palette() {
   const [text, setText] = useState(useDialogs.getState().typed);
   // The state at the time of opening, so that the rows do not change while the user types.
   const [state] = useState(useLab.getState);
-  const example = state.opened?.nodes.findLast(({ id }) => isThere(state, id))?.id ?? 's2';
+  const example = state.opened?.nodes.findLast(({ id }) => isNodePresent(state, id))?.id ?? 's2';
   const details = useDetails();
   const commands = useMemo(() => allCommands(state, details), [state, details]);
   const groups = useMemo(() => findCommands(commands, text), [commands, text]);
@@ -109,8 +109,8 @@ function useDetails(): ReadonlyMap<string, NodeDetails> {
   useEffect(() => {
     let ended = false;
     const state = useLab.getState();
-    const ids = (state.opened?.nodes ?? []).map(({ id }) => id).filter((id) => isThere(state, id));
-    const asked = ids.slice(0, NODES_ASKED).map((node) => controller.look('inspect', { node }));
+    const ids = (state.opened?.nodes ?? []).map(({ id }) => id).filter((id) => isNodePresent(state, id));
+    const asked = ids.slice(0, NODES_ASKED).map((node) => controller.tryRequest('inspect', { node }));
     void Promise.all(asked).then((answers) => {
       if (ended) return;
       setDetails(new Map(answers.flatMap((one) => (one ? [[one.id, one] as const] : []))));

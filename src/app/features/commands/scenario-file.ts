@@ -18,10 +18,10 @@ import { isBackup, MARK_BYTES } from '../../../scenario/backup-mark';
 import { loadBackup } from '../backup/actions';
 import { addFiles } from '../../state/class';
 import { withGuides } from '../guide/with-guides';
-import { withCode } from '../../state/loading/on-demand';
+import { loadAndRun } from '../../state/loading/on-demand';
 import { openOwnFile, readInWorker } from '../open-system/file';
 import { isProgress, loadProgress } from '../progress/file';
-import type { Placed } from '../../state/run/place';
+import type { ErrorLocator } from '../../state/run/place';
 import { notify } from '../../state/run/store';
 import { isKnownLab } from '../share/title';
 import { goToLab } from '../share/go-to-lab';
@@ -137,7 +137,7 @@ async function openFile(file: File): Promise<void> {
   const bytes = await bytesOf(file);
   if (bytes.ok && isProgress(bytes.value)) return loadProgress(file);
   if (bytes.ok && isChallenge(bytes.value)) {
-    await withCode(
+    await loadAndRun(
       'The challenges',
       () => import('../own-challenge/open'),
       ({ openChallengeFile }) => openChallengeFile(name, bytes.value),
@@ -157,7 +157,7 @@ async function openFile(file: File): Promise<void> {
     const { guide } = checked.value;
     return withGuides((code) => code.openOwnGuide(guide, name));
   }
-  const placed: Placed = (sentence, path) => placedInFile(bytes.value, sentence, path);
+  const placed: ErrorLocator = (sentence, path) => placedInFile(bytes.value, sentence, path);
   const { moment } = checked.value;
   // The page of an exercise takes its code from its address.
   if (moment?.program && (await linkOf(moment, '')).length > PACKED_CHARS)

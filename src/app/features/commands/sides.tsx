@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
 import { GlyphMark } from '../../../ui/glyph';
-import { isThere } from '../../state/run/nodes';
+import { isNodePresent } from '../../state/run/nodes';
 import { NONE, useLab } from '../../state/run/store';
 import { partition } from '../../state/actions/actions';
 import { closeDialogs } from '../../state/dialogs';
@@ -20,7 +20,7 @@ const SIDES: readonly (readonly [Side, string])[] = [
 export function Sides() {
   const opened = useLab((state) => state.opened?.nodes) ?? NONE;
   const [state] = useState(useLab.getState);
-  const nodes = opened.filter(({ id }) => isThere(state, id));
+  const nodes = opened.filter(({ id }) => isNodePresent(state, id));
   const [sides, setSides] = useState<Readonly<Record<string, Side>>>({});
   const on = (side: Side): string[] => nodes.map(({ id }) => id).filter((id) => sides[id] === side);
   const [left, right] = [on('left'), on('right')];

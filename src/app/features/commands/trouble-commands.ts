@@ -2,7 +2,7 @@
 import { outcomesOf } from '../../../scenario/outcome';
 import { NONE, type LabState } from '../../state/run/store';
 import type { Command } from '../../state/actions/action';
-import { openBreaking, openTrouble } from '../../state/dialogs';
+import { openResilienceDialog, openFailureSearch } from '../../state/dialogs';
 
 const BREAKING = [
   { id: 'report', title: 'Break it for me', keywords: ['report', 'weakest', 'bottleneck'] },
@@ -21,7 +21,7 @@ export function troubleCommands({ lab, opened }: LabState): Command[] {
     keywords: ['search', 'outcome', 'fuzz', 'seeds', 'invariant'],
     refusal,
     run: () => {
-      openTrouble();
+      openFailureSearch();
     },
   };
   const named = outcomes.map(({ id, title, help }): Command => ({
@@ -31,14 +31,14 @@ export function troubleCommands({ lab, opened }: LabState): Command[] {
     help,
     keywords: ['search', 'outcome', 'break'],
     run: () => {
-      openTrouble(id);
+      openFailureSearch(id);
     },
   }));
   const breaking = BREAKING.map((one): Command => ({
     ...one,
     group,
     run: () => {
-      openBreaking(one.id);
+      openResilienceDialog(one.id);
     },
   }));
   return [any, ...named, ...breaking];

@@ -5,7 +5,7 @@ import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
 import { Switch } from '../../../ui/switch';
 import { NONE, useLab } from '../../state/run/store';
-import { findTrouble, stopSearch, useTrouble } from '../../state/run/find-failure';
+import { findFailure, stopSearch, useFailureSearch } from '../../state/run/find-failure';
 import { showCanvas } from '../../state/sheet';
 import { closeDialogs, useDialogs } from '../../state/dialogs';
 import styles from './trouble.module.css';
@@ -25,15 +25,15 @@ export function Trouble() {
   const [runs, setRuns] = useState(RUNS);
   const [maxFaults, setMaxFaults] = useState(FAULTS);
   const [healed, setHealed] = useState(false);
-  const busy = useTrouble((state) => state.stage !== 'idle');
-  const says = useTrouble((state) => state.says);
+  const busy = useFailureSearch((state) => state.stage !== 'idle');
+  const says = useFailureSearch((state) => state.says);
   const outcome = outcomes.find(({ id }) => id === chosen) ?? outcomes[0];
   const healedId = useId();
   // Closing the dialog ends the search, so that its result does not replace the run later.
   useEffect(() => stopSearch, []);
   const finding = !busy && says?.labId === labId ? says : null;
   const start = async (from: number): Promise<void> => {
-    if (!outcome || !(await findTrouble({ outcome, from, runs, maxFaults, healed }))) return;
+    if (!outcome || !(await findFailure({ outcome, from, runs, maxFaults, healed }))) return;
     // The run stays paused, so that the user can look at the result.
     useDialogs.setState({ open: null, resume: false });
     showCanvas();
@@ -132,7 +132,7 @@ function Count({
 
 /** Shows the progress of the search. */
 function Progress() {
-  const { stage, runs, most } = useTrouble();
+  const { stage, runs, most } = useFailureSearch();
   if (stage === 'idle') return null;
   const text =
     stage === 'shrinking' ? 'Found. Removing faults that are not needed…' : `${counted(runs, 'run')}…`;

@@ -1,5 +1,5 @@
 /** Draws what is in the opened cards of a picture into a file, and what is on their wires. */
-import type { Opened, SummaryView, DetailsView } from '../../../protocol/messages';
+import type { RunDescription, SummaryView, DetailsView } from '../../../protocol/messages';
 import { cardSummary } from '../../diagram/canvas/group-summary';
 import type { Scene } from '../../diagram/canvas/scene';
 import { drawDetail } from '../../diagram/widgets/card';
@@ -11,7 +11,7 @@ import type { Pen } from '../../../ui/pen';
 export interface Placed {
   picture: Picture;
   scene: Scene;
-  links: Opened['links'];
+  links: RunDescription['links'];
 }
 
 interface Shows {

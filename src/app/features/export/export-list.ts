@@ -1,6 +1,6 @@
 /** The exports of the current view. Their code is loaded on demand. */
-import { openFilm } from '../../state/dialogs';
-import { withCode } from '../../state/loading/on-demand';
+import { openVideoExport } from '../../state/dialogs';
+import { loadAndRun } from '../../state/loading/on-demand';
 
 export interface ExportChoice {
   id: string;
@@ -12,7 +12,7 @@ type Exports = typeof import('./exports');
 
 function choice(id: string, title: string, save: (exports: Exports) => Promise<void>): ExportChoice {
   const run = (): void =>
-    void withCode(
+    void loadAndRun(
       'The code that saves files',
       () => import('./exports'),
       save,
@@ -28,7 +28,7 @@ export const EXPORTS: readonly ExportChoice[] = [
   choice('export space-time png', 'Space-time as PNG', (to) => to.exportSpaceTime('png')),
   choice('export shiviz', 'Trace as a ShiViz log', (to) => to.exportShiviz()),
   choice('export metrics', 'Metrics as CSV', (to) => to.exportMetrics()),
-  { id: 'export film', title: 'Film as GIF or video…', run: openFilm },
+  { id: 'export film', title: 'Film as GIF or video…', run: openVideoExport },
 ];
 
 /** Tells whether a lab has the view that an export needs. */

@@ -11,7 +11,7 @@ import { shownTopology } from '../../diagram/canvas/shown-topology';
 import { formatMoment, formatNumber } from '../../../ui/format';
 import { useDetails } from '../../diagram/detail/feed';
 import { controller } from '../../state/run/controller';
-import { faultOn } from '../../state/run/open-clips';
+import { faultLabelOf } from '../../state/run/active-faults';
 import { notify, useLab } from '../../state/run/store';
 import { drawSpaceTime } from '../../views/space-time/draw';
 import { sight } from '../../views/space-time/geometry';
@@ -86,7 +86,7 @@ export async function exportTopology(form: 'svg' | 'png'): Promise<void> {
     const shows = {
       summaries: Object.values(state.summaries),
       details,
-      faultOn: (id: string) => faultOn(state, id),
+      faultOn: (id: string) => faultLabelOf(state, id),
     };
     drawDetails(pen, { ...shown.placed, links: state.opened?.links ?? [] }, shows, readTokens());
   }
@@ -117,7 +117,7 @@ export async function exportShiviz(): Promise<void> {
   const { width, data } = useStage.getState();
   const seen = width > 0 && data ? sight(lensNow()) : { fromUs: 0, toUs: Infinity };
   const span = { fromUs: Math.max(0, seen.fromUs), toUs: Math.min(seen.toUs, nowUs()) };
-  const log = await controller.ask('shiviz', span);
+  const log = await controller.request('shiviz', span);
   if (!log) return;
   if (log.events === 0) {
     notify('There are no events in the visible range.');
@@ -143,8 +143,8 @@ export async function exportMetrics(): Promise<void> {
   const range = { fromUs: 0, toUs: nowUs() };
   const { scope, figures } = shownSignals();
   const [windows, data] = await Promise.all([
-    controller.ask('signals', { scope, per: 'window' }),
-    controller.ask('charts', { specs, ...range, stepUs: COUNTED_US }),
+    controller.request('signals', { scope, per: 'window' }),
+    controller.request('charts', { specs, ...range, stepUs: COUNTED_US }),
   ]);
   if (!windows || !data) return;
   const signals = figures.map(({ chart, label, unit, signal }) => ({

@@ -8,7 +8,7 @@ import { closeDialogs, useDialogs } from '../../state/dialogs';
 import type { DiagramContent } from '../../views/picture';
 import { useOpenedCards, useShownPicture } from '../../diagram/detail/open-cards';
 import { useLab } from '../../state/run/store';
-import { COMPARING, TOPOLOGY } from '../../state/view-choice';
+import { COMPARISON_VIEWS, TOPOLOGY } from '../../state/view-choice';
 import { useShownViews } from '../../views/use-shown-views';
 import { gifEncoder, videoEncoder, videoType } from './encoders';
 import { saveFilm } from './film';
@@ -41,7 +41,7 @@ function useFilmed(): { shown: DiagramContent; leavesOut: boolean } {
   const canvas = useShownPicture(({ shown }) => shown);
   const opening = canvas ? canvas.opening : views.opening;
   const opened = useOpenedCards(opening);
-  const open = views.open.filter((id) => !COMPARING.includes(id));
+  const open = views.open.filter((id) => !COMPARISON_VIEWS.includes(id));
   const shown = {
     open: open.length > 0 ? open : [TOPOLOGY],
     opening: opening || opened.length > 0 ? { ...opening, opened } : null,

@@ -8,9 +8,9 @@ import type { Subject } from '../../charts/model/subject';
 import type { DiagramContent } from '../../views/picture';
 import { fileName } from '../export/names';
 import { saveBlob } from '../../../ui/save-file';
-import { themeInForce } from '../../state/storage/prefs';
+import { currentTheme } from '../../state/storage/prefs';
 import { controller } from '../../state/run/controller';
-import { useLab, type RunPlace } from '../../state/run/store';
+import { useLab, type ResumePoint } from '../../state/run/store';
 import type { Encoder } from './encoders';
 import type { SetFrame, Shot, Take } from './shot';
 import { FILM } from './stretch';
@@ -25,7 +25,7 @@ export interface Film {
   subject: Subject;
 }
 
-function shotOf({ lab, spec }: RunPlace, { times, speed, shown, subject }: Film): Shot {
+function shotOf({ lab, spec }: ResumePoint, { times, speed, shown, subject }: Film): Shot {
   const state = useLab.getState();
   const invitation = [{ text: invitationOf(state)?.is ?? lab.scenario.title }];
   return {
@@ -35,7 +35,7 @@ function shotOf({ lab, spec }: RunPlace, { times, speed, shown, subject }: Film)
     subject,
     speed,
     selection: state.selection?.kind === 'node' ? state.selection : null,
-    theme: themeInForce(),
+    theme: currentTheme(),
     fromUs: times[0] ?? 0,
     lineAt: (us, narration) =>
       narration
@@ -71,7 +71,7 @@ export async function saveFilm(
   encode: (pen: CanvasRenderingContext2D) => Encoder,
   goesOn: (share: number) => boolean,
 ): Promise<boolean> {
-  const [place, { times }] = [controller.place(), film];
+  const [place, { times }] = [controller.resumePoint(), film];
   const pen = canvas.getContext('2d', { willReadFrequently: true });
   if (!place || !pen) return false;
   const { take, finish, ending } = encode(pen);

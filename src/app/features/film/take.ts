@@ -8,7 +8,7 @@ import type { Row } from '../../charts/model/row';
 import { loadDrawers } from '../../diagram/widgets/drawers';
 import { codeFailure } from '../narration/code-failure';
 import { openedNodes } from '../../diagram/layout/first';
-import { imposeTheme } from '../../state/storage/prefs';
+import { overrideTheme } from '../../state/storage/prefs';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { setOpenViews } from '../../state/open-views';
@@ -39,12 +39,12 @@ async function settled(set: HTMLElement, quietRounds: number): Promise<void> {
   try {
     for (let round = 0; quiet < quietRounds; round++) {
       if (round > MOST_ROUNDS) throw new Error('The picture does not come to rest.');
-      const asked = controller.asked;
+      const asked = controller.settledRequests;
       quiet++;
       await new Promise(requestAnimationFrame);
       await pause(0);
       const isLoading = document.fonts.status === 'loading' || set.querySelector('[data-loading]') !== null;
-      if (asked === null || asked !== controller.asked || isLoading) quiet = 0;
+      if (asked === null || asked !== controller.settledRequests || isLoading) quiet = 0;
     }
   } finally {
     observer.disconnect();
@@ -54,11 +54,11 @@ async function settled(set: HTMLElement, quietRounds: number): Promise<void> {
 /** Opens the run of the shot at its first time. @throws Error when it cannot be opened */
 export async function prepare(shot: Shot, set: HTMLElement): Promise<Take> {
   const { lab, spec, shown, subject, selection, speed, fromUs } = shot;
-  imposeTheme(shot.theme);
+  overrideTheme(shot.theme);
   const at = { branch: spec.log.current, us: fromUs, events: Number.MAX_SAFE_INTEGER };
   if (!(await controller.open({ spec, at, playing: false }))) throw new Error('The run was not opened.');
   const scope = scopeOf(lab, shown.cards, subject.figure?.metric);
-  await controller.ask('chartContext', { context: { scope, step: subject.step?.grid ?? null } });
+  await controller.request('chartContext', { context: { scope, step: subject.step?.grid ?? null } });
   await Promise.all([Plot.preload(), ...shown.open.map(async (id) => VIEWS[id]?.preload())]);
   const { opened, labId } = useLab.getState();
   useLab.setState({ lab, selection });
@@ -68,7 +68,7 @@ export async function prepare(shot: Shot, set: HTMLElement): Promise<Take> {
   const charts = opened && new RowReader({ lab, opened, subject, shown: shown.cards, charts: 'row' });
   return async (us, pen) => {
     const isFirst = useTaken.getState().shot === null;
-    const still = await controller.ask('still', { us, speed, ...ask });
+    const still = await controller.request('still', { us, speed, ...ask });
     if (!still) throw new Error('The run has ended.');
     await loadDrawers(still.details);
     const row = (await charts?.read()) ?? null;

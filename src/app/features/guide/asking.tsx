@@ -3,12 +3,12 @@ import { Zap } from 'lucide-react';
 import { taskInput } from '../../../scenario/guide';
 import { Button } from '../../../ui/button';
 import { useAimAt } from '../../diagram/canvas/aimed';
-import { part } from '../../state/loading/part';
+import { lazyComponent } from '../../state/loading/lazy-component';
 import styles from './guide-card.module.css';
 import { doTask, guess } from './player';
 import { useGuide, type AtStop } from '../../state/guide';
 
-const GoalAsking = part('The task', async () => (await import('./goal')).GoalAsking);
+const GoalAsking = lazyComponent('The task', async () => (await import('./goal')).GoalAsking);
 
 /** The question of a stop with its answers, and its task or goal. */
 export function Asking(at: AtStop) {

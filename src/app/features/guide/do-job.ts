@@ -1,4 +1,4 @@
-import type { JobAsk, JobKind, Jobs } from '../../../protocol/messages';
+import type { JobRequest, JobKind, Jobs } from '../../../protocol/messages';
 import { controller } from '../../state/run/controller';
 
 /** Has the worker of the run on screen do a job. A refusal is shown to the user, and the result is null. */
@@ -7,5 +7,5 @@ export function doJob<K extends JobKind>(
   plan: Jobs[K]['plan'],
   job: Jobs[K]['job'],
 ): Promise<Jobs[K]['result'] | null> {
-  return controller.ask('job', { kind, plan, job } as JobAsk);
+  return controller.request('job', { kind, plan, job } as JobRequest);
 }

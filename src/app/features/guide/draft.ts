@@ -5,8 +5,8 @@ import type { Fact } from '../../../scenario/guide';
 import { checkMoment, type Moment } from '../../../scenario/moment';
 import { writeMoment } from '../../../scenario/write-moment';
 import { otherNames } from '../backup/others';
-import { askToKeep } from '../../state/storage/persistence';
-import { followStored, recall, remember, type Form } from '../../state/storage/storage';
+import { requestPersistence } from '../../state/storage/persistence';
+import { watchStorage, loadFields, saveFields, type StorageFormat } from '../../state/storage/storage';
 import { placesOf, type Choices } from './make';
 
 export interface Draft {
@@ -14,7 +14,7 @@ export interface Draft {
   choices: Choices;
 }
 
-const FORM: Form = { subject: 'draft of a guide', version: 1, migrations: {} };
+const FORM: StorageFormat = { subject: 'draft of a guide', version: 1, migrations: {} };
 
 // Only the shape is checked here: a draft may be unfinished. The guide that is made of it is checked in full.
 const [text, number] = [v.optional(v.string()), v.optional(v.number())];
@@ -52,35 +52,35 @@ export function draftIn(fields: unknown): KeptDraft | null {
 }
 
 export function keptDraft(lab: string): KeptDraft | null {
-  return draftIn(recall(nameOf(lab), FORM));
+  return draftIn(loadFields(nameOf(lab), FORM));
 }
 
 /** The drafts that backups have put beside that of the lab. */
 export function otherDrafts(lab: string): { name: string; draft: KeptDraft }[] {
   return otherNames(nameOf(lab)).flatMap((name) => {
-    const draft = draftIn(recall(name, FORM));
+    const draft = draftIn(loadFields(name, FORM));
     return draft ? { name, draft } : [];
   });
 }
 
 /** Another draft and that of the lab change places, so neither is lost. */
 export function swapDraft(lab: string, other: string): void {
-  const [own, taken] = [recall(nameOf(lab), FORM), recall(other, FORM)];
-  remember(other, FORM, own);
-  remember(nameOf(lab), FORM, taken);
+  const [own, taken] = [loadFields(nameOf(lab), FORM), loadFields(other, FORM)];
+  saveFields(other, FORM, own);
+  saveFields(nameOf(lab), FORM, taken);
 }
 
 /** @returns a function that ends it */
 export const followDrafts = (lab: string, changed: () => void): (() => void) =>
-  followStored(nameOf(lab), changed);
+  watchStorage(nameOf(lab), changed);
 
 /** Captions that are notes of bookmarks by now are left out: they may be changed there. */
 export function keepDraft({ title, choices }: Draft, moment: Moment): void {
   const rest = { ...choices };
   for (const { us, note } of moment.log.bookmarks ?? [])
     if (rest[us]?.caption === note) rest[us] = { ...rest[us], caption: undefined };
-  remember(nameOf(moment.lab), FORM, { title, choices: rest, moment: writeMoment(moment) });
-  askToKeep();
+  saveFields(nameOf(moment.lab), FORM, { title, choices: rest, moment: writeMoment(moment) });
+  requestPersistence();
 }
 
 /** Tells whether a draft was made for a run with this log: they have a stop in common. */

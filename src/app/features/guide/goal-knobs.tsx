@@ -9,7 +9,7 @@ import { counted } from '../../../scenario/wording';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { KnobControl } from '../panels/knob';
-import { knobProblem, knobRelevant } from '../../state/run/knob-spec';
+import { knobProblem, isKnobRelevant } from '../../state/run/knob-spec';
 import { knobValue, useLab } from '../../state/run/store';
 import styles from './dialogs.module.css';
 import { specsOf, startedWith, troubleOf } from './fair-knobs';
@@ -57,7 +57,7 @@ function List({
   const shown = knobs.filter(({ target, section = '', spec }) => {
     const text = [target, section, spec.title, spec.help].join(' ').toLowerCase();
     // A task with a list of knobs may leave out the one that switches another on.
-    const isThere = target in turned || knobRelevant(now, target, spec) || knobs.length <= SHORT;
+    const isThere = target in turned || isKnobRelevant(now, target, spec) || knobs.length <= SHORT;
     return isThere && words.every((word) => text.includes(word));
   });
   const count = Object.keys(turned).length;

@@ -1,5 +1,5 @@
 /** The goals that the maker offers, and a search for knobs that meet one. Pure. */
-import type { Opened, ParamSpec, ParamValue } from '../../../protocol/messages';
+import type { RunDescription, ParamSpec, ParamValue } from '../../../protocol/messages';
 import type { Lesson } from '../../../scenario/lesson';
 import type { Aim } from '../../../scenario/guide';
 import { figureWords, type Judged } from '../../../scenario/guide-goal';
@@ -24,7 +24,7 @@ function impactOf(lesson: Lesson | null): Aim[] {
 }
 
 /** All that a goal can be about, without bounds. One run measures them. */
-export function aimsOf(lesson: Lesson | null, invariants: Opened['invariants']): Aim[] {
+export function aimsOf(lesson: Lesson | null, invariants: RunDescription['invariants']): Aim[] {
   const allInvariants = invariants.map(({ id, title }): Aim => ({ says: title, metric: id, stat: 'broken' }));
   return [FAILED, ANSWERS, TIME, ...impactOf(lesson), ...allInvariants];
 }

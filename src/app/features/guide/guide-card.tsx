@@ -11,10 +11,10 @@ import { formatSince } from '../../../ui/format';
 import { followLine, useHeldLine } from '../narration/held-narration';
 import line from '../narration/narration-bar.module.css';
 import { StepButton, StepWords } from '../narration/step-narration';
-import { part } from '../../state/loading/part';
+import { lazyComponent } from '../../state/loading/lazy-component';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
-import { WIDE } from '../../state/sheet';
+import { WIDE_SCREEN } from '../../state/sheet';
 import { speedWords } from '../timeline/speed';
 import { Asking } from './asking';
 import styles from './guide-card.module.css';
@@ -22,10 +22,10 @@ import { goToStop, leaveGuide, nextStop, previousStop, restartGuide } from './pl
 import { offersStep } from './steps';
 import { scoreOf, verdictOf } from './result';
 import { ResultDialog } from './result-dialog';
-import { awaitsGuess, useGuide, type AtStop } from '../../state/guide';
+import { awaitsPrediction, useGuide, type AtStop } from '../../state/guide';
 import { VerdictLine } from './verdict-line';
 
-const OutageCard = part('The outage', async () => (await import('../outage/card')).OutageCard);
+const OutageCard = lazyComponent('The outage', async () => (await import('../outage/card')).OutageCard);
 
 /**
  * The open guide, in place of the narration and the chart. For a visitor on a way of their own, it offers the way back.
@@ -65,7 +65,7 @@ function Card(at: AtStop) {
   useEffect(() => {
     // On a phone, a high picture lies partly behind the card.
     const id = stop.look?.nodes?.[0];
-    if (id !== undefined && !matchMedia(WIDE).matches)
+    if (id !== undefined && !matchMedia(WIDE_SCREEN).matches)
       document.querySelector(`[data-id="${CSS.escape(id)}"]`)?.scrollIntoView({ block: 'nearest' });
   }, [stop]);
   if (isOfOutage) {
@@ -142,7 +142,7 @@ function OnTheWay({ guide, index, stop }: AtStop) {
 /** The words of the narration. Nothing in them can be clicked, so offers to click are left out. */
 function Told() {
   const narration = useHeldLine(({ held }) => held?.narration);
-  const isSecret = useGuide(awaitsGuess) && narration?.rule === 'invariant';
+  const isSecret = useGuide(awaitsPrediction) && narration?.rule === 'invariant';
   // A guide stops the clients only to count what they have done.
   const isAside = useLab(({ clips }) =>
     clips.some(

@@ -1,3 +1,3 @@
-import { part } from '../../state/loading/part';
+import { lazyComponent } from '../../state/loading/lazy-component';
 
-export const GuideCard = part('The guide', async () => (await import('./guide-card')).GuideCard);
+export const GuideCard = lazyComponent('The guide', async () => (await import('./guide-card')).GuideCard);

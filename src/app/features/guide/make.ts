@@ -1,6 +1,6 @@
 /** Makes the stops of a guide from the bookmarks and inputs of a run, without changing the run. Pure. */
 import { US_PER_S } from '../../../kernel/time';
-import type { AskedQuestion, Bookmark, Clip, InputLog } from '../../../protocol/messages';
+import type { SuggestedQuestion, Bookmark, Clip, InputLog } from '../../../protocol/messages';
 import { currentBranch, sharedUntilUs } from '../../../run/history/log';
 import type { Fact, Goal, Stop } from '../../../scenario/guide';
 import type { Moment } from '../../../scenario/moment';
@@ -168,7 +168,7 @@ export function goalStartUs(log: InputLog, places: readonly Place[], us: number)
 /** Why a stop cannot be sent yet, if there is a reason. @param offered the questions that have one right answer there */
 export function stopProblem(
   { question, goal }: Partial<Stop> = {},
-  offered: readonly AskedQuestion[] | undefined,
+  offered: readonly SuggestedQuestion[] | undefined,
   number: number,
 ): string | undefined {
   const stop = `stop ${number}`;

@@ -14,7 +14,7 @@ import {
 import { Button } from '../../../ui/button';
 import { lessonFor } from '../../state/lesson/store';
 import { formatSince } from '../../../ui/format';
-import { knobRelevant } from '../../state/run/knob-spec';
+import { isKnobRelevant } from '../../state/run/knob-spec';
 import { knobValue, useLab } from '../../state/run/store';
 import { doJob } from './do-job';
 import styles from './dialogs.module.css';
@@ -257,7 +257,7 @@ function Solvable({ at, goal, set }: PartProps) {
         knobsWith: (turned) => {
           const state = startedWith({ ...own, ...turned });
           return knobs
-            .filter(({ target, spec }) => knobRelevant(state, target, spec))
+            .filter(({ target, spec }) => isKnobRelevant(state, target, spec))
             .map(({ target, spec }) => ({ target, spec, value: knobValue(state, target) ?? spec.default }));
         },
         judge: async (turned) => (isNewest ? judge(at, chosen, turned) : null),

@@ -1,4 +1,4 @@
-import type { AskedQuestion } from '../../../protocol/messages';
+import type { SuggestedQuestion } from '../../../protocol/messages';
 import type { Guide } from '../../../scenario/guide';
 import type { Lab } from '../../../scenario/types';
 import type { Choice, Place } from './make';
@@ -12,7 +12,7 @@ export interface RowProps {
   bare: Guide;
   /** The time from which a goal of this stop counts. */
   fromUs: number;
-  offered: readonly AskedQuestion[] | undefined;
+  offered: readonly SuggestedQuestion[] | undefined;
   choice: Choice;
   choose: (change: Choice) => void;
   setTask: (task: string | undefined) => void;

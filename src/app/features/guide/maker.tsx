@@ -1,7 +1,7 @@
 import { Target } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
 import { Link } from 'wouter';
-import type { AskedQuestion, InputLog, RunSpec } from '../../../protocol/messages';
+import type { SuggestedQuestion, InputLog, RunSpec } from '../../../protocol/messages';
 import type { Guide } from '../../../scenario/guide';
 import { checkGuide, GUIDE_LIMITS, writeGuide } from '../../../scenario/guide-file';
 import type { Lab } from '../../../scenario/types';
@@ -54,7 +54,7 @@ function Form({ spec, log, lab }: { spec: RunSpec; log: InputLog; lab: Lab }) {
   );
   const { title, choices } = draft;
   const moment = useMemo(() => {
-    const place = controller.place();
+    const place = controller.resumePoint();
     return place && momentAt({ ...place, spec: { ...spec, log } }, null);
   }, [spec, log]);
   useEffect(() => {
@@ -183,8 +183,8 @@ function useBare(stops: Guide['stops']): Guide {
 }
 
 /** The questions that each stop can ask; undefined until the run has reported them. */
-function useQuestions(lab: Lab, guide: Guide): AskedQuestion[][] | undefined {
-  const [known, setKnown] = useState<{ guide: Guide; questions: AskedQuestion[][] } | null>(null);
+function useQuestions(lab: Lab, guide: Guide): SuggestedQuestion[][] | undefined {
+  const [known, setKnown] = useState<{ guide: Guide; questions: SuggestedQuestion[][] } | null>(null);
   useEffect(() => {
     let isNewest = true;
     void doJob('questions', { lab: guideLab(lab), guide }, null).then((questions) => {

@@ -24,7 +24,9 @@ export async function outcomeOf(stop: Stop): Promise<ActOutcome | null> {
   const untilUs = Math.round(stop.onCall.untilSec * US_PER_S);
   await controller.runUntil(untilUs);
   controller.refresh();
-  const held = await controller.ask('holds', { claims: stop.onCall.over.map((condition) => [condition]) });
+  const held = await controller.request('holds', {
+    claims: stop.onCall.over.map((condition) => [condition]),
+  });
   const figures = await figuresOf(stop.look?.chart, stopUs(stop), untilUs);
   return held && { hasEnded: held.every(Boolean), met: held, figures };
 }

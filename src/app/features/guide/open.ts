@@ -2,14 +2,14 @@
 import { FIRST_REVISIONS } from '../../../labs/first-revisions';
 import { loadGuide } from '../../../labs/guides';
 import type { Checked } from '../../../patterns/reading/checked';
-import { labMadeWith, OTHER_VERSION } from '../../../run/history/made-with';
+import { labAtRevision, OTHER_VERSION } from '../../../run/history/saved-moment';
 import { isOutage, type Guide } from '../../../scenario/guide';
 import type { OwnGuide } from '../../../scenario/guide-file';
 import type { Judged } from '../../../scenario/guide-goal';
 import { markOf, readResult, readWork, type Result, type Work } from '../../../scenario/guide-result';
 import { ENGINE_REVISION } from '../../../scenario/revision';
 import { OWN_LAB, type Scenario, type Lab } from '../../../scenario/types';
-import { loadOrSay } from '../../state/loading/on-demand';
+import { loadOrNotify } from '../../state/loading/on-demand';
 import { notify, useLab } from '../../state/run/store';
 import { goToLab } from '../share/go-to-lab';
 import { isKnownLab } from '../share/title';
@@ -40,7 +40,7 @@ export function pathTo(guide: Guide): string | null {
 export async function showGuide(id: string, purpose: Purpose = 'begin'): Promise<void> {
   const { home } = useShare.getState();
   const load = async () => ({ guide: home && (await loadGuide(home.id, id)) });
-  const { guide } = (await loadOrSay('The guide', load, () => void showGuide(id, purpose))) ?? {};
+  const { guide } = (await loadOrNotify('The guide', load, () => void showGuide(id, purpose))) ?? {};
   if (guide === null) notify(`This lab has no guide called “${id.slice(0, 40)}”.`, 'bad');
   // A copy, so that it begins without the guesses of an earlier walk.
   if (guide && useShare.getState().home === home) await begin({ ...guide }, purpose);
@@ -58,8 +58,8 @@ export async function openOwnGuide(own: OwnGuide, name: string, purpose: Purpose
     openElsewhere(own, name);
     return;
   }
-  const load = async () => ({ lab: await labMadeWith(own, home.lab), path: await ownPath(own) });
-  const made = await loadOrSay(
+  const load = async () => ({ lab: await labAtRevision(own, home.lab), path: await ownPath(own) });
+  const made = await loadOrNotify(
     'The scenario of this guide',
     load,
     () => void openOwnGuide(own, name, purpose),

@@ -4,10 +4,10 @@ import { Session } from '../../../run/session';
 import { stopSetup, type Act, type Guide } from '../../../scenario/guide';
 import { readWork, workCode } from '../../../scenario/guide-result';
 import { builtIn } from '../../../scenario/parts';
-import { animate, lab, openPage, settle, withoutBrowser } from '../../state/run/testing/page';
+import { animate, lab, openPage, settle, installFakeBrowser } from '../../state/run/testing/page';
 import { resultText, verdictsOf } from './result';
 
-withoutBrowser();
+installFakeBrowser();
 
 const guide: Guide = {
   id: 'tour',

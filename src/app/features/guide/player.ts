@@ -8,16 +8,16 @@ import { ENDING, type GuideLab } from '../../../scenario/guide-goal';
 import type { Lab } from '../../../scenario/types';
 import { inputWords } from '../../../scenario/words';
 import { controller } from '../../state/run/controller';
-import { runOf } from '../../state/run/same-run';
+import { runIdentity } from '../../state/run/same-run';
 import { showStep } from '../../state/run/steps';
-import { notify, sameKnob, select, useLab, type LabState } from '../../state/run/store';
+import { notify, knobAliases, select, useLab, type LabState } from '../../state/run/store';
 import { useShare } from '../../state/share';
 import { setOpenViews } from '../../state/open-views';
 import { doJob } from './do-job';
 import { awaitsCause, outcomeOf } from './on-call';
 import { actionIn } from './guide-actions';
 import { mayStepOn } from './steps';
-import { NO_GUIDE, NO_WORK, useGuide, type Knobs } from '../../state/guide';
+import { NO_GUIDE, NO_PROGRESS, useGuide, type Knobs } from '../../state/guide';
 
 /** The lab of each guide that was not made for the present scenario. */
 const labs = new WeakMap<Guide, Lab>();
@@ -89,7 +89,7 @@ export function previousStop(): Promise<void> {
 export function restartGuide(): Promise<void> {
   return inGuide(async (guide) => {
     await stand(guide, 0);
-    useGuide.setState(NO_WORK);
+    useGuide.setState(NO_PROGRESS);
   });
 }
 
@@ -144,7 +144,7 @@ export function tryGoal(knobs: Knobs): Promise<void> {
       const spec = { ...setup, knobs: { ...setup.knobs, ...knobs }, log };
       if (!(await controller.open({ spec, at, playing: false, name: 'The try' })) || asked !== visit) return;
       given = inputs;
-      useGuide.setState({ phase: 'standing', run: runOf(spec) });
+      useGuide.setState({ phase: 'standing', run: runIdentity(spec) });
     } else await stand(guide, index);
     useGuide.setState((state) => ({
       attempt: { knobs, judged, isOver: !hasRun },
@@ -157,7 +157,7 @@ export function tryGoal(knobs: Knobs): Promise<void> {
     controller.setSpeed(
       Number(Math.max(lab.scenario.pace, (stop.atSec - stop.goal.fromSec) / TRY_SEC).toPrecision(2)),
     );
-    controller.whenPast(stopUs(stop), endTry);
+    controller.callAt(stopUs(stop), endTry);
     controller.play();
   });
 }
@@ -190,7 +190,7 @@ export function tryAct(chosen: number): Promise<void> {
     const least = stop.pace ?? lab.scenario.pace;
     controller.setSpeed(Number(Math.max(least, (untilSec - stop.atSec) / TRY_SEC).toPrecision(2)));
     const playing = useGuide.getState().act;
-    controller.whenPast(Math.round(untilSec * US_PER_S), () => {
+    controller.callAt(Math.round(untilSec * US_PER_S), () => {
       const isOn = (): boolean =>
         useGuide.getState().act === playing && useGuide.getState().phase !== 'astray';
       if (isOn()) void inTurn(async () => (isOn() ? endAct(guide, index) : undefined));
@@ -231,7 +231,7 @@ async function stand(guide: Guide, wanted: number): Promise<void> {
   if (!lab || !stop || !(await reach(lab, guide, index, stopUs(stop)))) return;
   const answers = (stop.run ? undefined : guide.stops[index - 1]?.question?.answers) ?? [];
   // Also without a question: the worker then has all the code that the guide will need.
-  const held = await controller.ask('holds', { claims: answers.map(({ when }) => when) });
+  const held = await controller.request('holds', { claims: answers.map(({ when }) => when) });
   const { spec, labId } = useLab.getState();
   if (asked !== visit || !spec) return;
   if (stop.step) await showStep('protocol', stop.step === true ? null : stop.step);
@@ -249,7 +249,7 @@ async function stand(guide: Guide, wanted: number): Promise<void> {
       phase: 'standing',
       attempt: null,
       act: null,
-      run: runOf(spec),
+      run: runIdentity(spec),
       right: { ...kept.right, ...verdict },
     };
   });
@@ -276,17 +276,17 @@ async function reach(lab: Lab, guide: Guide, index: number, us: number): Promise
   const log = createLog(inputs);
   const at = { branch: log.current, us, events: Number.MAX_SAFE_INTEGER };
   const start = { spec: { ...setup, log }, at, playing: false, name: 'The guide' };
-  const opened = await (isLed ? controller.open(start) : controller.openInstead('go to the guide', start));
+  const opened = await (isLed ? controller.open(start) : controller.openUndoable('go to the guide', start));
   if (opened) given = inputs;
   return opened;
 }
 
 /** Makes these the inputs of the run. */
 async function give(inputs: Branch['inputs']): Promise<boolean> {
-  const log = controller.place()?.spec.log;
+  const log = controller.resumePoint()?.spec.log;
   if (!log) return false;
   if (JSON.stringify(currentBranch(log).inputs) !== JSON.stringify(inputs)) {
-    const answer = await controller.ask('setLog', { log: changeBranch(log, { inputs }) });
+    const answer = await controller.request('setLog', { log: changeBranch(log, { inputs }) });
     if (!answer) return false;
     useLab.setState({ log: answer.log });
   }
@@ -312,7 +312,7 @@ function awaitStop(guide: Guide, from: number): void {
     return now.guide === guide && now.index === from && now.phase === 'playing';
   };
   if (!next) return;
-  controller.whenPast(stopUs(next), () => {
+  controller.callAt(stopUs(next), () => {
     if (!isOnTheWay()) return;
     controller.pause();
     void inTurn(async () => {
@@ -326,7 +326,7 @@ function watch(state: LabState, before: LabState): void {
   const { guide, index, phase, run, attempt, act } = useGuide.getState();
   if ((!state.spec && before.spec) || (state.trial && !before.trial)) leaveGuide();
   else if (!guide || !state.spec || moves > 0 || phase === 'astray') return;
-  else if (runOf(state.spec) !== run) useGuide.setState({ phase: 'astray' });
+  else if (runIdentity(state.spec) !== run) useGuide.setState({ phase: 'astray' });
   // The worker has been replaced.
   else if (state.opened !== before.opened) {
     if (attempt ?? act) void goToStop(index);
@@ -339,7 +339,7 @@ function watch(state: LabState, before: LabState): void {
 
 function watchInputs(state: LabState, task: ReturnType<typeof taskInput>): void {
   const inputs = state.log ? currentBranch(state.log).inputs : [];
-  const action = actionIn(inputs, given, task, sameKnob(state, task?.target ?? ''));
+  const action = actionIn(inputs, given, task, knobAliases(state, task?.target ?? ''));
   if (action === 'other') {
     const hasWaited = useGuide.getState().phase === 'standing' && !state.step;
     useGuide.setState({ phase: 'astray' });

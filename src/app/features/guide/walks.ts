@@ -1,16 +1,22 @@
 /** Keeps how far the visitor has come in the last guides, so that a reload loses no answer. */
 import type { Guide } from '../../../scenario/guide';
 import { checkResult, readWork, workCode, writeResult, type Work } from '../../../scenario/guide-result';
-import { formOf } from '../../state/address';
-import { fieldsOf, followStored, recall, remember, type Form } from '../../state/storage/storage';
+import { displayModeOf } from '../../state/address';
+import {
+  fieldsOf,
+  watchStorage,
+  loadFields,
+  saveFields,
+  type StorageFormat,
+} from '../../state/storage/storage';
 import { useGuide } from '../../state/guide';
 
 const NAME = 'faultline.guides';
-const FORM: Form = { subject: 'progress in guides', version: 1, migrations: {} };
+const FORM: StorageFormat = { subject: 'progress in guides', version: 1, migrations: {} };
 const WALKS_KEPT = 20;
 
 function stored(): { name: string; walks: unknown[] } {
-  const { name, walks } = recall(NAME, FORM);
+  const { name, walks } = loadFields(NAME, FORM);
   return { name: typeof name === 'string' ? name : '', walks: Array.isArray(walks) ? walks : [] };
 }
 
@@ -20,12 +26,12 @@ export function keptName(): string {
 }
 
 export function keepName(name: string): void {
-  remember(NAME, FORM, { ...stored(), name });
+  saveFields(NAME, FORM, { ...stored(), name });
 }
 
 /** A talk and a frame begin at their start. */
 function isWholePage(): boolean {
-  return formOf(location.hash).length === 0;
+  return displayModeOf(location.hash).length === 0;
 }
 
 function walkIn(guide: Guide, mark: string): { index: number; work: Work } | null {
@@ -49,7 +55,7 @@ export function leftIn(guide: Guide, mark: string): { index: number; work: Work;
 export function keepWalk(guide: Guide, mark: string): void {
   if (useGuide.getState().guide !== guide) return;
   // The next step would write over the answers that a backup has brought. Its events come from this page.
-  const endFollowing = followStored(NAME, ({ isTrusted }) => {
+  const endFollowing = watchStorage(NAME, ({ isTrusted }) => {
     const work = isTrusted ? null : walkIn(guide, mark)?.work;
     if (!work || !isWholePage()) return;
     useGuide.setState(({ guesses, done, tries, acts = [] }) => ({
@@ -76,7 +82,7 @@ export function keepWalk(guide: Guide, mark: string): void {
     });
     const { name, walks } = stored();
     const others = walks.filter((walk) => fieldsOf(walk).mark !== mark);
-    remember(NAME, FORM, {
+    saveFields(NAME, FORM, {
       name,
       walks: [{ mark, stop: state.index, result }, ...others].slice(0, WALKS_KEPT),
     });

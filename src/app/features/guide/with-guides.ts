@@ -1,4 +1,4 @@
-import { withCode } from '../../state/loading/on-demand';
+import { loadAndRun } from '../../state/loading/on-demand';
 
 const load = () => import('./open');
 
@@ -6,5 +6,5 @@ const load = () => import('./open');
 export function withGuides(
   act: (code: Awaited<ReturnType<typeof load>>) => void | Promise<void>,
 ): Promise<void> {
-  return withCode('The guide', load, act, 'The guide could not be opened.');
+  return loadAndRun('The guide', load, act, 'The guide could not be opened.');
 }

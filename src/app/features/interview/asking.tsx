@@ -3,7 +3,7 @@ import { Link } from 'wouter';
 import type { Experiment } from '../../../scenario/types';
 import { Button } from '../../../ui/button';
 import { Thumb } from '../thumbnails/index';
-import { Missing } from '../../state/loading/missing';
+import { LoadError } from '../../state/loading/missing';
 import { ExperimentItem } from '../panels/experiment-item';
 import { StoryNodes } from '../panels/story-nodes';
 import story from '../panels/story.module.css';
@@ -138,7 +138,7 @@ function OwnAnswer({ lab, words }: ReviewStep) {
 function GoodAnswer({ step, isInLab }: { step: ReviewStep; isInLab: boolean }) {
   const loaded = useLoaded(step.lab, loadAsked);
   if (step.isShown !== true) return null;
-  if (loaded.state === 'failed') return <Missing what="The answer" {...loaded} />;
+  if (loaded.state === 'failed') return <LoadError what="The answer" {...loaded} />;
   if (loaded.state === 'loading') return <p>Loading…</p>;
   const { questions, experiments } = loaded.value;
   const question = questions.find((one) => isSame(one, step));

@@ -7,7 +7,7 @@ import { Link } from 'wouter';
 import { navigate } from 'wouter/use-hash-location';
 import { nextLab } from '../../../labs/routes';
 import { Button } from '../../../ui/button';
-import { Missing } from '../../state/loading/missing';
+import { LoadError } from '../../state/loading/missing';
 import story from '../panels/story.module.css';
 import { useLoaded } from '../panels/use-loaded';
 import { roundOf, ROUTE_ROUND, type Round } from '../progress/answers';
@@ -78,7 +78,7 @@ function Visit({ round }: { round: Round | null }) {
 
 function OwnRound({ labId }: { labId: string }) {
   const loaded = useLoaded(labId, loadQuestions);
-  if (loaded.state === 'failed') return <Missing what="The interview" {...loaded} />;
+  if (loaded.state === 'failed') return <LoadError what="The interview" {...loaded} />;
   if (loaded.state === 'loading') return <p>Loading…</p>;
   const whole = roundWith(labId, loaded.value);
   const round = roundOf(labId) ?? whole;

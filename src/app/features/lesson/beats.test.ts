@@ -5,13 +5,13 @@ import { loadLesson } from '../../../labs/lessons';
 import { labEntries } from '../../../labs/index';
 import { COURSE, nextLab, ROUTES } from '../../../labs/routes';
 import { openLab, testedLabs } from '../../../labs/testing/open-lab';
-import { play } from '../../../run/lesson/play';
+import { playLessonRun } from '../../../run/lesson/play';
 import { lessonStepsOf, formerLesson } from '../../../scenario/lesson';
 import { builtIn } from '../../../scenario/parts';
 import { textOf } from '../narration/hold';
-import { animate, openPage, settle, withoutBrowser } from '../../state/run/testing/page';
+import { animate, openPage, settle, installFakeBrowser } from '../../state/run/testing/page';
 
-withoutBrowser();
+installFakeBrowser();
 
 /** A new page, on which labs are opened by their bare address. */
 async function openLesson() {
@@ -21,9 +21,9 @@ async function openLesson() {
   const { playLessonStep, takeUpLessonStep } = await import('./player');
   const { undo, redo } = await import('../../state/run/log-changes');
   const { loadParts } = await import('../../../scenario/parts');
-  const { PARTS } = await import('../../../worker/parts');
+  const { MODULES: PARTS } = await import('../../../worker/parts');
   await Promise.all(
-    [PARTS.lesson, PARTS.longTasks, PARTS.telling, PARTS.view].flatMap((one) => one.load() ?? []),
+    [PARTS.lesson, PARTS.longTasks, PARTS.narrator, PARTS.view].flatMap((one) => one.load() ?? []),
   );
   (await import('./follow')).followLesson();
   const enter = async (id: string) => {
@@ -36,13 +36,13 @@ async function openLesson() {
   };
   const press = async (index: number) => {
     await page.done(playLessonStep(index));
-    const staged = store.lessonStepOn(page.state());
+    const staged = store.currentLessonStep(page.state());
     if (!staged) throw new Error(`Beat ${index} is not on screen. ${page.notices().join(' ')}`);
     return staged;
   };
   const line = (): string => textOf(store.lessonStepNarration(page.state()) ?? { parts: [] });
   const seek = (us: number) => page.done(page.controller.seek(us));
-  const index = () => store.lessonStepOn(page.state())?.index;
+  const index = () => store.currentLessonStep(page.state())?.index;
   return { ...page, store, enter, press, line, seek, index, playLessonStep, takeUpLessonStep, undo, redo };
 }
 
@@ -91,8 +91,8 @@ it('the page shows the very runs that are judged in each lab, and tells them in 
       // The fixed run has the inputs of the broken one, so it proves both.
       if (index !== 1) continue;
       await seek(endUs);
-      const judged = play(builtIn, lab, lessonStep.now, at, {
-        like: lessonStep.now.like && play(builtIn, lab, lessonStep.now.like, at),
+      const judged = playLessonRun(builtIn, lab, lessonStep.now, at, {
+        like: lessonStep.now.like && playLessonRun(builtIn, lab, lessonStep.now.like, at),
       });
       expect([await hash(), now.numbers.figure.at(-1)], id).toEqual([
         judged.session.sim.hashHex(),
@@ -160,7 +160,7 @@ describe('a visitor', () => {
       const { enter, press, controller, done, index, takeUpLessonStep, store } = await openLesson();
       const { lab, lesson } = await enter('backpressure');
       await press(pressed);
-      const [place, number] = [structuredClone(controller.place()), store.lessonStepNumber()];
+      const [place, number] = [structuredClone(controller.resumePoint()), store.lessonStepNumber()];
       store.enterLesson(lab, lesson, false);
       if (place) await done(controller.open({ spec: place.spec, at: place.position, playing: false }));
       expect([index(), store.lessonStepNumber()]).toEqual([undefined, null]);
@@ -175,7 +175,7 @@ describe('a visitor', () => {
     const { lab, lesson } = await enter('two-phase-commit');
     store.enterLesson(lab, formerLesson(lesson), true);
     expect((await press(0)).now.inputs).toMatchObject([{ args: ['afterRecord'] }]);
-    const [place, pressUs] = [structuredClone(controller.place()), store.pressTime()];
+    const [place, pressUs] = [structuredClone(controller.resumePoint()), store.lessonStartUs()];
     store.enterLesson(lab, lesson, false);
     if (place) await done(controller.open({ spec: place.spec, at: place.position, playing: false }));
     expect(index()).toBeUndefined();

@@ -1,6 +1,6 @@
 import { stepGridOf } from '../../../scenario/lesson';
 import { shownSignals } from '../../charts/live/signal-figures';
-import { lessonStepOn, lessonFor, useLesson } from '../../state/lesson/store';
+import { currentLessonStep, lessonFor, useLesson } from '../../state/lesson/store';
 import { useShownCards } from '../../state/open-views';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
@@ -11,14 +11,14 @@ export function followChartContext(): void {
   const send = (): void => {
     const state = useLab.getState();
     const { lab, opened, baseline } = state;
-    const [lesson, staged] = [lessonFor(state), lessonStepOn(state)];
+    const [lesson, staged] = [lessonFor(state), currentLessonStep(state)];
     const now = [opened, lesson, staged, baseline?.run, useShownCards.getState().cards];
     if (!lab || !opened || now.every((one, i) => one === sent[i])) return;
     sent = now;
     const step = lesson && staged && stepGridOf(lab, lesson, staged.now.atUs, staged.endUs);
     const context = { scope: shownSignals().scope, step };
-    void controller.look('chartContext', { context });
-    if (baseline) void controller.look('chartContext', { context }, baseline.run);
+    void controller.tryRequest('chartContext', { context });
+    if (baseline) void controller.tryRequest('chartContext', { context }, baseline.run);
   };
   for (const store of [useLab, useLesson, useShownCards]) store.subscribe(send);
   send();

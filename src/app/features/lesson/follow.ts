@@ -5,22 +5,22 @@
 import { currentBranch } from '../../../run/history/log';
 import { controller } from '../../state/run/controller';
 import { useLab, type LabState } from '../../state/run/store';
-import { lessonStepOn } from '../../state/lesson/store';
+import { currentLessonStep } from '../../state/lesson/store';
 
 /** @returns a function that ends this */
 export function followLesson(): () => void {
   return useLab.subscribe((state, before) => {
-    const staged = lessonStepOn(state);
+    const staged = currentLessonStep(state);
     if (staged && state.life === 'running' && state.position.us < staged.toldUs) {
-      controller.whenPast(staged.toldUs, () => {
-        if (lessonStepOn(useLab.getState()) === staged) controller.pause();
+      controller.callAt(staged.toldUs, () => {
+        if (currentLessonStep(useLab.getState()) === staged) controller.pause();
       });
     } else if (!staged && isLeftAtItsEnd(state, before)) controller.play();
   });
 }
 
 function isLeftAtItsEnd({ log, spec }: LabState, before: LabState): boolean {
-  const staged = lessonStepOn(before);
+  const staged = currentLessonStep(before);
   if (!log || spec !== before.spec || staged?.toldUs !== before.position.us) return false;
   return currentBranch(log).inputs.length > staged.now.inputs.length;
 }

@@ -8,14 +8,14 @@ import { Button } from '../../../ui/button';
 import { useAimAt } from '../../diagram/canvas/aimed';
 import line from '../narration/narration-bar.module.css';
 import { useLab } from '../../state/run/store';
-import { cureTitle, stepTitles } from '../../state/lesson/line';
+import { fixTitle, stepTitles } from '../../state/lesson/narration';
 import { playLessonStep } from './player';
-import { useLessonStepPlace } from '../../state/lesson/store';
+import { useLessonProgress } from '../../state/lesson/store';
 
 /** The main button: the next lesson step, the way back to the lesson steps, or the next lab. It keeps the focus through all. A pointer on it outlines its target. */
 export function LessonButton({ staysInLab = false }: { staysInLab?: boolean }) {
   const [isPointed, setPointed] = useState(false);
-  const { lesson, staged, isHealthy, next, isBusy, isOffered } = useLessonStepPlace();
+  const { lesson, staged, isHealthy, next, isBusy, isOffered } = useLessonProgress();
   const following = useLab(({ labId }) => labEntries.find(({ id }) => id === nextLab(labId)));
   const isAgain = staysInLab && lesson !== null && next >= lessonStepsOf(lesson).length;
   const index = isAgain ? 0 : next;
@@ -48,7 +48,7 @@ export function LessonButton({ staysInLab = false }: { staysInLab?: boolean }) {
   const isCure = 'impact' in lesson && lessonStep.id === 'cure';
   const Icon =
     isLeft || isCure || isAgain ? Rewind : 'impact' in lesson && lessonStep.id === 'price' ? Scale : Zap;
-  const title = isAgain ? 'From the start' : isCure ? cureTitle(lesson.cure) : lessonStep.button;
+  const title = isAgain ? 'From the start' : isCure ? fixTitle(lesson.cure) : lessonStep.button;
   return (
     <Button
       className={line.break}

@@ -1,12 +1,12 @@
 import { Check } from 'lucide-react';
 import styles from './lesson-steps.module.css';
-import { stepTitles } from '../../state/lesson/line';
+import { stepTitles } from '../../state/lesson/narration';
 import { playLessonStep } from './player';
-import { useLessonStepPlace } from '../../state/lesson/store';
+import { useLessonProgress } from '../../state/lesson/store';
 
 /** The three steps of a lesson as a stepper: done, current, next or later. A click plays one. */
 export function LessonSteps() {
-  const { lesson, staged, next, seen, isOffered } = useLessonStepPlace();
+  const { lesson, staged, next, seen, isOffered } = useLessonProgress();
   if (!lesson) return null;
   return (
     <nav className={styles.steps} aria-label="Steps of this lab">

@@ -8,11 +8,11 @@ import { lessonStepsOf, formerLesson, ownPress } from '../../../scenario/lesson'
 import type { Lab } from '../../../scenario/types';
 import { prefersStillness } from '../../diagram/canvas/stillness';
 import { controller } from '../../state/run/controller';
-import { remember } from '../../state/run/history';
+import { recordUndoStep } from '../../state/run/history';
 import type { RunStart } from '../../state/run/place';
-import { select, useLab, type RunPlace } from '../../state/run/store';
+import { select, useLab, type ResumePoint } from '../../state/run/store';
 import {
-  lessonStepOn,
+  currentLessonStep,
   lessonFor,
   isHealthy,
   isRunOf,
@@ -33,7 +33,7 @@ export async function playLessonStep(index: number): Promise<void> {
   const lesson = lessonFor(useLab.getState());
   if (!lesson || useLesson.getState().isBusy) return;
   controller.pause();
-  const place = controller.place();
+  const place = controller.resumePoint();
   if (!place) return;
   useLesson.setState({ isBusy: true });
   try {
@@ -43,7 +43,7 @@ export async function playLessonStep(index: number): Promise<void> {
     const isWanted = (now = useLab.getState()): boolean =>
       now.opened === opened && now.log !== null && currentBranch(now.log).inputs.length === inputs?.length;
     const press = pressAt(place);
-    const staged = await controller.ask('lessonStep', { lesson, index, press });
+    const staged = await controller.request('lessonStep', { lesson, index, press });
     if (!staged || !isWanted()) return;
     select(null);
     const words = `“${lessonStepsOf(lesson)[index]?.button ?? ''}”`;
@@ -52,7 +52,7 @@ export async function playLessonStep(index: number): Promise<void> {
     else {
       await runBack(place.position.us, startOf(staged), isWanted);
       if (isWanted())
-        await controller.openInstead(words, startWith(place.lab, staged, startOf(staged)), place);
+        await controller.openUndoable(words, startWith(place.lab, staged, startOf(staged)), place);
     }
   } finally {
     useLesson.setState({ isBusy: false });
@@ -67,21 +67,21 @@ export async function openLessonStep(index: number, plays: boolean): Promise<boo
   const { lab, lesson } = useLesson.getState();
   controller.pause();
   const staged =
-    lab && lesson && (await controller.ask('lessonStep', { lesson, index, press: ownPress(lab) }));
+    lab && lesson && (await controller.request('lessonStep', { lesson, index, press: ownPress(lab) }));
   if (!staged) return false;
   const start = startWith(lab, staged, plays ? startOf(staged) : staged.toldUs);
-  return controller.openInstead(`“${lessonStepsOf(lesson)[index]?.button ?? ''}”`, {
+  return controller.openUndoable(`“${lessonStepsOf(lesson)[index]?.button ?? ''}”`, {
     ...start,
     playing: plays,
   });
 }
 
 /** The first press is at the playhead, and the later ones go back to it. */
-function pressAt({ spec, position, lab }: RunPlace): StagedLessonStep['press'] {
+function pressAt({ spec, position, lab }: ResumePoint): StagedLessonStep['press'] {
   const state = useLab.getState();
   const atSec = position.us / US_PER_S;
   if (isHealthy(state) && atSec <= LATEST_SEC) return { seed: spec.seed, atSec };
-  const known = lessonStepOn(state) ?? useLesson.getState().last;
+  const known = currentLessonStep(state) ?? useLesson.getState().last;
   return known?.press ?? ownPress(lab);
 }
 
@@ -90,12 +90,12 @@ function startOf({ press }: StagedLessonStep): number {
 }
 
 /** The baseline run gets the fault, and continues. */
-async function giveInputs(words: string, staged: StagedLessonStep, { spec }: RunPlace): Promise<void> {
+async function giveInputs(words: string, staged: StagedLessonStep, { spec }: ResumePoint): Promise<void> {
   const log = changeBranch(spec.log, { inputs: staged.now.inputs, headUs: startOf(staged) });
-  const answer = await controller.ask('setLog', { log });
+  const answer = await controller.request('setLog', { log });
   if (!answer) return;
   useLab.setState({ log: answer.log });
-  remember({ words, log: answer.before });
+  recordUndoStep({ words, log: answer.before });
   noteLessonStep(spec, staged);
   controller.play();
 }
@@ -135,11 +135,11 @@ export async function takeUpLessonStep(number: number, pressUs?: number): Promis
   const press = { seed: spec.seed, atSec: atUs / US_PER_S };
   if (press.atSec > LATEST_SEC) return;
   const [index, former] = [number - 1, formerLesson(lesson)];
-  const older = former && (await controller.look('lessonStep', { lesson: former, index, press }));
+  const older = former && (await controller.tryRequest('lessonStep', { lesson: former, index, press }));
   const staged =
     older && isRunOf(older, useLab.getState())
       ? older
-      : await controller.look('lessonStep', { lesson, index, press });
+      : await controller.tryRequest('lessonStep', { lesson, index, press });
   // A run that has left its lesson step leads back to it.
   if (useLab.getState().spec === spec && staged) noteLessonStep(spec, staged);
 }

@@ -6,7 +6,7 @@ import type { Scenario } from '../../../scenario/types';
 import { kinds } from '../../state/kinds';
 import { saveBlob } from '../../../ui/save-file';
 import { notify } from '../../state/run/store';
-import { afterRun } from '../../state/run/after-run';
+import { afterRunCloses } from '../../state/run/after-run';
 import { Guesses } from './guesses';
 import { openSystem } from '../../state/own-system';
 import { fileStem } from '../../../scenario/file-names';
@@ -34,7 +34,9 @@ export function openMermaid(text: string): string | null {
     root.render(<Guesses text={text} guessed={read.value} onBack={close} onDrawn={close} />);
   } else {
     openSystem(scenario, { isEditing: true });
-    afterRun(() => notify(['Each box names its part. Guessed numbers are marked.', ...notes].join(' ')));
+    afterRunCloses(() =>
+      notify(['Each box names its part. Guessed numbers are marked.', ...notes].join(' ')),
+    );
   }
   return null;
 }

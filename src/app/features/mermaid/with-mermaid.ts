@@ -1,13 +1,13 @@
 /** Loads the code for Mermaid flowcharts on first use. */
 import type { Scenario } from '../../../scenario/types';
-import { withCode } from '../../state/loading/on-demand';
+import { loadAndRun } from '../../state/loading/on-demand';
 import { notify } from '../../state/run/store';
 
 const WHAT = 'The code for Mermaid';
 const load = () => import('./mermaid-files');
 
 export function openFlowchart(name: string, text: string): Promise<void> {
-  return withCode(
+  return loadAndRun(
     WHAT,
     load,
     ({ openMermaid }) => {
@@ -19,7 +19,7 @@ export function openFlowchart(name: string, text: string): Promise<void> {
 }
 
 export function saveFlowchart(scenario: Scenario): Promise<void> {
-  return withCode(
+  return loadAndRun(
     WHAT,
     load,
     ({ saveMermaid }) => {

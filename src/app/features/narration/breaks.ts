@@ -8,7 +8,7 @@ const WAITS_US = 3_000_000;
 
 /** Runs on to the moment at which a break shows most. */
 export async function awaitMoment(when: Lab['firstBreakWhen']): Promise<void> {
-  if (when) await controller.travel('runTo', { until: { kind: 'gauge', ...when }, withinUs: WAITS_US });
+  if (when) await controller.requestSeek('runTo', { until: { kind: 'gauge', ...when }, withinUs: WAITS_US });
 }
 
 export function titleOf({ action, target, args }: Break): string {

@@ -1,7 +1,7 @@
 import { HeartPulse } from 'lucide-react';
 import { Button } from '../../../ui/button';
 import { healEverything } from '../../state/actions/actions';
-import { openFaults } from '../../state/run/open-clips';
+import { activeFaults } from '../../state/run/active-faults';
 import { select, useLab, type LabState } from '../../state/run/store';
 import styles from './narration-bar.module.css';
 
@@ -25,7 +25,7 @@ function cure(): void {
 }
 
 function cureOf(state: LabState): string {
-  const [first, second] = openFaults(state);
+  const [first, second] = activeFaults(state);
   if (!first || second) return 'Heal all';
   const { action, target } = first.input;
   if (action === 'cut' || action === 'partition') return 'Heal the cut';

@@ -1,6 +1,6 @@
 /** The narration on the screen: what the run says now, held long enough to be read. */
 import { create } from 'zustand';
-import { lessonStepOn, lessonStepNarration, useLesson } from '../../state/lesson/store';
+import { currentLessonStep, lessonStepNarration, useLesson } from '../../state/lesson/store';
 import { useLab } from '../../state/run/store';
 import { hold, type Held } from './hold';
 
@@ -25,10 +25,10 @@ export function followLine(): () => void {
     if (
       state.narration !== before.narration ||
       state.life !== before.life ||
-      lessonStepOn(state) !== lessonStepOn(before)
+      currentLessonStep(state) !== currentLessonStep(before)
     )
       look();
-    else if (state.position !== before.position && lessonStepOn(state)) look();
+    else if (state.position !== before.position && currentLessonStep(state)) look();
   });
   const endLesson = useLesson.subscribe(look);
   return () => {

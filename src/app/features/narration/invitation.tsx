@@ -21,7 +21,7 @@ export function OwnInvitation() {
   useEffect(() => {
     let isOpen = true;
     const look = (): void =>
-      void controller.look('failing', {}).then((parts) => {
+      void controller.tryRequest('failing', {}).then((parts) => {
         if (!isOpen) return;
         setFailing(parts);
         if (standsAtUs === null) timer = setTimeout(look, READ_MS);

@@ -11,30 +11,30 @@ import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { LessonButton } from '../lesson/lesson-button';
 import { LessonSteps } from '../lesson/lesson-steps';
-import { useLessonStepPlace, useInvitation } from '../../state/lesson/store';
-import { isOnScreen } from '../../state/resilience/on-screen';
-import { useOpenedRun } from '../../state/resilience/opened';
+import { useLessonProgress, useInvitation } from '../../state/lesson/store';
+import { isReportRunOnScreen } from '../../state/resilience/on-screen';
+import { useReportRun } from '../../state/resilience/opened';
 import { ActionButtons } from '../../diagram/canvas/action-buttons';
 import { useBarPlace } from '../../diagram/canvas/bar-place';
 import { ShowMe } from '../guide/show-me';
-import { part } from '../../state/loading/part';
+import { lazyComponent } from '../../state/loading/lazy-component';
 import { useHistory } from '../../state/run/history';
 import { undo } from '../../state/run/log-changes';
-import { healRefusal } from '../../state/run/open-clips';
+import { whyNothingToHeal } from '../../state/run/active-faults';
 import { useLab } from '../../state/run/store';
 import { useShare } from '../../state/share';
 import { askWhy } from '../../state/why/ask-why';
 import { BreakButton } from './break-button';
 import { CureButton } from './cure-button';
 import { followLine, useHeldLine } from './held-narration';
-import { lossesIn } from '../../state/pointed';
+import { lostRequestsQuery } from '../../state/pointed';
 import { RescueButton } from './rescue-button';
 import styles from './narration-bar.module.css';
 import { StepByStepButton, StepThroughButton } from './step-buttons';
 import { StepLine } from './step-narration';
 import { Words } from './words';
 
-const OwnInvitation = part('The line', async () => (await import('./invitation')).OwnInvitation, {
+const OwnInvitation = lazyComponent('The line', async () => (await import('./invitation')).OwnInvitation, {
   waiting: null,
 });
 
@@ -75,9 +75,9 @@ function Invitation() {
   const isLoading = useLab(({ missing }) => !hasArrived && !missing);
   const invitation = useInvitation();
   const hasProtocol = useLab((state) => state.opened?.hasProtocol);
-  const { isOffered } = useLessonStepPlace();
-  const opened = useOpenedRun((state) => state.opened);
-  const isPrepared = useLab((state) => opened !== null && isOnScreen(state));
+  const { isOffered } = useLessonProgress();
+  const opened = useReportRun((state) => state.opened);
+  const isPrepared = useLab((state) => opened !== null && isReportRunOnScreen(state));
   // Another fault would make it another run than the one that was asked for.
   if (isPrepared) return <p className={styles.words}>This is just before it goes wrong.</p>;
   if (isLoading) return <p className={classes(styles.words, styles.try)}>Loading…</p>;
@@ -104,11 +104,11 @@ function Invitation() {
 
 function Telling({ narration }: { narration: Narration }) {
   const last = useHistory(({ past }) => past.at(-1)?.words);
-  const isHealed = useLab((state) => healRefusal(state) !== null);
+  const isHealed = useLab((state) => whyNothingToHeal(state) !== null);
   // A lesson step has its own narration, so the action is taken from the narration of the run.
   const ofRun = useLab((state) => (narration.rule === 'lessonStep' ? state.narration : narration));
   const isSelecting = useLab(({ selection }) => selection !== null);
-  const { isOffered, staged } = useLessonStepPlace();
+  const { isOffered, staged } = useLessonProgress();
   // In a lesson step, *Why?* asks about the step's impact. A step without a fault has nothing to ask about.
   const why = staged ? staged.now.inputs.length > 0 && (() => void askWhy(null)) : ofRun && whyOf(ofRun);
   return (
@@ -160,7 +160,7 @@ function whyOf({ parts, tone }: Narration): (() => void) | null {
   const event = links.find((link) => 'event' in link);
   if (event) return () => void askWhy({ about: 'event', event: event.event });
   const requests = links.find((link) => 'asked' in link);
-  if (requests && tone !== 'good') return () => void askWhy(lossesIn(requests));
+  if (requests && tone !== 'good') return () => void askWhy(lostRequestsQuery(requests));
   const node = links.find((link) => 'node' in link);
   return node ? () => void askWhy({ about: 'node', node: node.node }) : null;
 }

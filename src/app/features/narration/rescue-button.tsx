@@ -1,9 +1,9 @@
 import { LifeBuoy } from 'lucide-react';
 import type { Narration } from '../../../protocol/messages';
 import { Button } from '../../../ui/button';
-import { openBreaking } from '../../state/dialogs';
+import { openResilienceDialog } from '../../state/dialogs';
 import { useLab } from '../../state/run/store';
-import { WIDE } from '../../state/sheet';
+import { WIDE_SCREEN } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
 import styles from './narration-bar.module.css';
 
@@ -12,7 +12,7 @@ const OUTAGES: readonly Narration['rule'][] = ['outage', 'loses', 'still', 'lead
 /** Asks for the point of no return, while requests fail or an invariant is broken. */
 export function RescueButton({ narration, isSmall }: { narration: Narration; isSmall: boolean }) {
   const isBroken = useLab(({ invariants }) => invariants.some(({ brokenAtUs }) => brokenAtUs >= 0));
-  const wide = useMedia(WIDE);
+  const wide = useMedia(WIDE_SCREEN);
   if (!isBroken && !OUTAGES.includes(narration.rule)) return null;
   return (
     <Button
@@ -20,7 +20,7 @@ export function RescueButton({ narration, isSmall }: { narration: Narration; isS
       aria-label="Too late? The point of no return"
       title="The point of no return: what would have saved it, and until when"
       onClick={() => {
-        openBreaking('rescue');
+        openResilienceDialog('rescue');
       }}
     >
       {isSmall || !wide ? <LifeBuoy size={18} aria-hidden="true" /> : 'Too late?'}

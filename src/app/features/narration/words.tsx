@@ -3,7 +3,7 @@ import { classes } from '../../../ui/classes';
 import { select, useLab } from '../../state/run/store';
 import { askWhy } from '../../state/why/ask-why';
 import { withKeyNames } from './key-names';
-import { lossesIn, pointing } from '../../state/pointed';
+import { lostRequestsQuery, hoverHandlers } from '../../state/pointed';
 import styles from './narration-bar.module.css';
 
 /** Sentences whose names are links. @param isBad lost requests are named in the colour of errors */
@@ -31,7 +31,7 @@ function Part({ part, next, isBad }: { part: NarrationPart; next?: NarrationPart
   const isLoss = 'asked' in link;
   const go = (): void => {
     if ('node' in link) select({ kind: 'node', id: link.node });
-    else void askWhy(isLoss ? lossesIn(link) : { about: 'event', event: link.event });
+    else void askWhy(isLoss ? lostRequestsQuery(link) : { about: 'event', event: link.event });
   };
   return (
     <span className={styles.whole}>
@@ -39,7 +39,7 @@ function Part({ part, next, isBad }: { part: NarrationPart; next?: NarrationPart
         type="button"
         className={classes(styles.ref, isLoss && isBad && styles.bad)}
         onClick={go}
-        {...pointing(link)}
+        {...hoverHandlers(link)}
       >
         {text}
       </button>

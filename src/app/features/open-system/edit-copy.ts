@@ -1,8 +1,8 @@
-import { withCode } from '../../state/loading/on-demand';
+import { loadAndRun } from '../../state/loading/on-demand';
 
 /** Opens the lab on screen in the builder. */
 export function editCopy(): void {
-  void withCode(
+  void loadAndRun(
     'The builder',
     () => import('./open'),
     (code) => code.editCopy(),

@@ -7,7 +7,7 @@ import type { Moment } from '../../../scenario/moment';
 import { LIMITS } from '../../../scenario/schema';
 import { OWN_LAB, type Scenario } from '../../../scenario/types';
 import { controller } from '../../state/run/controller';
-import { knobsNow, useLab } from '../../state/run/store';
+import { currentKnobs, useLab } from '../../state/run/store';
 import { labTitle } from '../share/title';
 import { openSystem } from '../../state/own-system';
 
@@ -18,7 +18,7 @@ export function copyTitle(title: string): string {
 /** Opens the lab on screen in the builder, with its knobs as they are now. */
 export async function editCopy(): Promise<void> {
   const state = useLab.getState();
-  const scenario = await controller.ask('scenario', { knobs: knobsNow(state) });
+  const scenario = await controller.request('scenario', { knobs: currentKnobs(state) });
   const title = copyTitle(labTitle(state.labId));
   if (scenario) openSystem({ ...scenario, title, copyOf: state.labId }, { isEditing: true });
 }

@@ -19,7 +19,8 @@ export async function figuresOf(
   const { lab, opened } = useLab.getState();
   const spec = chart === undefined ? undefined : lab?.charts.find(({ id }) => id === chart);
   const range = { fromUs: 0, toUs: afterUs };
-  const data = spec && (await controller.look('charts', { specs: [spec], ...range, stepUs: US_PER_S }))?.[0];
+  const data =
+    spec && (await controller.tryRequest('charts', { specs: [spec], ...range, stepUs: US_PER_S }))?.[0];
   if (!spec || !data) return [];
   const unit = shownUnit(spec);
   return linesOf(spec, opened?.nodes ?? NONE).map((line) => {

@@ -32,7 +32,7 @@ const FIRST_SEEDS = 4;
 
 async function runOnScreen(): Promise<Made | null> {
   const { spec, log, position } = useLab.getState();
-  const scenario = spec && (await controller.ask('scenario', { knobs: spec.knobs }));
+  const scenario = spec && (await controller.request('scenario', { knobs: spec.knobs }));
   if (!scenario || !log) return null;
   const { inputs } = currentBranch(log);
   const edits = joinEdits(scenario, inputs);

@@ -3,7 +3,7 @@ import { useId, useState } from 'react';
 import type { CodeFile, CodeLine } from '../../../scenario/story';
 import { IconButton } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
-import { Missing } from '../../state/loading/missing';
+import { LoadError } from '../../state/loading/missing';
 import { NONE, useLab } from '../../state/run/store';
 import { useCopy } from '../share/use-copy';
 import styles from './code.module.css';
@@ -27,7 +27,7 @@ export function Code() {
   const id = useId();
   if (code.state === 'loading') return <p className={panels.loading}>Loading…</p>;
   if (code.state === 'failed') {
-    return <Missing what="The source" error={code.error} again={code.again} />;
+    return <LoadError what="The source" error={code.error} again={code.again} />;
   }
   const files = code.value;
   const shown = files.find(({ file }) => file === chosen) ?? files[0];

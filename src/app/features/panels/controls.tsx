@@ -4,15 +4,15 @@ import { mainKnobs } from '../../../scenario/main-knobs';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { useGuide } from '../../state/guide';
-import { part } from '../../state/loading/part';
-import { startWith } from '../../state/run/baseline';
-import { knobsNow, useLab } from '../../state/run/store';
+import { lazyComponent } from '../../state/loading/lazy-component';
+import { restartWithKnobs } from '../../state/run/baseline';
+import { currentKnobs, useLab } from '../../state/run/store';
 import { Knob } from './knob';
 import { useKnobList } from './knob-list';
-import { knobSpec, LATENCY_KNOB, withPart } from '../../state/run/knob-spec';
+import { knobSpec, LATENCY_KNOB, withNodeInTitle } from '../../state/run/knob-spec';
 import styles from './panels.module.css';
 
-const GoalKnobs = part('The knobs', async () => (await import('../guide/goal-knobs')).GoalKnobs);
+const GoalKnobs = lazyComponent('The knobs', async () => (await import('../guide/goal-knobs')).GoalKnobs);
 
 /** While a guide waits for a try at its goal, the knobs are those of the try. */
 export function Controls() {
@@ -32,7 +32,7 @@ export function Controls() {
 function LabKnobs() {
   const lab = useLab((state) => state.lab);
   const opened = useLab((state) => state.opened);
-  const changed = useLab((state) => Object.keys(knobsNow(state)).length > 0);
+  const changed = useLab((state) => Object.keys(currentKnobs(state)).length > 0);
   const isWhole = useKnobList((list) => list.isWhole);
   const main = useMemo(() => (lab ? mainKnobs(lab) : []), [lab]);
   if (!lab || !opened) return <p className={styles.loading}>Loading…</p>;
@@ -44,7 +44,7 @@ function LabKnobs() {
       ) : (
         <section className={classes(styles.section, styles.knobs)}>
           {main.map((knob) => (
-            <Knob key={knob.target} knob={withPart(useLab.getState(), knob)} />
+            <Knob key={knob.target} knob={withNodeInTitle(useLab.getState(), knob)} />
           ))}
         </section>
       )}
@@ -58,7 +58,7 @@ function LabKnobs() {
           {isWhole ? 'Only the main knobs' : `All ${lab.knobs.length + 1} knobs`}
         </Button>
       )}
-      {changed && <Button onClick={() => void startWith({})}>Back to the lab’s own settings</Button>}
+      {changed && <Button onClick={() => void restartWithKnobs({})}>Back to the lab’s own settings</Button>}
     </div>
   );
 }

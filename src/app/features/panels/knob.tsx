@@ -10,9 +10,9 @@ import {
   knobAdvice,
   knobInput,
   knobProblem,
-  knobRelevant,
+  isKnobRelevant,
   knobSpec,
-  turnKnob,
+  setKnob,
 } from '../../state/run/knob-spec';
 import styles from './knob.module.css';
 import { SettingMenu, SettingSlider, SettingSwitch } from './setting-controls';
@@ -24,7 +24,7 @@ export function Knob({ knob }: { knob: LabKnob }) {
   const value = useLab((state) => knobValue(state, knob.target));
   const opened = useLab((state) => state.opened);
   const spec = useMemo(() => (opened ? knobSpec(useLab.getState(), knob) : undefined), [opened, knob]);
-  const relevant = useLab((state) => spec !== undefined && knobRelevant(state, knob.target, spec));
+  const relevant = useLab((state) => spec !== undefined && isKnobRelevant(state, knob.target, spec));
   const advice = useLab((state) => (spec === undefined ? '' : knobAdvice(state, knob.target, spec)));
   const [refused, setRefused] = useState('');
   if (!spec || value === undefined || !relevant) return null;
@@ -33,7 +33,7 @@ export function Knob({ knob }: { knob: LabKnob }) {
   const turn = async (to: ParamValue): Promise<void> => {
     const why = problem(to);
     setRefused(why ?? '');
-    if (why === null) await turnKnob(knob.target, spec, to);
+    if (why === null) await setKnob(knob.target, spec, to);
   };
   return (
     <div data-knob={knob.target}>

@@ -46,7 +46,7 @@ export class LogFeed {
     const ask = ++this.asked;
     const before = null;
     const after = onward ? held.upTo : -1;
-    const rows = await controller.look('trace', { ...filter, before, after, limit: PAGE });
+    const rows = await controller.tryRequest('trace', { ...filter, before, after, limit: PAGE });
     if (!rows || ask !== this.asked) return;
     this.filter = filter;
     this.about = about;
@@ -63,7 +63,7 @@ export class LogFeed {
     const oldest = shown[shown.length - 1];
     if (ended || !oldest || !this.filter) return;
     const ask = ++this.asked;
-    const rows = await controller.look('trace', { ...this.filter, before: oldest.event, limit: PAGE });
+    const rows = await controller.tryRequest('trace', { ...this.filter, before: oldest.event, limit: PAGE });
     if (rows && ask === this.asked) this.rows.setState((log) => withOlder(log, rows), true);
   }
 

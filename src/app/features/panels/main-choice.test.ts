@@ -8,7 +8,7 @@ import { inputsOf } from '../../../labs/testing/runs';
 import { clipsOf, createLog } from '../../../run/history/log';
 import { buildModel } from '../../../scenario/build';
 import { builtIn } from '../../../scenario/parts';
-import { openedOf } from '../../../worker/opened';
+import { describeRun } from '../../../worker/opened';
 import { enterLesson } from '../../state/lesson/store';
 import { knobSpec } from '../../state/run/knob-spec';
 import { EMPTY_RUN, useLab, type LabState } from '../../state/run/store';
@@ -25,7 +25,7 @@ async function stateOf(labId: string): Promise<LabState> {
     invariants: [],
     log: createLog(),
   };
-  const opened = openedOf(buildModel(builtIn, lab.scenario, spec.knobs), []);
+  const opened = describeRun(buildModel(builtIn, lab.scenario, spec.knobs), []);
   enterLesson(lab, lesson, true);
   useLab.setState({ ...EMPTY_RUN, labId, lab, opened, spec });
   return useLab.getState();

@@ -7,13 +7,13 @@ import type { Setting } from '../../state/run/forecast';
 import {
   knobInput,
   knobProblem,
-  knobRelevant,
+  isKnobRelevant,
   knobSpec,
-  turnKnob,
-  withPart,
+  setKnob,
+  withNodeInTitle,
 } from '../../state/run/knob-spec';
-import { openClips } from '../../state/run/open-clips';
-import { knobValue, partsOf, useLab, type LabState } from '../../state/run/store';
+import { activeClips } from '../../state/run/active-faults';
+import { knobValue, splitTarget, useLab, type LabState } from '../../state/run/store';
 
 /** A setting of the first screen, and the knob that it turns. */
 export type MainSetting = Setting & {
@@ -34,12 +34,12 @@ const SHORT_TITLE = 26;
 function liveSetting(state: LabState, knob: LabKnob): MainSetting | null {
   const { target } = knob;
   const [spec, value] = [knobSpec(state, knob), knobValue(state, target)];
-  if (!spec || value === undefined || spec.restarts === true || !knobRelevant(state, target, spec))
+  if (!spec || value === undefined || spec.restarts === true || !isKnobRelevant(state, target, spec))
     return null;
   if (!['number', 'choice', 'switch'].includes(spec.type)) return null;
   return {
     ...{ target, spec, value },
-    turn: (to) => turnKnob(target, spec, to),
+    turn: (to) => setKnob(target, spec, to),
     problem: (to) => knobProblem(useLab.getState(), target, spec, to),
     inputFor: (to) => knobInput(useLab.getState(), target, spec, to),
   };
@@ -115,8 +115,8 @@ export function lessonSetting(state: LabState): MainSetting | null {
   const fixed = Object.keys((lesson && 'cure' in lesson && lesson.cure.knobs) || {});
   const ofFix = fixed.flatMap((target) => lab.knobs.filter((knob) => knob.target === target));
   const settings = [...ofFix, ...mainKnobs(lab), ...lab.knobs]
-    .filter(({ target }) => ![RATE, ...PAUSES].includes(partsOf(target)[1]))
-    .flatMap((knob) => liveSetting(state, withPart(state, knob)) ?? []);
+    .filter(({ target }) => ![RATE, ...PAUSES].includes(splitTarget(target)[1]))
+    .flatMap((knob) => liveSetting(state, withNodeInTitle(state, knob)) ?? []);
   return settings.find(({ spec }) => spec.title.length <= SHORT_TITLE) ?? settings.at(0) ?? null;
 }
 
@@ -124,7 +124,7 @@ export function lessonSetting(state: LabState): MainSetting | null {
 export function spikeOf(state: LabState, { clients }: MainSetting): string {
   const isOfClients = (target: string): boolean =>
     target === clients || state.opened?.nodes.find(({ id }) => id === target)?.group === clients;
-  const spike = openClips(state).findLast(
+  const spike = activeClips(state).findLast(
     ({ input }) => input.action === 'spike' && isOfClients(input.target),
   );
   return spike && clients !== undefined ? `spike ×${String(spike.input.args[0])}` : '';

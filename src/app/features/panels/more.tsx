@@ -18,17 +18,17 @@ import {
 import type { ReactNode } from 'react';
 import { Button } from '../../../ui/button';
 import { Chip } from '../../../ui/chip';
-import { openBreaking, openHelp, openPalette, openTrouble } from '../../state/dialogs';
+import { openResilienceDialog, openHelp, openPalette, openFailureSearch } from '../../state/dialogs';
 import { shortcutOf } from '../../state/actions/keys';
 import { headlineWords } from '../../diagram/canvas/card-words';
 import { CompareTrigger } from '../compare/compare-menu';
 import { formatNumber, formatSpeed, formatWithUnit } from '../../../ui/format';
-import { themeInForce, toggleTheme, usePrefs } from '../../state/storage/prefs';
+import { currentTheme, toggleTheme, usePrefs } from '../../state/storage/prefs';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { isInLab } from '../share/title';
 import { editCopy } from '../open-system/edit-copy';
-import { showPanel, WIDE, type SheetId } from '../../state/sheet';
+import { showPanel, WIDE_SCREEN, type SheetId } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
 import { SPEED_STOPS } from '../timeline/speed';
 import { showBeside } from '../../state/open-views';
@@ -45,7 +45,7 @@ export function More() {
   const marks = useLab((state) => state.marks.length);
   const outcomes = useLab((state) => state.lab?.outcomes?.length) ?? 0;
   const isLab = useLab(isInLab);
-  const wide = useMedia(WIDE);
+  const wide = useMedia(WIDE_SCREEN);
   const spaceTime = useLab((state) => state.lab?.views.includes('space-time') === true);
   return (
     <div className={styles.more}>
@@ -60,7 +60,7 @@ export function More() {
           title="Break it for me"
           icon={<Zap size={18} />}
           onClick={() => {
-            openBreaking('report');
+            openResilienceDialog('report');
           }}
         >
           find the weakest part
@@ -92,7 +92,7 @@ export function More() {
           title="Find a failure"
           icon={<SearchCheck size={18} />}
           onClick={() => {
-            openTrouble(null);
+            openFailureSearch(null);
           }}
         >
           {outcomes > 0
@@ -211,7 +211,7 @@ function Speed() {
 function PageButtons() {
   usePrefs((prefs) => prefs.theme);
   const isTouch = useMedia('(pointer: coarse)');
-  const dark = themeInForce() === 'dark';
+  const dark = currentTheme() === 'dark';
   return (
     <div className={styles.page}>
       <Button look="ghost" onClick={openPalette} shortcut={shortcutOf('palette')}>

@@ -1,7 +1,7 @@
 /** Follows the address `#/<lab>/experiment/<id>`. */
-import { announced } from '../../state/run/experiments';
+import { startExperimentWithNotice } from '../../state/run/experiments';
 import { notify, useLab } from '../../state/run/store';
-import { WIDE } from '../../state/sheet';
+import { WIDE_SCREEN } from '../../state/sheet';
 import { pointAtExperiment } from './point-at';
 
 /** Runs the experiment that a path names. Other text of a sentence may follow its id. */
@@ -12,7 +12,7 @@ export async function openExperiment(path: string): Promise<void> {
     notify(`This lab has no experiment called “${id.slice(0, 60)}”. Its story lists them all.`, 'warn');
     return;
   }
-  await announced(experiment);
+  await startExperimentWithNotice(experiment);
   // On a narrow screen the story would cover the run.
-  if (matchMedia(WIDE).matches) pointAtExperiment(id);
+  if (matchMedia(WIDE_SCREEN).matches) pointAtExperiment(id);
 }

@@ -1,6 +1,6 @@
 /** The action of a live link in a story: it shows its target and highlights it for a moment. */
 import { flash } from '../../../ui/flash';
-import { isThere } from '../../state/run/nodes';
+import { isNodePresent } from '../../state/run/nodes';
 import { select, notify, useLab } from '../../state/run/store';
 import { showCanvas, showPanel } from '../../state/sheet';
 import { mainKnobs } from '../../../scenario/main-knobs';
@@ -35,7 +35,7 @@ function bringToView(element: HTMLElement): void {
 
 /** Selects a node and highlights it on the canvas. */
 export function pointAtNode(id: string): void {
-  if (!isThere(useLab.getState(), id)) {
+  if (!isNodePresent(useLab.getState(), id)) {
     notify(`${id} is not there now.`);
     return;
   }

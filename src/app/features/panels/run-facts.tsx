@@ -28,7 +28,7 @@ export function RunFacts() {
   useEffect(() => {
     if (!paused) return;
     let ended = false;
-    void controller.look('summary', {}).then((summary) => {
+    void controller.tryRequest('summary', {}).then((summary) => {
       if (!ended) setKnown(summary && { summary, position });
     });
     return () => {

@@ -1,7 +1,7 @@
 import { useRef } from 'react';
 import type { Story as StoryData, StorySection } from '../../../scenario/story';
 import { Button } from '../../../ui/button';
-import { Missing } from '../../state/loading/missing';
+import { LoadError } from '../../state/loading/missing';
 import { useLab } from '../../state/run/store';
 import { showPanel } from '../../state/sheet';
 import { ShowMe } from '../guide/show-me';
@@ -26,7 +26,7 @@ export function Story() {
       </p>
     );
   if (story.state === 'failed') {
-    return <Missing what="The story" error={story.error} again={story.again} />;
+    return <LoadError what="The story" error={story.error} again={story.again} />;
   }
   return story.value ? <Told labId={labId} story={story.value} /> : <Untold />;
 }

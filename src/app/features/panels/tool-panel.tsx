@@ -2,20 +2,23 @@
 import { ChevronLeft, Pin, PinOff, X } from 'lucide-react';
 import type { ComponentType } from 'react';
 import { IconButton } from '../../../ui/button';
-import { Guard } from '../../state/loading/guard';
-import { part } from '../../state/loading/part';
+import { ErrorGuard } from '../../state/loading/guard';
+import { lazyComponent } from '../../state/loading/lazy-component';
 import { closeTool, openTool, usePrefs } from '../../state/storage/prefs';
 import { TOOL_TITLES, type ToolId } from '../../state/tools';
 import { WhySection } from '../why/why-section';
 import styles from './tool-panel.module.css';
 
-const Code = part('The code', async () => (await import('./code')).Code);
-const Controls = part('The knobs', async () => (await import('./controls')).Controls);
-const Inspect = part('The inspector', async () => (await import('./inspect')).Inspect);
-const Interview = part('The interview', async () => (await import('../interview/interview')).Interview);
-const Log = part('The log', async () => (await import('./log')).Log);
-const More = part('This panel', async () => (await import('./more')).More);
-const Story = part('The story', async () => (await import('./story')).Story);
+const Code = lazyComponent('The code', async () => (await import('./code')).Code);
+const Controls = lazyComponent('The knobs', async () => (await import('./controls')).Controls);
+const Inspect = lazyComponent('The inspector', async () => (await import('./inspect')).Inspect);
+const Interview = lazyComponent(
+  'The interview',
+  async () => (await import('../interview/interview')).Interview,
+);
+const Log = lazyComponent('The log', async () => (await import('./log')).Log);
+const More = lazyComponent('This panel', async () => (await import('./more')).More);
+const Story = lazyComponent('The story', async () => (await import('./story')).Story);
 
 const CONTENTS: Readonly<Record<ToolId, ComponentType>> = {
   story: Story,
@@ -34,10 +37,10 @@ const FURTHER: readonly ToolId[] = ['inspect', 'code', 'log', 'interview'];
 export function ToolContent({ id }: { id: ToolId }) {
   const Content = CONTENTS[id];
   return (
-    <Guard what={`The panel “${TOOL_TITLES[id]}”`}>
+    <ErrorGuard what={`The panel “${TOOL_TITLES[id]}”`}>
       <WhySection />
       <Content />
-    </Guard>
+    </ErrorGuard>
   );
 }
 

@@ -1,10 +1,10 @@
 import { useEffect } from 'react';
 import type { ParamValue } from '../../../protocol/messages';
-import { cancelSetting, useDraft, type Setting } from '../../state/run/forecast';
+import { cancelSetting, usePendingValue, type Setting } from '../../state/run/forecast';
 
 /** The value at which a control is held, or else the run's. */
 export function useShownValue(id: string, { value }: Setting): ParamValue {
-  return useDraft(({ draft }) => (draft?.owner === id ? draft.value : value));
+  return usePendingValue(({ draft }) => (draft?.owner === id ? draft.value : value));
 }
 
 /**
@@ -12,7 +12,7 @@ export function useShownValue(id: string, { value }: Setting): ParamValue {
  * @param passesEscape the key also has its usual effect, such as closing a menu
  */
 export function useHold(id: string, passesEscape = false): boolean {
-  const isHeld = useDraft(({ draft }) => draft?.owner === id && draft.isHeld);
+  const isHeld = usePendingValue(({ draft }) => draft?.owner === id && draft.isHeld);
   useEffect(
     () => () => {
       cancelSetting(id);

@@ -2,8 +2,8 @@
 import * as v from 'valibot';
 import { FORMER_QUESTIONS } from '../../../labs/former-questions';
 import { between, idText, listOf, textOf, wholeBetween } from '../../../scenario/checking';
-import { askToKeep } from '../../state/storage/persistence';
-import { recall, remember, type Fields } from '../../state/storage/storage';
+import { requestPersistence } from '../../state/storage/persistence';
+import { loadFields, saveFields, type Fields } from '../../state/storage/storage';
 import { FORM, reportChange } from './store';
 
 /** The beginnings of the names in the storage. The id of a lab follows, or for a round `ROUTE_ROUND`. */
@@ -82,32 +82,32 @@ function gathered<T>(
 
 /** @param more answers from elsewhere, which are merged with the stored ones */
 export function answersOf(lab: string, more: Fields = {}): Map<string, string> {
-  return gathered(lab, [recall(ANSWERS + lab, FORM), more], v.string(), joinAnswers);
+  return gathered(lab, [loadFields(ANSWERS + lab, FORM), more], v.string(), joinAnswers);
 }
 
 /** @param more marks from elsewhere; the later mark of a question counts */
 export function marksOf(lab: string, more: Fields = {}): Map<string, Mark> {
-  return gathered(lab, [recall(MARKS + lab, FORM), more], markSchema, laterOf);
+  return gathered(lab, [loadFields(MARKS + lab, FORM), more], markSchema, laterOf);
 }
 
 function keep(name: string, fields: Fields): void {
-  remember(name, FORM, fields);
+  saveFields(name, FORM, fields);
   reportChange();
 }
 
 export function keepAnswers(lab: string, answers: ReadonlyMap<string, string>): void {
-  askToKeep();
+  requestPersistence();
   keep(ANSWERS + lab, Object.fromEntries([...answers].filter(([, text]) => text !== '')));
 }
 
 export function keepMarks(lab: string, marks: ReadonlyMap<string, Mark>): void {
-  askToKeep();
+  requestPersistence();
   keep(MARKS + lab, Object.fromEntries(marks));
 }
 
 /** The stored round; null when there is none that can be read. */
 export function roundOf(id: string): Round | null {
-  const round = recall(ROUNDS + id, FORM);
+  const round = loadFields(ROUNDS + id, FORM);
   if (!v.is(roundSchema, round)) return null;
   const { steps, ...rest } = v.parse(roundSchema, round);
   return { ...rest, steps: steps.map((step) => ({ ...step, words: wordsToday(step.lab, step.words) })) };

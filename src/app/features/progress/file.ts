@@ -9,7 +9,7 @@ import { readJson } from '../../../patterns/reading/json';
 import { migrate } from '../../../scenario/migrate';
 import { placeIn, readText } from '../../../patterns/reading/text';
 import { notify } from '../../state/run/store';
-import { fieldsOf, namesFrom, remember, removeText, type Fields } from '../../state/storage/storage';
+import { fieldsOf, keysWithPrefix, saveFields, removeText, type Fields } from '../../state/storage/storage';
 import {
   ANSWERS,
   answersOf,
@@ -55,7 +55,7 @@ type Progress = v.InferOutput<typeof progressSchema>;
 
 /** What is stored under the names with this beginning, by the rest of the name. */
 function stored<T>(start: string, read: (id: string) => T | null): Record<string, T> {
-  const ids = namesFrom(start).map((name) => name.slice(start.length));
+  const ids = keysWithPrefix(start).map((name) => name.slice(start.length));
   return Object.fromEntries(
     ids.sort().flatMap((id) => {
       const value = v.is(idText, id) ? read(id) : null;
@@ -84,7 +84,7 @@ function countOf({ done, marks, answers }: Progress): string {
 }
 
 export function resetProgress(): void {
-  for (const name of [DONE, PLACE, ...[ANSWERS, MARKS, ROUNDS].flatMap(namesFrom)]) removeText(name);
+  for (const name of [DONE, PLACE, ...[ANSWERS, MARKS, ROUNDS].flatMap(keysWithPrefix)]) removeText(name);
   reportChange();
   notify('Your progress is deleted.', 'calm', undefined, ABOUT);
 }
@@ -146,7 +146,7 @@ export async function loadProgress(file: File): Promise<void> {
     notify(tooLarge ?? `${name} was not loaded: ${read?.problem ?? ''}`, 'bad', undefined, ABOUT);
     return;
   }
-  for (const [name, fields] of mergedProgress(read.value)) remember(name, FORM, fields);
+  for (const [name, fields] of mergedProgress(read.value)) saveFields(name, FORM, fields);
   reportChange();
   const { done, answers, marks } = read.value;
   const foreign = [...done, ...Object.keys({ ...answers, ...marks })].find(

@@ -1,4 +1,4 @@
-import { askToKeep } from '../../state/storage/persistence';
+import { requestPersistence } from '../../state/storage/persistence';
 import { useLesson } from '../../state/lesson/store';
 import { doneLabs, keepPlace, tick } from './store';
 
@@ -16,6 +16,6 @@ export function followProgress(labId: string, isPlace: boolean): () => void {
   return useLesson.subscribe(({ last }, before) => {
     if (last === before.last || last?.index !== THIRD_LESSON_STEP) return;
     tick([labId]);
-    if (doneLabs().length >= LABS_OF_A_LEARNER) askToKeep();
+    if (doneLabs().length >= LABS_OF_A_LEARNER) requestPersistence();
   });
 }

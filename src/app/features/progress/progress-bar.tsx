@@ -4,12 +4,12 @@ import { Button } from '../../../ui/button';
 import { saveAllWork } from '../backup/actions';
 import { WorkSentence } from '../backup/work-note';
 import { pickScenarioFile } from '../commands/pick-file';
-import { withCode } from '../../state/loading/on-demand';
+import { loadAndRun } from '../../state/loading/on-demand';
 import styles from './progress-bar.module.css';
 import { doneLabs, useProgress } from './store';
 
 function reset(): void {
-  void withCode(
+  void loadAndRun(
     'The code for your progress',
     () => import('./file'),
     (code) => {

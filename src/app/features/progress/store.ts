@@ -5,18 +5,18 @@
 import { useEffect } from 'react';
 import { create } from 'zustand';
 import {
-  formText,
+  serializeVersioned,
   isNewer,
-  keepText,
+  writeText,
   readText,
-  recall,
-  remember,
-  type Form,
+  loadFields,
+  saveFields,
+  type StorageFormat,
 } from '../../state/storage/storage';
 
 export const DONE = 'faultline.done';
 export const PLACE = 'faultline.place';
-export const FORM: Form = { subject: 'progress', version: 1, migrations: {} };
+export const FORM: StorageFormat = { subject: 'progress', version: 1, migrations: {} };
 
 export interface Place {
   lab: string;
@@ -40,7 +40,7 @@ export function useProgress(): void {
 }
 
 export function doneLabs(): string[] {
-  const { labs } = recall(DONE, FORM);
+  const { labs } = loadFields(DONE, FORM);
   return Array.isArray(labs) ? labs.filter((id) => typeof id === 'string') : [];
 }
 
@@ -50,17 +50,17 @@ export const exerciseTick = (id: string): string => `code-${id}`;
 export function tick(ids: readonly string[]): void {
   const done = doneLabs();
   if (ids.every((id) => done.includes(id))) return;
-  remember(DONE, FORM, { labs: [...new Set([...done, ...ids])] });
+  saveFields(DONE, FORM, { labs: [...new Set([...done, ...ids])] });
   reportChange();
 }
 
 export function lastPlace(): Place | null {
-  const { lab, atMs } = recall(PLACE, FORM);
+  const { lab, atMs } = loadFields(PLACE, FORM);
   return typeof lab === 'string' && typeof atMs === 'number' ? { lab, atMs } : null;
 }
 
 /** Whoever only opens a lab has changed nothing, and is not told when the storage fails. */
 export function keepPlace(place: Place): void {
-  if (!isNewer(readText(PLACE), FORM)) keepText(PLACE, formText({ ...place }, FORM));
+  if (!isNewer(readText(PLACE), FORM)) writeText(PLACE, serializeVersioned({ ...place }, FORM));
   reportChange();
 }

@@ -14,11 +14,11 @@ import { useCopy } from '../share/use-copy';
 import styles from './breaking.module.css';
 import { useLastGuesses } from './last-guesses';
 import { useLastFixes } from './last-fixes';
-import type { Subject } from '../../state/resilience/opened';
+import type { ReportSubject } from '../../state/resilience/opened';
 
 /** A link to the system as it was tried; null when it would be too long. */
-async function linkLine({ plan: { scenario, knobs }, isDrawing }: Subject): Promise<string | null> {
-  const turned = isDrawing ? null : await controller.ask('scenario', { knobs });
+async function linkLine({ plan: { scenario, knobs }, isDrawing }: ReportSubject): Promise<string | null> {
+  const turned = isDrawing ? null : await controller.request('scenario', { knobs });
   const { labId } = useLab.getState();
   const origin = isDrawing || labId === OWN_LAB ? {} : { copyOf: labId };
   const link = await systemLink({ ...(turned ?? scenario), ...origin }, location.href);
@@ -28,7 +28,7 @@ async function linkLine({ plan: { scenario, knobs }, isDrawing }: Subject): Prom
 }
 
 /** Copies the findings as text. */
-export function CopyReport({ subject, report }: { subject: Subject; report: Report }) {
+export function CopyReport({ subject, report }: { subject: ReportSubject; report: Report }) {
   const { copy, copied, byHand } = useCopy();
   const [hasLink, setHasLink] = useState(false);
   const text = async (): Promise<string> => {

@@ -1,21 +1,25 @@
 import { Play } from 'lucide-react';
 import { useState, type KeyboardEvent, type MouseEvent } from 'react';
-import type { Futures, Rescue } from '../../../run/resilience/jobs';
-import { saves, type Curve, type NoReturn } from '../../../run/resilience/no-return';
+import type { Futures, Mitigation } from '../../../run/resilience/jobs';
 import {
-  isNeverLate,
-  momentWords,
-  pointWords,
+  mostlyEndsWell,
+  type MitigationCurve,
+  type NoReturnAnalysis,
+} from '../../../run/resilience/no-return';
+import {
+  worksUntilEnd,
+  formatMoment,
+  describePoint,
   sentenceCase,
-  whenWords,
+  describeWorkingInterval,
 } from '../../../run/resilience/no-return-words';
 import { Button } from '../../../ui/button';
 import { cssPercent } from '../../../ui/format';
 import styles from './breaking.module.css';
 
 interface Props {
-  found: NoReturn;
-  onPlay: (rescue: Rescue, point: Futures) => void;
+  found: NoReturnAnalysis;
+  onPlay: (rescue: Mitigation, point: Futures) => void;
 }
 
 const NOTHING = 'Doing nothing';
@@ -29,7 +33,7 @@ const KEY_STEPS: Readonly<Record<string, number>> = {
 };
 
 /** The place of a moment on the time axis, from 0 to 1. */
-function placeOf({ trouble: { fromUs, toUs } }: NoReturn, us: number): number {
+function placeOf({ trouble: { fromUs, toUs } }: NoReturnAnalysis, us: number): number {
   return (us - fromUs) / Math.max(1, toUs - fromUs);
 }
 
@@ -51,14 +55,14 @@ export function Curves({ found, onPlay }: Props) {
         <div
           className={styles.plot}
           role="img"
-          aria-label={ends.map((point) => pointWords(NOTHING, point, futures)).join('. ')}
+          aria-label={ends.map((point) => describePoint(NOTHING, point, futures)).join('. ')}
         >
           <Plot found={found} points={luck} />
         </div>
       </div>
       <div className={styles.axis} aria-hidden="true">
         {[0, 1, 2, 3, 4].map((i) => (
-          <span key={i}>{momentWords(fromUs + ((toUs - fromUs) * i) / 4)}</span>
+          <span key={i}>{formatMoment(fromUs + ((toUs - fromUs) * i) / 4)}</span>
         ))}
       </div>
     </section>
@@ -66,15 +70,15 @@ export function Curves({ found, onPlay }: Props) {
 }
 
 /** The last moment that saves this very run, or the first where there is no last one. */
-function offeredIn(found: NoReturn, curve: Curve): number {
-  const good = curve.points.map((point) => saves(point) && point.isOwnWell);
+function offeredIn(found: NoReturnAnalysis, curve: MitigationCurve): number {
+  const good = curve.points.map((point) => mostlyEndsWell(point) && point.isOwnWell);
   return Math.max(
     0,
-    curve.saving && !isNeverLate(found, curve) ? good.lastIndexOf(true) : good.indexOf(true),
+    curve.saving && !worksUntilEnd(found, curve) ? good.lastIndexOf(true) : good.indexOf(true),
   );
 }
 
-function Lane({ found, curve, onPlay }: Props & { curve: Curve }) {
+function Lane({ found, curve, onPlay }: Props & { curve: MitigationCurve }) {
   const { rescue, points } = curve;
   const offered = offeredIn(found, curve);
   const [index, setIndex] = useState(offered);
@@ -92,11 +96,12 @@ function Lane({ found, curve, onPlay }: Props & { curve: Curve }) {
     else return;
     event.preventDefault();
   };
-  const words = pointWords(rescue.title, point, found.futures);
+  const words = describePoint(rescue.title, point, found.futures);
   return (
     <div className={styles.lane}>
       <span className={styles.what}>
-        {sentenceCase(rescue.title)} <em data-saves={curve.saving !== null}>{whenWords(found, curve)}</em>
+        {sentenceCase(rescue.title)}{' '}
+        <em data-saves={curve.saving !== null}>{describeWorkingInterval(found, curve)}</em>
       </span>
       <Button
         size="small"
@@ -105,7 +110,7 @@ function Lane({ found, curve, onPlay }: Props & { curve: Curve }) {
           onPlay(rescue, point);
         }}
       >
-        <Play size={12} aria-hidden="true" /> Play at {momentWords(point.atUs)}
+        <Play size={12} aria-hidden="true" /> Play at {formatMoment(point.atUs)}
       </Button>
       <div
         className={styles.plot}
@@ -134,7 +139,15 @@ function Lane({ found, curve, onPlay }: Props & { curve: Curve }) {
   );
 }
 
-function Plot({ found, points, chosen }: { found: NoReturn; points: readonly Futures[]; chosen?: Futures }) {
+function Plot({
+  found,
+  points,
+  chosen,
+}: {
+  found: NoReturnAnalysis;
+  points: readonly Futures[];
+  chosen?: Futures;
+}) {
   const xs = points.map(({ atUs }) => placeOf(found, atUs));
   const line = points.map(({ atUs, well }) => `${placeOf(found, atUs)},${1 - well}`).join(' ');
   return (
@@ -146,7 +159,7 @@ function Plot({ found, points, chosen }: { found: NoReturn; points: readonly Fut
       {points.map((point) => (
         <i
           key={point.atUs}
-          data-saves={saves(point)}
+          data-saves={mostlyEndsWell(point)}
           data-chosen={point === chosen}
           style={{ left: cssPercent(placeOf(found, point.atUs)), top: cssPercent(1 - point.well) }}
         />

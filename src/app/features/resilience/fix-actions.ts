@@ -1,60 +1,60 @@
 /** *Apply* and *Watch* of a fix. */
 import { navigate } from 'wouter/use-hash-location';
 import type { Report } from '../../../run/resilience/findings';
-import { percents } from '../../../run/resilience/report-words';
+import { formatPercentRange } from '../../../run/resilience/report-words';
 import { createLog } from '../../../run/history/log';
 import type { Fix } from '../../../run/fixes/types';
-import { gainWords } from '../../../run/fixes/words';
-import { noteStep } from '../../state/undo';
+import { formatGain } from '../../../run/fixes/words';
+import { recordExternalEdit } from '../../state/undo';
 import { useDialogs } from '../../state/dialogs';
-import { afterRun } from '../../state/run/after-run';
-import { changeScenario, openSystem, runSystem, useOwn } from '../../state/own-system';
+import { afterRunCloses } from '../../state/run/after-run';
+import { changeScenario, openSystem, runSystem, useOwnSystem } from '../../state/own-system';
 import { notify } from '../../state/run/store';
-import { useApplied } from '../../state/resilience/applied';
-import { sayOfRun } from '../../state/resilience/on-screen';
+import { useAppliedFix } from '../../state/resilience/applied';
+import { setRunCaption } from '../../state/resilience/on-screen';
 import { keepLimit, keptLimit } from './kept-limit';
 import { inputsOf, startOf } from './subject';
-import type { Subject } from '../../state/resilience/opened';
+import type { ReportSubject } from '../../state/resilience/opened';
 
 /** Shows the changed drawing in the builder, where it is a step that can be undone. A lab gives a copy. */
-export function applyFix({ id, visit: { back, challenge }, lab, plan }: Subject, fix: Fix): void {
+export function applyFix({ id, visit: { back, challenge }, lab, plan }: ReportSubject, fix: Fix): void {
   const { says, cures, scenario } = fix;
   useDialogs.setState({ open: null, resume: false });
   if (back && challenge) {
     challenge.take(scenario);
     navigate(back.path);
-    afterRun(() => notify(`Applied: ${says}. Undo takes it back.`, 'calm', undefined, 'mend'));
+    afterRunCloses(() => notify(`Applied: ${says}. Undo takes it back.`, 'calm', undefined, 'mend'));
     return;
   }
   if (lab) openSystem({ ...plan.scenario, copyOf: lab.id }, { isEditing: true });
-  const { system, isEditing } = useOwn.getState();
+  const { system, isEditing } = useOwnSystem.getState();
   const changed = { ...system.scenario, nodes: scenario.nodes, links: scenario.links };
-  noteStep(system.id, system.scenario, changed);
+  recordExternalEdit(system.id, system.scenario, changed);
   changeScenario(changed);
   // The run on screen is of another system now, so it cannot go on.
-  if (!isEditing) useOwn.setState({ isEditing: true, left: null });
-  const fixed = useOwn.getState().system;
+  if (!isEditing) useOwnSystem.setState({ isEditing: true, left: null });
+  const fixed = useOwnSystem.getState().system;
   keepLimit(fixed.id, keptLimit(id));
-  useApplied.setState({
+  useAppliedFix.setState({
     id: fixed.id,
     nodes: fixed.scenario.nodes,
-    says: `Applied: ${says}. When ${cures}: ${gainWords(fix).replaceAll(' ', '\u00a0')} harmed.`,
+    says: `Applied: ${says}. When ${cures}: ${formatGain(fix).replaceAll(' ', '\u00a0')} harmed.`,
   });
 }
 
 /** Plays the changed system in the worst run of the row, with the first system as a ghost. */
-export function watchFix(subject: Subject, { failures }: Report, fix: Fix): void {
+export function watchFix(subject: ReportSubject, { failures }: Report, fix: Fix): void {
   const { plan, visit, lab } = subject;
   const { says, cures, run, scenario, before } = fix;
   const first = failures.find(({ title }) => title === cures)?.run ?? run;
   const { knobs, seed } = { ...plan, ...run };
   const spec = { scenario: plan.scenario, knobs, seed, invariants: [], log: createLog(inputsOf(first)) };
-  const text = `${says}. When ${cures}, ${percents(run.share)} are harmed in this run, and ${percents(first === run ? before : first.share)} without the mend.`;
+  const text = `${says}. When ${cures}, ${formatPercentRange(run.share)} are harmed in this run, and ${formatPercentRange(first === run ? before : first.share)} without the mend.`;
   const onOpen = (): void => {
     const apply = (): void => {
       applyFix(subject, fix);
     };
-    sayOfRun('report', text, { subject, apply, ghost: { spec, fromUs: run.fromUs, toUs: run.toUs } });
+    setRunCaption('report', text, { subject, apply, ghost: { spec, fromUs: run.fromUs, toUs: run.toUs } });
   };
   const from = { ...visit, ...startOf({ ...run, wrongAtUs: first.wrongAtUs }), scenario, onOpen };
   useDialogs.setState({ open: null, resume: false });

@@ -1,21 +1,21 @@
 import { Check, Play } from 'lucide-react';
 import { useEffect, useMemo } from 'react';
 import type { Report } from '../../../run/resilience/findings';
-import { percents } from '../../../run/resilience/report-words';
+import { formatPercentRange } from '../../../run/resilience/report-words';
 import { findFixes } from '../../../run/fixes/find-fixes';
 import type { Fix, FixSearch } from '../../../run/fixes/types';
-import { FIXES_HEADING, restWords } from '../../../run/fixes/words';
+import { FIXES_HEADING, unfixedNotes } from '../../../run/fixes/words';
 import { Button } from '../../../ui/button';
 import { kinds } from '../../state/kinds';
 import styles from './breaking.module.css';
 import { useLastFixes } from './last-fixes';
 import { applyFix, watchFix } from './fix-actions';
-import type { Subject } from '../../state/resilience/opened';
+import type { ReportSubject } from '../../state/resilience/opened';
 import { useWork, type Work } from './use-work';
 import { Progress } from './working';
 
 interface Props {
-  subject: Subject;
+  subject: ReportSubject;
   report: Report;
 }
 
@@ -60,7 +60,7 @@ function Fixes({ subject, report }: Props) {
         <FixRow key={fix.says} {...{ subject, report, fix }} />
       ))}
       {fixSearch &&
-        restWords(fixSearch).map((words) => (
+        unfixedNotes(fixSearch).map((words) => (
           <p key={words} className={styles.rest}>
             {words}
           </p>
@@ -78,7 +78,7 @@ function FixRow({ subject, report, fix }: Props & { fix: Fix }) {
         <p>
           When {cures}:{' '}
           <span>
-            {percents(before)} → <b>{percents(after)}</b> harmed
+            {formatPercentRange(before)} → <b>{formatPercentRange(after)}</b> harmed
           </span>
         </p>
         <p>{why}</p>

@@ -1,17 +1,17 @@
 import { useEffect, useMemo, useState } from 'react';
-import { tryGuesses } from '../../../run/guessing/guesswork';
+import { analyzeSensitivity } from '../../../run/guessing/guesswork';
 import type { Guessed, Guesswork } from '../../../run/guessing/types';
 import {
   capitalised,
   GUESSES_HEADING,
-  leftWords,
-  mainWords,
-  rowsOf,
-  valueWords,
-  variationWords,
+  untestedNotes,
+  sensitivitySummary,
+  guessRows,
+  formatGuessValue,
+  describeVariation,
 } from '../../../run/guessing/words';
 import type { Report } from '../../../run/resilience/findings';
-import type { BreakingPlan } from '../../../run/resilience/jobs';
+import type { ResiliencePlan } from '../../../run/resilience/jobs';
 import { defaultLimitMs } from '../../../run/resilience/report-words';
 import { Button } from '../../../ui/button';
 import { kinds } from '../../state/kinds';
@@ -46,14 +46,14 @@ export function RestsOnGuesses({ report }: { report: Report }) {
 }
 
 /** What holds when each guess is halved or doubled. The report is on screen while that is tried. */
-export function GuessRows({ plan, report }: { plan: BreakingPlan; report: Report }) {
+export function GuessRows({ plan, report }: { plan: ResiliencePlan; report: Report }) {
   const work = useMemo((): Work<Guessed> => {
     // The default limit follows from the guesses, so it changes with them.
     const limitMs = report.limitMs === defaultLimitMs(report.calm.p99Ms) ? undefined : report.limitMs;
     return {
       plan,
       lead: async (ask, onProgress) => ({
-        guesses: await tryGuesses(kinds, plan, report, ask, { limitMs, onProgress }),
+        guesses: await analyzeSensitivity(kinds, plan, report, ask, { limitMs, onProgress }),
       }),
     };
   }, [plan, report]);
@@ -72,7 +72,7 @@ export function GuessRows({ plan, report }: { plan: BreakingPlan; report: Report
       <div aria-live="polite" aria-busy={standing.is === 'working'} className={styles.mends}>
         {standing.is === 'stopped' && <p className={styles.rest}>{standing.says}</p>}
         <Progress standing={standing} toggle={toggle} />
-        {guessed?.guesses && <p className={styles.holds}>{mainWords(guessed.guesses)}</p>}
+        {guessed?.guesses && <p className={styles.holds}>{sensitivitySummary(guessed.guesses)}</p>}
       </div>
       {guessed?.guesses && <Rows work={guessed.guesses} />}
     </section>
@@ -81,7 +81,7 @@ export function GuessRows({ plan, report }: { plan: BreakingPlan; report: Report
 
 function Rows({ work }: { work: Guesswork }) {
   const [isWhole, setWhole] = useState(false);
-  const rows = rowsOf(work);
+  const rows = guessRows(work);
   const all = rows.length + work.untried.length + work.fixed.length;
   const shown = rows.filter(({ isFirst }) => isFirst || isWhole);
   return (
@@ -89,14 +89,14 @@ function Rows({ work }: { work: Guesswork }) {
       {shown.map(({ guess, isFirst }) => (
         <div key={guess.target} className={styles.what}>
           {isFirst ? `Measure first: ${guess.title}` : capitalised(guess.title)}{' '}
-          <em>now {valueWords(guess.value, guess)}</em>
+          <em>now {formatGuessValue(guess.value, guess)}</em>
           {[guess.halved, guess.doubled].map(
-            (is) => is && <small key={is.value}>{variationWords(work, guess, is)}</small>,
+            (is) => is && <small key={is.value}>{describeVariation(work, guess, is)}</small>,
           )}
         </div>
       ))}
       {isWhole &&
-        leftWords(work).map((words) => (
+        untestedNotes(work).map((words) => (
           <p key={words} className={styles.rest}>
             {words}
           </p>

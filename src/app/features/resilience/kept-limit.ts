@@ -1,13 +1,19 @@
 /** The time limit of a system's reports. It stays while the system is fixed, so that the shares can be compared. */
 import { LIMIT_MS } from '../../../run/resilience/report';
-import { fieldsOf, formText, keepText, recall, type Form } from '../../state/storage/storage';
+import {
+  fieldsOf,
+  serializeVersioned,
+  writeText,
+  loadFields,
+  type StorageFormat,
+} from '../../state/storage/storage';
 
 const NAME = 'faultline.report.limits';
-const FORM: Form = { subject: 'limits', version: 1, migrations: {} };
+const FORM: StorageFormat = { subject: 'limits', version: 1, migrations: {} };
 const MOST_SYSTEMS = 20;
 
 function keptLimits(): { id?: unknown; ms?: unknown }[] {
-  const { limits } = recall(NAME, FORM);
+  const { limits } = loadFields(NAME, FORM);
   return Array.isArray(limits) ? limits.map(fieldsOf) : [];
 }
 
@@ -18,5 +24,5 @@ export function keptLimit(id: string): number | undefined {
 
 export function keepLimit(id: string, ms: number | undefined): void {
   const limits = [{ id, ms }, ...keptLimits().filter((one) => one.id !== id)].slice(0, MOST_SYSTEMS);
-  keepText(NAME, formText({ limits }, FORM));
+  writeText(NAME, serializeVersioned({ limits }, FORM));
 }

@@ -1,17 +1,17 @@
 import { Play } from 'lucide-react';
 import { Button } from '../../../ui/button';
 import { DismissButton } from '../../../ui/dismiss-button';
-import { openBreaking } from '../../state/dialogs';
+import { openResilienceDialog } from '../../state/dialogs';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { Line } from '../share/line';
-import { isOnScreen } from '../../state/resilience/on-screen';
-import { useOpenedRun } from '../../state/resilience/opened';
+import { isReportRunOnScreen } from '../../state/resilience/on-screen';
+import { useReportRun } from '../../state/resilience/opened';
 
 /** Says which row or rescue is on screen, with its number, and leads back to the others. */
 export function OpenedLine() {
-  const opened = useOpenedRun((state) => state.opened);
-  const isShown = useLab(isOnScreen);
+  const opened = useReportRun((state) => state.opened);
+  const isShown = useLab(isReportRunOnScreen);
   const isPaused = useLab(({ life }) => life === 'paused');
   if (!opened || !isShown) return null;
   return (
@@ -35,14 +35,14 @@ export function OpenedLine() {
       <Button
         size="small"
         onClick={() => {
-          openBreaking(opened.from);
+          openResilienceDialog(opened.from);
         }}
       >
         {opened.from === 'report' ? 'Back to the report' : 'Try another moment'}
       </Button>
       <DismissButton
         onClick={() => {
-          useOpenedRun.setState({ opened: null });
+          useReportRun.setState({ opened: null });
         }}
       />
     </Line>

@@ -1,6 +1,6 @@
 import { Zap } from 'lucide-react';
 import { Button } from '../../../ui/button';
-import { openBreaking } from '../../state/dialogs';
+import { openResilienceDialog } from '../../state/dialogs';
 import styles from './report-button.module.css';
 
 /** *Break it for me* for an own system. */
@@ -10,7 +10,7 @@ export function ReportButton() {
       className={styles.button}
       aria-label="Break it for me"
       onClick={() => {
-        openBreaking('report');
+        openResilienceDialog('report');
       }}
     >
       <Zap size={16} aria-hidden="true" /> <span>Break it for me</span>

@@ -3,7 +3,7 @@ import { useEffect, useMemo, useState } from 'react';
 import { create } from 'zustand';
 import type { Report, Sample } from '../../../run/resilience/findings';
 import { LIMIT_MS, makeReport } from '../../../run/resilience/report';
-import { defaultLimitMs, methodWords, sampleWords } from '../../../run/resilience/report-words';
+import { defaultLimitMs, describeReportMethod, describeSample } from '../../../run/resilience/report-words';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
 import { closeDialogs, useDialogs } from '../../state/dialogs';
@@ -15,7 +15,7 @@ import { keepLimit, keptLimit } from './kept-limit';
 import { FixRows } from './fix-rows';
 import { ReportRows } from './report-rows';
 import { openSample, subjectNow } from './subject';
-import type { Subject } from '../../state/resilience/opened';
+import type { ReportSubject } from '../../state/resilience/opened';
 import { useWork, type Work } from './use-work';
 import { Working } from './working';
 
@@ -23,7 +23,7 @@ import { Working } from './working';
 const useLast = create<{ plan?: string; report?: Report }>(() => ({}));
 
 export function ReportDialog() {
-  const [subject, setSubject] = useState<Subject>();
+  const [subject, setSubject] = useState<ReportSubject>();
   const [limitMs, setLimitMs] = useState<number>();
   useEffect(() => {
     subjectNow().then(setSubject, () => {
@@ -39,7 +39,7 @@ export function ReportDialog() {
 }
 
 interface Props {
-  subject: Subject;
+  subject: ReportSubject;
   limitMs: number | undefined;
   onLimit: (ms: number) => void;
 }
@@ -65,7 +65,7 @@ function Reporting({ subject, limitMs: chosenMs, onLimit }: Props) {
   const hasGuesses = plan.scenario.nodes.some(({ guessed }) => guessed?.length);
   const open = (title: string, run: Sample): void => {
     useDialogs.setState({ open: null, resume: false });
-    if (report) void openSample(subject, run, `${title}: ${sampleWords(run, report.limitMs)}`);
+    if (report) void openSample(subject, run, `${title}: ${describeSample(run, report.limitMs)}`);
   };
   return (
     <div className={styles.body}>
@@ -89,7 +89,7 @@ function Reporting({ subject, limitMs: chosenMs, onLimit }: Props) {
           {hasGuesses && <GuessRows plan={plan} report={report} />}
           <div className={styles.method}>
             <Limit ms={report.limitMs} onLimit={onLimit} />
-            <p>{methodWords(report)}</p>
+            <p>{describeReportMethod(report)}</p>
             <CopyReport subject={subject} report={report} />
           </div>
         </>

@@ -2,12 +2,12 @@ import { Play } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
 import type { Range, Report, Sample } from '../../../run/resilience/findings';
 import {
-  baselineWords,
+  baselineWarning,
   failureNote,
-  impactWords,
+  impactDefinition,
   loadRows,
-  percents,
-  rateWords,
+  formatPercentRange,
+  formatRequestRate,
   SLOWNESS_HEADING,
 } from '../../../run/resilience/report-words';
 import { Button } from '../../../ui/button';
@@ -33,7 +33,7 @@ export function ReportRows({
 }) {
   const [isWhole, setWhole] = useState(false);
   const { failures, slowness, load, growth } = report;
-  const baseline = baselineWords(report);
+  const baseline = baselineWarning(report);
   const worst = failures
     .filter(({ harms: impacts, also }, i) => i === 0 || impacts || also !== null)
     .slice(0, WORST);
@@ -48,7 +48,7 @@ export function ReportRows({
         <h3 className={styles.heading}>
           Worst single failures <span>requests harmed</span>
         </h3>
-        <p className={styles.rest}>{impactWords(report)}</p>
+        <p className={styles.rest}>{impactDefinition(report)}</p>
         {limitNote}
         {(isWhole ? failures : worst).map((one) => (
           <Row
@@ -89,7 +89,7 @@ export function ReportRows({
         <section>
           <h3 className={styles.heading}>More load</h3>
           {loadRows(report).map(({ title, note, run }) => (
-            <Row key={title} title={title} note={note} onClick={opens(rateWords(run), run)} />
+            <Row key={title} title={title} note={note} onClick={opens(formatRequestRate(run), run)} />
           ))}
           {growth.length > 0 && <p className={styles.rest}>{growth.join(' ')}</p>}
         </section>
@@ -118,7 +118,7 @@ function Row({ title, note = '', harmed: impacted, isMild, onClick }: RowProps) 
             <i style={{ width: cssPercent(impacted[1]) }} />
             <i style={{ width: cssPercent(impacted[0]) }} />
           </span>
-          <b>{percents(impacted)}</b>
+          <b>{formatPercentRange(impacted)}</b>
         </>
       )}
       <Play size={14} aria-hidden="true" />

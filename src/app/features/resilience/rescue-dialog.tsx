@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { futuresWords, noReturnWords } from '../../../run/resilience/no-return-words';
+import { describeFuturesMethod, describeNoReturn } from '../../../run/resilience/no-return-words';
 import { Dialog } from '../../../ui/dialog';
 import { closeDialogs, useDialogs } from '../../state/dialogs';
 import styles from './breaking.module.css';
@@ -27,11 +27,11 @@ function Rescuing({ question }: { question: Question }) {
         standing={standing}
         toggle={toggle}
         does="The run is rewound to many moments, and each repair is tried there."
-        says={(result) => noReturnWords(result).says}
+        says={(result) => describeNoReturn(result).says}
       />
       {found && (
         <>
-          <p className={styles.adds}>{noReturnWords(found).adds}</p>
+          <p className={styles.adds}>{describeNoReturn(found).adds}</p>
           <Curves
             found={found}
             onPlay={(rescue, point) => {
@@ -39,7 +39,7 @@ function Rescuing({ question }: { question: Question }) {
               void playRescue(question, found, rescue, point);
             }}
           />
-          <p className={styles.method}>{futuresWords(found)}</p>
+          <p className={styles.method}>{describeFuturesMethod(found)}</p>
         </>
       )}
     </div>

@@ -1,20 +1,20 @@
 /** The trouble that is asked about, and the branch in which it is rescued. */
 import { US_PER_S } from '../../../kernel/time';
-import type { Futures, Rescue } from '../../../run/resilience/jobs';
-import { findNoReturn, type NoReturn } from '../../../run/resilience/no-return';
-import { momentWords, pointWords } from '../../../run/resilience/no-return-words';
-import { rescued } from '../../../run/resilience/rescues';
+import type { Futures, Mitigation } from '../../../run/resilience/jobs';
+import { findNoReturn, type NoReturnAnalysis } from '../../../run/resilience/no-return';
+import { formatMoment, describePoint } from '../../../run/resilience/no-return-words';
+import { applyMitigation } from '../../../run/resilience/mitigations';
 import { currentBranch, freshInputId, withFork } from '../../../run/history/log';
 import { controller } from '../../state/run/controller';
-import { remember } from '../../state/run/history';
+import { recordUndoStep } from '../../state/run/history';
 import { useLab } from '../../state/run/store';
-import { isOnScreen, sayOfRun } from '../../state/resilience/on-screen';
-import { useOpenedRun } from '../../state/resilience/opened';
+import { isReportRunOnScreen, setRunCaption } from '../../state/resilience/on-screen';
+import { useReportRun } from '../../state/resilience/opened';
 import type { Work } from './use-work';
 
-export interface Question extends Work<NoReturn> {
+export interface Question extends Work<NoReturnAnalysis> {
   branch: string;
-  known?: NoReturn;
+  known?: NoReturnAnalysis;
 }
 
 /** The question whose rescue was played last. */
@@ -23,8 +23,8 @@ let played: Question | null = null;
 /** The newest broken invariant, unless requests fail after a later input. On a rescue, the question behind it. */
 export function questionNow(): Question | null {
   const state = useLab.getState();
-  if (useOpenedRun.getState().opened?.from === 'rescue' && isOnScreen(state)) return played;
-  const place = controller.place();
+  if (useReportRun.getState().opened?.from === 'rescue' && isReportRunOnScreen(state)) return played;
+  const place = controller.resumePoint();
   if (!place) return null;
   const { log, ...spec } = place.spec;
   const nowUs = place.position.us;
@@ -47,26 +47,26 @@ export function questionNow(): Question | null {
 /** Plays a rescue from a second before it. The run that went wrong stays as a branch. */
 export async function playRescue(
   question: Question,
-  found: NoReturn,
-  rescue: Rescue,
+  found: NoReturnAnalysis,
+  rescue: Mitigation,
   point: Futures,
 ): Promise<void> {
-  const before = controller.place()?.spec.log;
-  const inputs = before && rescued(question.plan.inputs, rescue, point.atUs, freshInputId(before));
+  const before = controller.resumePoint()?.spec.log;
+  const inputs = before && applyMitigation(question.plan.inputs, rescue, point.atUs, freshInputId(before));
   if (!inputs) return;
   const parent = before.branches.find(({ id }) => id === question.branch) ?? currentBranch(before);
-  const title = `${rescue.title.slice(0, 40)} at ${momentWords(point.atUs)}`;
+  const title = `${rescue.title.slice(0, 40)} at ${formatMoment(point.atUs)}`;
   const fromUs = Math.max(0, point.atUs - US_PER_S);
   const log = withFork({ ...before, current: parent.id }, title, inputs, Math.min(fromUs, parent.headUs));
-  const answer = await controller.travel('setLog', { log }, false);
+  const answer = await controller.requestSeek('setLog', { log }, false);
   if (!answer) return;
   useLab.setState({ log: answer.log });
-  remember({ words: title, log: answer.before });
+  recordUndoStep({ words: title, log: answer.before });
   await controller.seek(fromUs);
   played = { ...question, known: found };
-  sayOfRun(
+  setRunCaption(
     'rescue',
-    `${pointWords(rescue.title, point, found.futures)}. This branch ends ${point.isOwnWell ? 'well' : 'badly'}.`,
+    `${describePoint(rescue.title, point, found.futures)}. This branch ends ${point.isOwnWell ? 'well' : 'badly'}.`,
   );
   controller.play();
 }

@@ -3,21 +3,21 @@ import { US_PER_S } from '../../../kernel/time';
 import type { RunSpec } from '../../../protocol/messages';
 import type { Sample } from '../../../run/resilience/findings';
 import { createLog } from '../../../run/history/log';
-import { labAround } from '../../../run/history/made-with';
+import { labForOwnSystem } from '../../../run/history/saved-moment';
 import { OWN_LAB } from '../../../scenario/types';
 import { parseInput } from '../../../scenario/read-input';
 import { prefersStillness } from '../../diagram/canvas/stillness';
-import { runSystem, useOwn } from '../../state/own-system';
+import { runSystem, useOwnSystem } from '../../state/own-system';
 import { controller } from '../../state/run/controller';
-import { knobsNow, partsOf, useLab, type LabState } from '../../state/run/store';
+import { currentKnobs, splitTarget, useLab, type LabState } from '../../state/run/store';
 import { pathOf } from '../../state/address';
-import { fixOnScreen, sayOfRun } from '../../state/resilience/on-screen';
-import type { Subject } from '../../state/resilience/opened';
+import { fixOnScreen, setRunCaption } from '../../state/resilience/on-screen';
+import type { ReportSubject } from '../../state/resilience/opened';
 
 /** Also the settings that are no knobs of the lab. */
 function settingsOf(state: LabState): RunSpec['knobs'] {
   const { us } = state.position;
-  const knobs = { ...knobsNow(state) };
+  const knobs = { ...currentKnobs(state) };
   for (const { input, endsAtUs } of state.clips) {
     const [value] = input.args;
     const holds = !input.muted && input.atUs <= us + 1 && (endsAtUs ?? Infinity) > us + 1;
@@ -27,9 +27,9 @@ function settingsOf(state: LabState): RunSpec['knobs'] {
 }
 
 /** The seed is that of the scenario, as on the command line. */
-export async function subjectNow(): Promise<Subject> {
+export async function subjectNow(): Promise<ReportSubject> {
   const state = useLab.getState();
-  const { system, from, isEditing } = useOwn.getState();
+  const { system, from, isEditing } = useOwnSystem.getState();
   const isOwn = pathOf(location.hash).split('/')[1] === OWN_LAB;
   const visit = isOwn && !isEditing ? { back: from.back, challenge: from.challenge } : {};
   // While a fix is watched, the report stays that of the system without it.
@@ -39,10 +39,10 @@ export async function subjectNow(): Promise<Subject> {
   const hasChanged =
     from.scenario !== undefined || state.clips.some(({ input }) => ['join', 'leave'].includes(input.action));
   const spec = isOwn && (isEditing || (hasChanged && !from.back)) ? null : state.spec;
-  const { scenario, invariants } = spec ?? (await labAround(system.scenario));
+  const { scenario, invariants } = spec ?? (await labForOwnSystem(system.scenario));
   const names = ['links', ...scenario.nodes.flatMap(({ id, group = id }) => [id, group])];
   const settings = Object.entries(isOwn && isEditing ? {} : settingsOf(state));
-  const knobs = Object.fromEntries(settings.filter(([target]) => names.includes(partsOf(target)[0])));
+  const knobs = Object.fromEntries(settings.filter(([target]) => names.includes(splitTarget(target)[0])));
   const plan = { scenario, invariants, knobs, seed: scenario.seed, inputs: [] };
   const lab = isOwn ? null : { id: state.labId, path: location.hash.slice(1) };
   return { id: (lab ?? visit.back)?.path ?? system.id, plan, isDrawing: !spec, visit, lab };
@@ -63,14 +63,14 @@ export function startOf(sample: Sample) {
 
 /** Plays the run of a row. */
 export async function openSample(
-  { plan, isDrawing, visit }: Subject,
+  { plan, isDrawing, visit }: ReportSubject,
   sample: Sample,
   text: string,
 ): Promise<void> {
   const { scenario, knobs, invariants } = plan;
   const { seed, inputs, atUs, playing } = startOf(sample);
   const onOpen = (): void => {
-    sayOfRun('report', text);
+    setRunCaption('report', text);
   };
   if (isDrawing) {
     runSystem({ ...visit, seed, knobs, inputs, atUs, playing, onOpen });
@@ -79,5 +79,5 @@ export async function openSample(
   const log = createLog(inputs);
   const at = { branch: log.current, us: atUs, events: Number.MAX_SAFE_INTEGER };
   const start = { spec: { scenario, knobs, invariants, seed, log }, at, playing };
-  if (await controller.openInstead('open a run of the report', start)) onOpen();
+  if (await controller.openUndoable('open a run of the report', start)) onOpen();
 }

@@ -1,15 +1,15 @@
 /** Runs a report, or a search for rescues, in workers of its own while its dialog is open. */
 import { useEffect, useState } from 'react';
-import { sharedAmong, type Ask, type BreakingPlan } from '../../../run/resilience/jobs';
-import { mostWorkers, poolSize, WorkerPool } from '../../state/run/worker-pool';
+import { dispatchTo, type RunJob, type ResiliencePlan } from '../../../run/resilience/jobs';
+import { maxWorkers, poolSize, WorkerPool } from '../../state/run/worker-pool';
 
 /** More workers take longer to start than they save. */
 const MOST_WORKERS = 8;
 
 export interface Work<T> {
-  plan: BreakingPlan;
+  plan: ResiliencePlan;
   /** A sentence in place of a result says why there is none. */
-  lead: (ask: Ask, onProgress: (done: number, doing: string) => void) => Promise<T | string>;
+  lead: (ask: RunJob, onProgress: (done: number, doing: string) => void) => Promise<T | string>;
 }
 
 export type Standing<T> =
@@ -32,9 +32,9 @@ function begin<T>({ plan, lead }: Work<T>, tell: (standing: Standing<T>) => void
     });
   };
   // The run on screen is paused, so its core is free too.
-  const pool = new WorkerPool(Math.min(MOST_WORKERS, mostWorkers(plan.scenario), poolSize() + 1), fail);
+  const pool = new WorkerPool(Math.min(MOST_WORKERS, maxWorkers(plan.scenario), poolSize() + 1), fail);
   const work = async (): Promise<void> => {
-    const ask = sharedAmong(await pool.open('report', plan));
+    const ask = dispatchTo(await pool.open('report', plan));
     const result = await lead(ask, (done, doing) => {
       say({ is: 'working', done, doing });
     });

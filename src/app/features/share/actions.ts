@@ -4,14 +4,14 @@ import { fileStem } from '../../../scenario/file-names';
 import { CODE_LINK_CHARS } from '../../../scenario/moment-link';
 import { OWN_LAB, type Scenario } from '../../../scenario/types';
 import type { Command } from '../../state/actions/action';
-import { closeDialogs, openKeptRuns, openShareDialog } from '../../state/dialogs';
+import { closeDialogs, openSavedRuns, openShareDialog } from '../../state/dialogs';
 import { recordingName, recordingText } from '../../../scenario/write-moment';
 import { saveBlob } from '../../../ui/save-file';
 import { controller } from '../../state/run/controller';
-import { knobsNow, notify, useLab } from '../../state/run/store';
+import { currentKnobs, notify, useLab } from '../../state/run/store';
 import { copyText } from './clipboard';
 import { LINK_CHARS, linkOf } from './link';
-import { useShare, type Shared } from '../../state/share';
+import { useShare, type SharedMoment } from '../../state/share';
 import { takeMoment } from './take';
 
 /** Pauses the run, stores the current moment, and shows the dialog for sharing it. */
@@ -24,7 +24,7 @@ export async function shareMoment(): Promise<void> {
   openShareDialog(resume);
 }
 
-async function linkToMoment(): Promise<Omit<Shared, 'copied'> | null> {
+async function linkToMoment(): Promise<Omit<SharedMoment, 'copied'> | null> {
   const taken = await takeMoment(() => void shareMoment());
   if (taken?.ok === false) notify(`This moment cannot be shared. ${taken.problem}`, 'bad');
   if (!taken?.ok) return null;
@@ -32,7 +32,7 @@ async function linkToMoment(): Promise<Omit<Shared, 'copied'> | null> {
   return { moment, ...linkIfItFits(await linkOf(moment, location.href), moment.program && CODE_LINK_CHARS) };
 }
 
-export type Linked = Omit<Shared, 'moment'>;
+export type Linked = Omit<SharedMoment, 'moment'>;
 
 /** Copies a link that is still being made. Call it in the click, like `copyText`. */
 export async function withLinkCopied<T extends Pick<Linked, 'link'>>(
@@ -75,7 +75,7 @@ async function takenOrSaid() {
 /** Saves the scenario with the current knobs. */
 export async function saveScenario(): Promise<void> {
   const state = useLab.getState();
-  const scenario = await controller.ask('scenario', { knobs: knobsNow(state) });
+  const scenario = await controller.request('scenario', { knobs: currentKnobs(state) });
   if (!scenario) return;
   const { labId, lab, log } = state;
   const drawn =
@@ -112,7 +112,7 @@ export function shareCommands(): Command[] {
       'export',
       'download',
     ]),
-    make('kept runs', 'Your kept runs…', openKeptRuns, ['drafts', 'history', 'restore', 'recover', 'lost']),
+    make('kept runs', 'Your kept runs…', openSavedRuns, ['drafts', 'history', 'restore', 'recover', 'lost']),
     make('save scenario', 'Save the scenario as a file', () => void saveScenario(), ['export', 'json']),
   ];
 }

@@ -1,5 +1,5 @@
 /** The HTML for a page: the frame with its script, and links in the text that give inputs to it. */
-import { withForm } from '../../state/address';
+import { withDisplayMode } from '../../state/address';
 
 /** The shape without a script. A picture that needs more scrolls in it. */
 const STYLE =
@@ -42,7 +42,7 @@ const SCRIPT = `<script>
 /** @param address opens the lab on its own page */
 export function frameCode(address: string, title: string): string {
   const frame = document.createElement('iframe');
-  frame.src = withForm(address, ['embed']);
+  frame.src = withDisplayMode(address, ['embed']);
   frame.title = `${title} in Faultline`;
   frame.setAttribute('style', STYLE);
   return `${frame.outerHTML}\n${SCRIPT}`;

@@ -132,7 +132,7 @@ function useProblem(text: string): string | null {
   const [known, setKnown] = useState<{ text: string; problem: string | null }>();
   useEffect(() => {
     if (['', 'break'].includes(text.trim())) return;
-    void controller.look('typedAct', { text }).then((read) => {
+    void controller.tryRequest('typedAct', { text }).then((read) => {
       setKnown({ text, problem: !read || read.ok || read.isVacant ? null : read.problem });
     });
   }, [text]);

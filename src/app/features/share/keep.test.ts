@@ -7,12 +7,12 @@ import { checkMoment } from '../../../scenario/moment';
 import { writeMoment } from '../../../scenario/write-moment';
 import { labRevision } from '../../../scenario/revision';
 import type { Experiment } from '../../../scenario/types';
-import { animate, lab, openPage, settle, withoutBrowser } from '../../state/run/testing/page';
-import type { Kept } from '../../state/storage/drafts';
+import { animate, lab, openPage, settle, installFakeBrowser } from '../../state/run/testing/page';
+import type { StoredDraft } from '../../state/storage/drafts';
 import { Database, storageOf } from './testing/database';
 import { sampleText } from './testing/samples';
 
-withoutBrowser();
+installFakeBrowser();
 
 let database: Database;
 let kept: Map<string, string>;
@@ -66,7 +66,7 @@ function onShelf(): string[] {
   return drafts.map(done);
 }
 
-function done({ text }: Kept): string {
+function done({ text }: StoredDraft): string {
   const { moment } = JSON.parse(text) as { moment: { inputs: { action: string; target: string }[] } };
   return moment.inputs.map(({ action, target }) => `${action} ${target}`).join(', ');
 }
@@ -75,7 +75,7 @@ describe('a run', () => {
   it('gives a valid moment before its first frame has told how many events it has handled', async () => {
     const { controller, end } = await visit();
     const { momentAt } = await import('./take');
-    const place = controller.place();
+    const place = controller.resumePoint();
     const moment =
       place && momentAt({ ...place, position: { ...place.position, events: Number.MAX_SAFE_INTEGER } }, null);
     expect(moment && checkMoment(writeMoment(moment))).toMatchObject({ ok: true });

@@ -4,14 +4,20 @@ import { createLog } from '../../../run/history/log';
 import type { Moment, WrittenMoment } from '../../../scenario/moment';
 import { writeMoment } from '../../../scenario/write-moment';
 import { OWN_LAB } from '../../../scenario/types';
-import { lessonStepOn, isHealthy } from '../../state/lesson/store';
-import { isLed, useGuide } from '../../state/guide';
+import { currentLessonStep, isHealthy } from '../../state/lesson/store';
+import { isGuideLeading, useGuide } from '../../state/guide';
 import { controller } from '../../state/run/controller';
-import { placeOf } from '../../state/run/place';
-import { runOf } from '../../state/run/same-run';
+import { resumePointOf } from '../../state/run/place';
+import { runIdentity } from '../../state/run/same-run';
 import { notify, useLab, type LabState } from '../../state/run/store';
-import { reportNotKept } from '../../state/storage/storage';
-import { freshId, keptOf, workIn, workOf, type Kept } from '../../state/storage/drafts';
+import { reportStorageFailure } from '../../state/storage/storage';
+import {
+  randomId,
+  toStoredDraft,
+  writtenWorkFingerprint,
+  workFingerprint,
+  type StoredDraft,
+} from '../../state/storage/drafts';
 import type * as Reading from './find-draft';
 import { leaveDraft, leftDrafts } from './left';
 import { shelve, shelved } from './shelf';
@@ -66,7 +72,7 @@ export async function hasDrafts(lab: string): Promise<boolean> {
 /** The id of the draft of the current run; null when it has none. */
 export function draftOnScreen(): string | null {
   const { spec } = useLab.getState();
-  const run = spec && followed.get(runOf(spec));
+  const run = spec && followed.get(runIdentity(spec));
   return run?.found ? run.id : null;
 }
 
@@ -109,21 +115,21 @@ export function keepDrafts(): () => void {
 /** The run with its position; null when it contains no work of the user. */
 function takeRun(state: LabState, latest: Frame | null): Taken | null {
   const { home } = useShare.getState();
-  const place = placeOf(state, latest);
+  const place = resumePointOf(state, latest);
   const here = place && momentAt(place, null);
   if (!home || !here || !state.spec) return null;
   // The run of a guide can be had again from the guide.
-  if (isLed(useGuide.getState()) && useGuide.getState().run === runOf(state.spec)) return null;
+  if (isGuideLeading(useGuide.getState()) && useGuide.getState().run === runIdentity(state.spec)) return null;
   // So can the opening of a lab and its lesson steps.
-  if ((isHealthy(state) || lessonStepOn(state)) && isPlain(here, home.lab.scenario.seed)) return null;
+  if ((isHealthy(state) || currentLessonStep(state)) && isPlain(here, home.lab.scenario.seed)) return null;
   const moment = writeMoment(here);
-  const work = workIn(moment);
-  const run = followed.get(runOf(state.spec)) ?? follow(state.spec, here);
+  const work = writtenWorkFingerprint(moment);
+  const run = followed.get(runIdentity(state.spec)) ?? follow(state.spec, here);
   run.changed ||= work !== run.start;
   const { seed } = home.lab.scenario;
   // An own system is kept by itself.
   const scenario = home.id === OWN_LAB ? here.scenario : null;
-  const nothing = workOf({ ...here, scenario, knobs: {}, seed, log: createLog() });
+  const nothing = workFingerprint({ ...here, scenario, knobs: {}, seed, log: createLog() });
   // An unchanged experiment needs no draft, because the user can start it again.
   return work === nothing || (place.trial && !run.changed) ? null : { run, moment };
 }
@@ -134,10 +140,10 @@ function isPlain({ seed, log }: Moment, ownSeed: number): boolean {
 }
 
 function follow(spec: RunSpec, here: Moment): Followed {
-  const start = workOf({ ...here, log: spec.log });
+  const start = workFingerprint({ ...here, log: spec.log });
   const times = { shelvedMs: 0, leftMs: 0 };
-  const run = { id: freshId(), start, ...times, changed: false, text: '', found: false, refused: false };
-  followed.set(runOf(spec), run);
+  const run = { id: randomId(), start, ...times, changed: false, text: '', found: false, refused: false };
+  followed.set(runIdentity(spec), run);
   return run;
 }
 
@@ -171,12 +177,12 @@ async function putAway(taken: Taken): Promise<void> {
     takeLeft(draft);
   } catch {
     const refusal = leaveDraft(draftOf(taken));
-    if (run.changed) reportNotKept(refusal);
+    if (run.changed) reportStorageFailure(refusal);
   }
 }
 
-function draftOf({ run, moment }: Taken): Kept {
-  return keptOf(moment, run, Date.now(), [run.shelvedMs, run.leftMs]);
+function draftOf({ run, moment }: Taken): StoredDraft {
+  return toStoredDraft(moment, run, Date.now(), [run.shelvedMs, run.leftMs]);
 }
 
 /** Stores the run when the user leaves the page, which may be the last chance. */

@@ -8,8 +8,8 @@ import { saveBlob } from '../../../ui/save-file';
 import { useGuide } from '../../state/guide';
 import { controller } from '../../state/run/controller';
 import { readText, removeText } from '../../state/storage/storage';
-import { workOf, type Draft, type Kept } from '../../state/storage/drafts';
-import { isOfNewerPage, keptFrom, readDraft } from '../../state/storage/read-draft';
+import { workFingerprint, type Draft, type StoredDraft } from '../../state/storage/drafts';
+import { isFromNewerVersion, parseStoredDraft, readDraft } from '../../state/storage/read-draft';
 import { allKept } from './keep';
 import { leaveDraft, leftDrafts } from './left';
 import { takeLeft, draftWith } from './find-draft';
@@ -20,7 +20,7 @@ import { momentAt } from './take';
 import { draftLine } from './words';
 
 /** A stored draft with its content, if it can be read. */
-export interface Listed extends Kept {
+export interface Listed extends StoredDraft {
   draft: Checked<Draft>;
 }
 
@@ -36,12 +36,12 @@ export async function keptRuns(lab: string): Promise<Listed[]> {
  * Moves the drafts that were stored when the user left the page to the database.
  * @returns the drafts that could not be moved
  */
-async function shelveLeft(lab: string): Promise<Kept[]> {
-  const staying: Kept[] = [];
+async function shelveLeft(lab: string): Promise<StoredDraft[]> {
+  const staying: StoredDraft[] = [];
   for (const { name, text } of leftDrafts(lab)) {
-    const { kept, known } = keptFrom(text, lab, Date.now());
+    const { kept, known } = parseStoredDraft(text, lab, Date.now());
     // Drafts of a newer page are left to that page.
-    const moved = !isOfNewerPage(text) && (await moveToShelf(kept, known));
+    const moved = !isFromNewerVersion(text) && (await moveToShelf(kept, known));
     if (!moved) staying.push(kept);
     else if (readText(name) === text) removeText(name);
   }
@@ -49,10 +49,10 @@ async function shelveLeft(lab: string): Promise<Kept[]> {
 }
 
 /** Moves a draft to the database. It replaces a draft with the same content. */
-async function moveToShelf(kept: Kept, known: readonly number[]): Promise<boolean> {
+async function moveToShelf(kept: StoredDraft, known: readonly number[]): Promise<boolean> {
   try {
     const draft = readDraft(kept);
-    const same = draft.ok ? await draftWith(workOf(draft.value.moment), kept.lab) : undefined;
+    const same = draft.ok ? await draftWith(workFingerprint(draft.value.moment), kept.lab) : undefined;
     await (same ? shelve({ ...kept, id: same.id }, [same.savedAtMs]) : shelve(kept, known));
     return true;
   } catch {
@@ -69,11 +69,11 @@ export async function offerRun(lab: string): Promise<void> {
     lab !== OWN_LAB || moment.revision === useShare.getState().home?.revision;
   const runs = (await keptRuns(lab)).filter(({ draft }) => draft.ok && isOfHere(draft.value));
   const last = runs.find(({ changed }) => changed === 1) ?? runs[0];
-  const place = controller.place();
+  const place = controller.resumePoint();
   const here = place && momentAt(place, null);
   if (!last?.draft.ok || last.declined || here?.lab !== lab || useGuide.getState().guide) return;
   const { draft, ...kept } = last;
-  if (workOf(draft.value.moment) === workOf(here)) return;
+  if (workFingerprint(draft.value.moment) === workFingerprint(here)) return;
   useShare.setState({ offer: { ...draft.value, kept, line: draftLine(draft.value, Date.now()) } });
 }
 
@@ -92,18 +92,18 @@ export async function openRun({ moment }: Draft): Promise<boolean> {
 }
 
 /** Deletes a stored run. */
-export async function deleteRun(kept: Kept): Promise<void> {
+export async function deleteRun(kept: StoredDraft): Promise<void> {
   if (useShare.getState().offer?.kept.id === kept.id) useShare.setState({ offer: null });
   takeLeft(kept);
   await unshelve(kept.id).catch(() => undefined);
 }
 
 /** Restores a run that has just been deleted. */
-export async function restoreRun(kept: Kept): Promise<void> {
+export async function restoreRun(kept: StoredDraft): Promise<void> {
   await shelve(kept, []).catch(() => leaveDraft(kept));
 }
 
 /** Saves the stored text unchanged as a file, for a page that can read it. */
-export function saveRun({ id, lab, text }: Kept): void {
+export function saveRun({ id, lab, text }: StoredDraft): void {
   saveBlob(new Blob([text], { type: 'application/json' }), `${lab}-${id}.draft.json`);
 }

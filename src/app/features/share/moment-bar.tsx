@@ -1,16 +1,20 @@
 import { Play } from 'lucide-react';
 import { Button } from '../../../ui/button';
 import { DismissButton } from '../../../ui/dismiss-button';
-import { part } from '../../state/loading/part';
+import { lazyComponent } from '../../state/loading/lazy-component';
 import { formatMoment } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
 import { Line } from './line';
 import { openMoment } from './open';
 import { useShare } from '../../state/share';
 
-const OfferLine = part('The line about your last run', async () => (await import('./offer-line')).OfferLine, {
-  waiting: null,
-});
+const OfferLine = lazyComponent(
+  'The line about your last run',
+  async () => (await import('./offer-line')).OfferLine,
+  {
+    waiting: null,
+  },
+);
 
 /**
  * Lines about a moment that is being opened, and about a stored run. Each has its own line.

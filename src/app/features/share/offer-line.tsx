@@ -1,6 +1,6 @@
 import { Button } from '../../../ui/button';
 import { DismissButton } from '../../../ui/dismiss-button';
-import { openKeptRuns } from '../../state/dialogs';
+import { openSavedRuns } from '../../state/dialogs';
 import type { Draft } from '../../state/storage/drafts';
 import { declineRun, openRun } from './kept';
 import { Line } from './line';
@@ -12,7 +12,7 @@ export function OfferLine({ offer }: { offer: Draft & { line: string } }) {
       <Button size="small" onClick={() => void openRun(offer)}>
         Open it
       </Button>
-      <Button size="small" look="ghost" onClick={openKeptRuns}>
+      <Button size="small" look="ghost" onClick={openSavedRuns}>
         All kept runs…
       </Button>
       <DismissButton label="Not now" onClick={declineRun} />

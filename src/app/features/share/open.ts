@@ -1,6 +1,6 @@
 /** Opens a lab, and moments in it from an address, a file or a draft. If opening fails, the page stays unchanged. */
 import { navigate } from 'wouter/use-hash-location';
-import { isSameRun, OTHER_VERSION } from '../../../run/history/made-with';
+import { isSameRun, OTHER_VERSION } from '../../../run/history/saved-moment';
 import type { Lesson } from '../../../scenario/lesson';
 import type { Moment } from '../../../scenario/moment';
 import { labRevision } from '../../../scenario/revision';
@@ -9,20 +9,20 @@ import { takeUpLessonStep } from '../lesson/player';
 import { enterLesson } from '../../state/lesson/store';
 import { GuideCard } from '../guide/lazy-card';
 import { withGuides } from '../guide/with-guides';
-import { loadOrSay } from '../../state/loading/on-demand';
+import { loadOrNotify } from '../../state/loading/on-demand';
 import { controller } from '../../state/run/controller';
-import { takeUp } from '../../state/run/experiments';
-import { endJourney } from '../../state/run/history';
-import type { Placed, RunStart } from '../../state/run/place';
+import { restoreContext } from '../../state/run/experiments';
+import { endNavigation } from '../../state/run/history';
+import type { ErrorLocator, RunStart } from '../../state/run/place';
 import { showStep } from '../../state/run/steps';
 import { notify, select, useLab } from '../../state/run/store';
-import { untilThere } from '../../state/run/until-there';
+import { loadWithRetry } from '../../state/run/load-with-retry';
 import { bringRange } from '../../charts/live/brought';
 import { setOpenViews } from '../../state/open-views';
 import { replayRequest } from '../../state/why/ask-why';
-import { formOf, pathOf } from '../../state/address';
+import { displayModeOf, pathOf } from '../../state/address';
 import { codeOf, linkOf } from './link';
-import { startOf, type MomentStart } from '../../state/run/start';
+import { startOfMoment, type MomentStart } from '../../state/run/start';
 import { useShare } from '../../state/share';
 import { isKnownLab, labTitle } from './title';
 import { momentLine } from './words';
@@ -40,7 +40,7 @@ const SLOW_MS = 600;
 interface Brought {
   moment: Moment;
   name: string;
-  placed?: Placed;
+  placed?: ErrorLocator;
 }
 
 /** A moment of another lab, which is opened first. */
@@ -63,16 +63,17 @@ export async function enterLab(
   own: Omit<Entry, 'lab'> = {},
 ): Promise<void> {
   const code = own.start ? null : codeOf(location.hash, id);
-  const linked = code === null ? null : await (await untilThere(LINK, loadReader, alive)).readLink(id, code);
+  const linked =
+    code === null ? null : await (await loadWithRetry(LINK, loadReader, alive)).readLink(id, code);
   if (!alive()) return;
   const brought = waiting?.moment.lab === id ? waiting : own.brought;
   waiting = null;
-  const left = endJourney(id);
+  const left = endNavigation(id);
   const moment = brought?.moment ?? (linked?.ok ? linked.value : null);
   const home = { id, lab, revision: labRevision(lab) };
   const awaitsGuide = namesGuide(id);
   useShare.setState({ home, awaitsGuide, offer: null, arrival: null, shared: null });
-  const form = formOf(location.hash);
+  const form = displayModeOf(location.hash);
   const isBare =
     !moment && (form.length === 0 || form.includes('beats')) && /^\/[\w-]+\/?$/.test(pathOf(location.hash));
   enterLesson(lab, lesson, isBare);
@@ -83,12 +84,12 @@ export async function enterLab(
     const start = { spec, at: position, name: 'Your run' };
     const back = await replaying(position.us, () => controller.openLab(id, lab, start));
     if (!back || !alive()) return;
-    await takeUp(left.place);
+    await restoreContext(left.place);
     left.arrived();
     return;
   }
   if (awaitsGuide) void GuideCard.preload();
-  const start = moment && (await untilThere(SCENARIO, () => startOf(moment, home), alive));
+  const start = moment && (await loadWithRetry(SCENARIO, () => startOfMoment(moment, home), alive));
   if (!alive()) return;
   const name = brought?.name ?? 'The link';
   const placed = brought?.placed;
@@ -122,7 +123,7 @@ async function followGuide(lab: string): Promise<void> {
   const path = pathIn(lab);
   if (namesGuide(lab)) await withGuides((code) => code.openGuidePath(path));
   else if (path.startsWith(`/${lab}/experiment/`))
-    await (await loadOrSay(LINK, loadExperiments, () => void followGuide(lab)))?.openExperiment(path);
+    await (await loadOrNotify(LINK, loadExperiments, () => void followGuide(lab)))?.openExperiment(path);
   else if (path.startsWith(`/${lab}/r/`))
     notify(
       'This result belongs to a guide in a file. Give the link and that file to “Read the results of a class”.',
@@ -136,7 +137,7 @@ export async function followAddress(): Promise<void> {
   const code = home ? codeOf(location.hash, home.id) : null;
   if (!home || home.id === OWN_LAB || home.id.startsWith(CODE_LAB)) return;
   if (code === null) return followGuide(home.id);
-  const reader = await loadOrSay(LINK, loadReader, () => void followAddress());
+  const reader = await loadOrNotify(LINK, loadReader, () => void followAddress());
   if (!reader) return;
   const linked = await reader.readLink(home.id, code);
   if (linked.ok) await openMoment(linked.value, 'The link');
@@ -149,7 +150,7 @@ export async function followAddress(): Promise<void> {
  * @param name the source of the moment, for the sentence about an error
  * @param placed adds the position in a file to this sentence
  */
-export async function openMoment(moment: Moment, name: string, placed?: Placed): Promise<boolean> {
+export async function openMoment(moment: Moment, name: string, placed?: ErrorLocator): Promise<boolean> {
   if (moment.program) {
     // The page of an exercise takes all code from outside by its address, so that no draft is replaced.
     waiting = { moment, name, placed };
@@ -157,7 +158,7 @@ export async function openMoment(moment: Moment, name: string, placed?: Placed):
     return true;
   }
   if (moment.scenario) {
-    const own = await loadOrSay(
+    const own = await loadOrNotify(
       SCENARIO,
       () => import('../open-system/open'),
       () => void openMoment(moment, name),
@@ -168,22 +169,22 @@ export async function openMoment(moment: Moment, name: string, placed?: Placed):
   const { home } = useShare.getState();
   if (!home) return false;
   if (moment.lab !== home.id) return openElsewhere(moment, name, placed);
-  const start = await loadOrSay(
+  const start = await loadOrNotify(
     SCENARIO,
-    () => startOf(moment, home),
+    () => startOfMoment(moment, home),
     () => void openMoment(moment, name, placed),
   );
   if (!start) return false;
   const words = `open ${name.replace(/^(The|Your) /, (word) => word.toLowerCase())}`;
   const opened = await replaying(moment.us, () =>
-    controller.openInstead(words, { ...start, name, placed, playing: false }),
+    controller.openUndoable(words, { ...start, name, placed, playing: false }),
   );
   if (!opened) return false;
   await arrive(moment, start, name);
   return true;
 }
 
-function openElsewhere(moment: Moment, name: string, placed?: Placed): boolean {
+function openElsewhere(moment: Moment, name: string, placed?: ErrorLocator): boolean {
   const known = isKnownLab(moment.lab);
   if (known) {
     waiting = { moment, name, placed };
@@ -210,7 +211,7 @@ async function arrive(moment: Moment, { lab, known }: MomentStart, name: string)
   select(knownSelection(moment));
   setOpenViews(moment.lab, moment.views);
   bringRange(moment);
-  const there = await controller.ask('moment', {});
+  const there = await controller.request('moment', {});
   const title = labTitle(moment.lab, moment.scenario);
   useShare.setState({
     arrival: {

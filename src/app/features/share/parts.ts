@@ -3,7 +3,7 @@ import { loadLab } from '../../../labs/index';
 import { createLog } from '../../../run/history/log';
 import { ENGINE_REVISION, labRevision } from '../../../scenario/revision';
 import type { LabPart } from '../../../scenario/types';
-import { loadOrSay } from '../../state/loading/on-demand';
+import { loadOrNotify } from '../../state/loading/on-demand';
 import { controller } from '../../state/run/controller';
 import { knobValue, useLab } from '../../state/run/store';
 import { openMoment } from './open';
@@ -12,12 +12,12 @@ import { momentAt } from './take';
 import { labTitle } from './title';
 
 export async function openPart(part: LabPart): Promise<void> {
-  const loaded = await loadOrSay(
+  const loaded = await loadOrNotify(
     'The lab of this part',
     async () => ({ lab: await loadLab(part.lab) }),
     () => void openPart(part),
   );
-  const [state, place] = [useLab.getState(), controller.place()];
+  const [state, place] = [useLab.getState(), controller.resumePoint()];
   const moment = place && momentAt(place, null);
   const lab = loaded?.lab;
   if (!lab || !moment) return;

@@ -7,7 +7,7 @@ import { Embedding } from './embedding';
 import { closeShare, saveRecording, saveScenario } from './actions';
 import { CopyField } from './copy-field';
 import styles from './share-dialog.module.css';
-import { useShare, type Shared } from '../../state/share';
+import { useShare, type SharedMoment } from '../../state/share';
 import { labTitle } from './title';
 import { momentParts } from './words';
 
@@ -70,7 +70,7 @@ export function ShareDialog() {
   );
 }
 
-function Files({ shared }: { shared: Shared }) {
+function Files({ shared }: { shared: SharedMoment }) {
   return (
     <section className={styles.files} aria-label="Files">
       <h3>{shared.link === null ? 'As a file' : 'Or as a file'}</h3>

@@ -3,7 +3,7 @@
  * database.
  */
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
-import { DRAFT_FORM, freshId, type Kept } from '../../state/storage/drafts';
+import { DRAFT_FORMAT, randomId, type StoredDraft } from '../../state/storage/drafts';
 
 /** The maximum number of drafts per lab. */
 const MOST = 30;
@@ -11,7 +11,7 @@ const MOST = 30;
 interface Shelf extends DBSchema {
   drafts: {
     key: string;
-    value: Kept;
+    value: StoredDraft;
     indexes: { lab: string; age: [version: number, lab: string, changed: number, savedAtMs: number] };
   };
 }
@@ -54,13 +54,13 @@ async function open(): Promise<IDBPDatabase<Shelf>> {
  * the draft, and this one gets a new id
  * @returns its id
  */
-export async function shelve(draft: Kept, known: readonly number[]): Promise<string> {
+export async function shelve(draft: StoredDraft, known: readonly number[]): Promise<string> {
   const change = (await shelf()).transaction('drafts', 'readwrite');
   const there = await change.store.get(draft.id);
   const isOwn = !there || [...known, draft.savedAtMs].includes(there.savedAtMs);
-  const id = isOwn ? draft.id : freshId();
+  const id = isOwn ? draft.id : randomId();
   await change.store.put({ ...draft, id, ...(isOwn && there?.changed === 1 ? { changed: 1 } : {}) });
-  const all = IDBKeyRange.bound([DRAFT_FORM.version, draft.lab], [DRAFT_FORM.version, draft.lab, []]);
+  const all = IDBKeyRange.bound([DRAFT_FORMAT.version, draft.lab], [DRAFT_FORMAT.version, draft.lab, []]);
   const ids = await change.store.index('age').getAllKeys(all);
   await Promise.all(ids.slice(0, -MOST).map((old) => change.store.delete(old)));
   await change.done;
@@ -68,16 +68,16 @@ export async function shelve(draft: Kept, known: readonly number[]): Promise<str
 }
 
 /** All drafts of a lab. */
-export async function shelved(lab: string): Promise<Kept[]> {
+export async function shelved(lab: string): Promise<StoredDraft[]> {
   return (await shelf()).getAllFromIndex('drafts', 'lab', lab);
 }
 
-export async function allShelved(): Promise<Kept[]> {
+export async function allShelved(): Promise<StoredDraft[]> {
   return (await shelf()).getAll('drafts');
 }
 
 /** Stores all drafts or none, and removes no other. */
-export async function addAll(drafts: readonly Kept[]): Promise<void> {
+export async function addAll(drafts: readonly StoredDraft[]): Promise<void> {
   const change = (await shelf()).transaction('drafts', 'readwrite');
   await Promise.all([...drafts.map((draft) => change.store.put(draft)), change.done]);
 }

@@ -5,10 +5,10 @@ import type { Moment } from '../../../scenario/moment';
 import { MOST_EVENTS, writeMoment } from '../../../scenario/write-moment';
 import { ENGINE_REVISION, labRevision } from '../../../scenario/revision';
 import { CODE_LAB, OWN_LAB } from '../../../scenario/types';
-import { lessonStepNumber, pressTime } from '../../state/lesson/store';
-import { loadOrSay } from '../../state/loading/on-demand';
+import { lessonStepNumber, lessonStartUs } from '../../state/lesson/store';
+import { loadOrNotify } from '../../state/loading/on-demand';
 import { controller } from '../../state/run/controller';
-import { useLab, type RunPlace } from '../../state/run/store';
+import { useLab, type ResumePoint } from '../../state/run/store';
 import { rangeForLink } from '../../charts/live/brought';
 import { openViews } from '../../state/open-views';
 import { replayRequest } from '../../state/why/ask-why';
@@ -16,11 +16,11 @@ import { useWhy } from '../../state/why/store';
 import { useShare } from '../../state/share';
 
 /** The moment for a position of a run; null before a lab is open. */
-export function momentAt({ spec, position, speed, lab }: RunPlace, hash: string | null): Moment | null {
+export function momentAt({ spec, position, speed, lab }: ResumePoint, hash: string | null): Moment | null {
   const { home } = useShare.getState();
   if (!home) return null;
   const { scenario, knobs, seed, log } = spec;
-  const [lessonStep, pressUs] = [lessonStepNumber(), pressTime()];
+  const [lessonStep, pressUs] = [lessonStepNumber(), lessonStartUs()];
   const program = home.id.startsWith(CODE_LAB) ? scenario.programs?.main : undefined;
   const known = scenario === home.lab.scenario ? home.revision : releasedRevision(scenario);
   const revision = program ? labRevision({ ...lab, scenario }) : known;
@@ -55,9 +55,9 @@ export async function takeMoment(again: () => void): Promise<Checked<Moment> | n
   const { request: why } = useWhy.getState();
   const { step: told } = useLab.getState();
   const step = told ? { size: told.size, follows: told.follows } : undefined;
-  await controller.comeBack?.();
-  const place = controller.place();
-  const facts = place ? await controller.ask('moment', {}) : null;
+  await controller.leaveReplay?.();
+  const place = controller.resumePoint();
+  const facts = place ? await controller.request('moment', {}) : null;
   if (why !== null) void replayRequest(why, true);
   if (!place || !facts) return null;
   const { log, position, hash } = facts;
@@ -65,6 +65,10 @@ export async function takeMoment(again: () => void): Promise<Checked<Moment> | n
   if (!moment) return null;
   const written = writeMoment({ ...moment, why: why ?? undefined, step, chart: rangeForLink(position.us) });
   // The moment is read again as a check, so that only a valid moment is shared.
-  const code = await loadOrSay('The code that checks runs', () => import('../../../scenario/moment'), again);
+  const code = await loadOrNotify(
+    'The code that checks runs',
+    () => import('../../../scenario/moment'),
+    again,
+  );
   return code && code.checkMoment(written);
 }

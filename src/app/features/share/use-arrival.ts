@@ -6,9 +6,9 @@ import { beforeReload } from '../../state/loading/reload';
 import { followProgress } from '../progress/follow';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
-import { untilThere } from '../../state/run/until-there';
-import { formOf, withForm } from '../../state/address';
-import { isLed, useGuide } from '../../state/guide';
+import { loadWithRetry } from '../../state/run/load-with-retry';
+import { displayModeOf, withDisplayMode } from '../../state/address';
+import { isGuideLeading, useGuide } from '../../state/guide';
 import { useOnStage } from '../../state/stage';
 import { hasDrafts, keepDrafts } from './keep';
 import { codeOf, linkOf } from './link';
@@ -39,7 +39,7 @@ export function useArrival(labId: string, keepsRuns: boolean, loadOwn?: () => Pr
       const reading = codeOf(location.hash, labId) !== null && import('./read-link');
       return Promise.all([loading, loadLesson(labId), reading]);
     };
-    untilThere('The lab', load, alive)
+    loadWithRetry('The lab', load, alive)
       .then(async ([entry, lesson]) => {
         if (!alive() || !entry) return;
         await enterLab(labId, entry.lab, alive, lesson, entry);
@@ -66,7 +66,8 @@ export function useArrival(labId: string, keepsRuns: boolean, loadOwn?: () => Pr
   useEffect(() => beforeReload(linkAddress), []);
   useEffect(followLesson, []);
   useEffect(() => {
-    if (keepsRuns && isInLab({ labId })) return followProgress(labId, formOf(location.hash).length === 0);
+    if (keepsRuns && isInLab({ labId }))
+      return followProgress(labId, displayModeOf(location.hash).length === 0);
   }, [labId, keepsRuns]);
   useForgottenArrival();
   return problem;
@@ -80,13 +81,13 @@ async function offerKept(lab: string): Promise<void> {
 
 /** Makes the address a link to the current moment, in the same form: a stage stays a stage, and an embed an embed. */
 async function linkAddress(): Promise<void> {
-  const place = controller.place();
+  const place = controller.resumePoint();
   const moment = place && momentAt(place, null);
   // The address of a guide leads back to its stop.
-  if (!moment || (isLed(useGuide.getState()) && namesGuide(moment.lab))) return;
-  const others = formOf(location.hash).filter((word) => word !== 'stage');
+  if (!moment || (isGuideLeading(useGuide.getState()) && namesGuide(moment.lab))) return;
+  const others = displayModeOf(location.hash).filter((word) => word !== 'stage');
   const form = useOnStage.getState().isOn ? ['stage'] : others;
-  history.replaceState(null, '', withForm(await linkOf(moment, location.href), form));
+  history.replaceState(null, '', withDisplayMode(await linkOf(moment, location.href), form));
 }
 
 /** The notice about the opened moment disappears when the run continues. */

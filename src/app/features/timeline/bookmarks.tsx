@@ -1,14 +1,14 @@
 import { Bookmark as BookmarkIcon } from 'lucide-react';
 import { IconButton } from '../../../ui/button';
 import { cssPercent, formatMoment } from '../../../ui/format';
-import { part } from '../../state/loading/part';
+import { lazyComponent } from '../../state/loading/lazy-component';
 import { PopoverButton } from '../../state/loading/popover-button';
 import { NONE, useLab } from '../../state/run/store';
 import { goToBookmark } from './bookmark-actions';
 import styles from './bookmarks.module.css';
 import { useTimeTools } from './tools';
 
-const BookmarkList = part(
+const BookmarkList = lazyComponent(
   'The list of bookmarks',
   async () => (await import('./bookmark-list')).BookmarkList,
 );

@@ -8,7 +8,7 @@ import { formatMoment, formatSince } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
 import { changeLog } from '../../state/run/log-changes';
 import { compareWith, stopComparing } from '../../state/run/overlay';
-import { divergenceWords } from '../../state/run/divergence';
+import { describeDivergence } from '../../state/run/divergence';
 import { useLab } from '../../state/run/store';
 import styles from './branches.module.css';
 
@@ -183,7 +183,7 @@ function DivergenceWords() {
   return (
     <div className={styles.says} role="status">
       {divergence ? (
-        divergenceWords(divergence, `“${here}”`, `“${title}”`).map((line) => <p key={line}>{line}</p>)
+        describeDivergence(divergence, `“${here}”`, `“${title}”`).map((line) => <p key={line}>{line}</p>)
       ) : (
         <p>
           “{title}” is dashed on the charts. Looking for the first difference after {formatMoment(sharedUs)}…

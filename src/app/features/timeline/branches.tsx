@@ -1,11 +1,14 @@
 import { GitBranch } from 'lucide-react';
 import { IconButton } from '../../../ui/button';
-import { part } from '../../state/loading/part';
+import { lazyComponent } from '../../state/loading/lazy-component';
 import { PopoverButton } from '../../state/loading/popover-button';
 import { useLab } from '../../state/run/store';
 import { useTimeTools } from './tools';
 
-const BranchList = part('The list of branches', async () => (await import('./branch-list')).BranchList);
+const BranchList = lazyComponent(
+  'The list of branches',
+  async () => (await import('./branch-list')).BranchList,
+);
 
 /** The button that opens the list of branches. */
 export function Branches() {

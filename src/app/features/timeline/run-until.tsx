@@ -1,10 +1,10 @@
 import { Goal } from 'lucide-react';
 import { IconButton } from '../../../ui/button';
-import { part } from '../../state/loading/part';
+import { lazyComponent } from '../../state/loading/lazy-component';
 import { PopoverButton } from '../../state/loading/popover-button';
 import { useTimeTools } from './tools';
 
-const UntilQuestions = part(
+const UntilQuestions = lazyComponent(
   'The form of Run until',
   async () => (await import('./until-questions')).UntilQuestions,
 );

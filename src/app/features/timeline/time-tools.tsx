@@ -1,21 +1,21 @@
 import { Ellipsis } from 'lucide-react';
 import { useEffect } from 'react';
 import { IconButton } from '../../../ui/button';
-import { part } from '../../state/loading/part';
+import { lazyComponent } from '../../state/loading/lazy-component';
 import { usePrefs } from '../../state/storage/prefs';
-import { followBaseline } from '../../state/run/baseline';
-import { followTrial } from '../../state/run/experiments';
-import { followOverlay } from '../../state/run/overlay';
+import { watchBaseline } from '../../state/run/baseline';
+import { watchExperiment } from '../../state/run/experiments';
+import { watchOverlay } from '../../state/run/overlay';
 import { useTimeTools } from './tools';
 
-const ToolRow = part('The tools of time', async () => (await import('./tool-row')).ToolRow);
+const ToolRow = lazyComponent('The tools of time', async () => (await import('./tool-row')).ToolRow);
 
 /** The further tools of time, when they are unfolded. */
 export function TimeTools() {
   const unfolded = useTimeTools((tools) => tools.unfolded);
-  useEffect(followOverlay, []);
-  useEffect(followBaseline, []);
-  useEffect(followTrial, []);
+  useEffect(watchOverlay, []);
+  useEffect(watchBaseline, []);
+  useEffect(watchExperiment, []);
   return unfolded && <ToolRow />;
 }
 

@@ -2,8 +2,8 @@ import type { CSSProperties } from 'react';
 import { cssPercent } from '../../../ui/format';
 import { forecastRange } from '../../charts/model/ranges';
 import { useTimelineFocus } from '../../charts/slider/timeline-range';
-import { namesOf } from '../../state/lesson/line';
-import { lessonStepOn, lessonFor } from '../../state/lesson/store';
+import { runLabelsOf } from '../../state/lesson/narration';
+import { currentLessonStep, lessonFor } from '../../state/lesson/store';
 import { lessonStepsOf } from '../../../scenario/lesson';
 import { useForecast } from '../../state/run/forecast';
 import { useLab, type LabState } from '../../state/run/store';
@@ -11,17 +11,17 @@ import styles from './timeline.module.css';
 
 /** The name of the run with which the step on screen is compared. */
 function firstRunName(state: LabState): string | undefined {
-  const [lesson, staged] = [lessonFor(state), lessonStepOn(state)];
+  const [lesson, staged] = [lessonFor(state), currentLessonStep(state)];
   const lessonStep =
     lesson && 'impact' in lesson && staged && staged.index > 0 && lessonStepsOf(lesson)[staged.index];
-  return lessonStep ? namesOf(lesson, lessonStep).before : undefined;
+  return lessonStep ? runLabelsOf(lesson, lessonStep).before : undefined;
 }
 
 /** What the timeline shows besides the run: a forecast, the first run of a step, and the moment of an exercise's cause. */
 export function TimelineNotes({ rangeUs }: { rangeUs: number }) {
   const held = useForecast((state) => state.held);
   const nowUs = useLab(({ position }) => (held ? position.us : 0));
-  const staged = useLab(lessonStepOn);
+  const staged = useLab(currentLessonStep);
   const firstRun = useLab(firstRunName);
   const flag = useTimelineFocus(({ focus }) => focus?.flag);
   const between = (fromUs: number, toUs: number): CSSProperties => ({

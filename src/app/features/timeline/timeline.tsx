@@ -6,8 +6,8 @@ import { useEffect, useRef } from 'react';
 import { cssPercent } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
 import { divergenceUs } from '../../state/run/divergence';
-import { troubleOf } from '../../state/lesson/line';
-import { lessonStepOn, lessonFor } from '../../state/lesson/store';
+import { faultLabelOfStep } from '../../state/lesson/narration';
+import { currentLessonStep, lessonFor } from '../../state/lesson/store';
 import { useLab, type LabState } from '../../state/run/store';
 import { WhyMarks } from '../why/why-marks';
 import { BookmarkFlags } from './bookmarks';
@@ -70,8 +70,8 @@ export function Timeline() {
 }
 
 function faultOfStep(state: LabState): string | undefined {
-  const [lesson, staged] = [lessonFor(state), lessonStepOn(state)];
-  return (lesson && staged && troubleOf(lesson, staged)) || undefined;
+  const [lesson, staged] = [lessonFor(state), currentLessonStep(state)];
+  return (lesson && staged && faultLabelOfStep(lesson, staged)) || undefined;
 }
 
 /** The playhead. It is updated with every frame without a React render. */

@@ -7,7 +7,7 @@ import { hasProtocol, takeStep } from '../../state/run/steps';
 import { useLab } from '../../state/run/store';
 import { ChartRow } from '../../charts/live/chart-row';
 import { useMedia } from '../../../ui/use-media';
-import { showPanel, WIDE } from '../../state/sheet';
+import { showPanel, WIDE_SCREEN } from '../../state/sheet';
 import { usePrefs } from '../../state/storage/prefs';
 import { speedWords } from './speed';
 import { SpeedMenu } from './speed-menu';
@@ -17,7 +17,7 @@ import styles from './transport.module.css';
 
 /** The charts above the timeline; below it, when asked for, the further tools. @param isSlim without charts */
 export function Transport({ isSlim = false }) {
-  const isWide = useMedia(WIDE);
+  const isWide = useMedia(WIDE_SCREEN);
   const isExpanded = usePrefs((prefs) => prefs.moreCharts) && isWide;
   const step = useLab(hasProtocol) ? 'step' : 'event';
   return (

@@ -71,7 +71,7 @@ function ModeChoice({ answers, change }: FieldsProps) {
   const { node } = answers;
   useEffect(() => {
     let ended = false;
-    void controller.look('inspect', { node }).then((details) => {
+    void controller.tryRequest('inspect', { node }).then((details) => {
       if (!ended) setMachines({ node, list: details?.machines ?? [] });
     });
     return () => {

@@ -1,5 +1,5 @@
 /** The fields of the *Run until* form, and the condition they give. Pure. */
-import type { Awaited, Until } from '../../../protocol/messages';
+import type { AwaitedEvent, StopCondition } from '../../../protocol/messages';
 import { typedAmount } from '../../../scenario/typed';
 import type { ChartSpec } from '../../../scenario/types';
 import type { SignalsView } from '../../charts/live/signal-figures';
@@ -9,7 +9,7 @@ import { decimalSign } from '../../../ui/decimal-sign';
 import { formatMoment } from '../../../ui/format';
 
 /** Kinds of events that can be waited for, in words. */
-export const AWAITED_WORDS: Readonly<Record<Awaited, string>> = {
+export const AWAITED_WORDS: Readonly<Record<AwaitedEvent, string>> = {
   mode: 'the next change of mode',
   loss: 'a message is lost',
   refusal: 'a request is refused',
@@ -18,13 +18,13 @@ export const AWAITED_WORDS: Readonly<Record<Awaited, string>> = {
   input: 'your next input',
 };
 
-export type UntilKind = Exclude<Until['kind'], 'meaningful' | 'gauge' | 'signal'>;
+export type UntilKind = Exclude<StopCondition['kind'], 'meaningful' | 'gauge' | 'signal'>;
 
 /** The values of all fields, including hidden ones. */
 export interface UntilAnswers {
   kind: UntilKind;
   seconds: string;
-  what: Awaited;
+  what: AwaitedEvent;
   node: string;
   /** The machine and the state, in the format of `modeKey`. */
   mode: string;
@@ -40,7 +40,7 @@ export interface WatchedLine {
   key: string;
   title: string;
   unit: string;
-  until: (above: boolean, value: number) => Until;
+  until: (above: boolean, value: number) => StopCondition;
   /** The factor between the values of the worker and the displayed values. */
   factor: number;
 }
@@ -89,7 +89,7 @@ export function modeKey(machine: string, mode: string): string {
 export function untilOf(
   answers: UntilAnswers,
   lines: readonly WatchedLine[],
-): { until: Until; words: string } | string {
+): { until: StopCondition; words: string } | string {
   const { kind, node } = answers;
   switch (kind) {
     case 'time': {
@@ -119,7 +119,7 @@ export function untilOf(
 function metricOf(
   { line: key, above, value: text }: UntilAnswers,
   lines: readonly WatchedLine[],
-): { until: Until; words: string } | string {
+): { until: StopCondition; words: string } | string {
   const line = lines.find((one) => one.key === key) ?? lines[0];
   if (!line) return 'This lab has no charts.';
   const value = typedAmount(text, { unit: line.unit, max: Infinity }, decimalSign());

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { Button } from '../../../ui/button';
 import { shownSignals } from '../../charts/live/signal-figures';
-import { LIMITS_MIN, runUntil, USUAL_LIMIT_MIN } from '../../state/run/run-until';
+import { LIMITS_MIN, runUntil, DEFAULT_LIMIT_MIN } from '../../state/run/run-until';
 import { NONE, useLab } from '../../state/run/store';
 import { closeTools } from './tools';
 import { Choice, UntilFields } from './until-fields';
@@ -20,7 +20,7 @@ const KINDS: readonly (readonly [UntilKind, string])[] = [
 /** The condition to wait for, and the time limit. */
 export function UntilQuestions() {
   const [answers, setAnswers] = useState<UntilAnswers>(firstAnswers);
-  const [limitMin, setLimitMin] = useState<number>(USUAL_LIMIT_MIN);
+  const [limitMin, setLimitMin] = useState<number>(DEFAULT_LIMIT_MIN);
   const charts = useLab((state) => state.lab?.charts) ?? NONE;
   const nodes = useLab((state) => state.opened?.nodes) ?? NONE;
   const lines = [...watchedSignals(shownSignals()), ...watchedLines(charts, nodes)];

@@ -1,10 +1,12 @@
 /** The panel of a replay. Its code is loaded with the first replay. */
 import { useEffect } from 'react';
-import { part } from '../../state/loading/part';
+import { lazyComponent } from '../../state/loading/lazy-component';
 import { controller } from '../../state/run/controller';
 import { useWhy } from '../../state/why/store';
 
-const Panel = part('The replay', async () => (await import('./replay/panel')).Panel, { waiting: null });
+const Panel = lazyComponent('The replay', async () => (await import('./replay/panel')).Panel, {
+  waiting: null,
+});
 
 /** During a replay, its panel takes the place of the other children of its parent. */
 export function ReplayPlace() {
@@ -13,7 +15,7 @@ export function ReplayPlace() {
     useWhy.setState({ canReplay: true });
     return () => {
       useWhy.setState({ canReplay: false });
-      void controller.comeBack?.();
+      void controller.leaveReplay?.();
     };
   }, []);
   return replay && <Panel replay={replay} />;

@@ -1,6 +1,6 @@
 import { X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import type { Why, WhyStep } from '../../../protocol/messages';
+import type { CausalChain, WhyStep } from '../../../protocol/messages';
 import { IconButton } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { formatMoment, formatSpan } from '../../../ui/format';
@@ -8,7 +8,7 @@ import { EntryMark } from '../panels/entry-mark';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import styles from './why.module.css';
-import { leaveWhy, useWhy } from '../../state/why/store';
+import { closeChain, useWhy } from '../../state/why/store';
 
 const ROOTS = {
   input: 'You did this.',
@@ -17,9 +17,9 @@ const ROOTS = {
 } as const;
 
 /** The highlighted chain of causes in words. */
-export function WhyChain({ chain }: { chain: Why }) {
+export function WhyChain({ chain }: { chain: CausalChain }) {
   const heading = useRef<HTMLHeadingElement>(null);
-  const waits = useWhy((state) => state.waits);
+  const waits = useWhy((state) => state.resumesOnClose);
   useEffect(() => {
     heading.current?.focus({ preventScroll: true });
   }, [chain]);
@@ -35,7 +35,7 @@ export function WhyChain({ chain }: { chain: Why }) {
           look="ghost"
           size="small"
           icon={<X size={14} />}
-          onClick={leaveWhy}
+          onClick={closeChain}
         />
       </header>
       <p className={styles.note}>

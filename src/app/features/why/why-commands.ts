@@ -3,7 +3,7 @@ import type { Command } from '../../state/actions/action';
 import { shortcutOf } from '../../state/actions/keys';
 import type { LabState } from '../../state/run/store';
 import { askWhy } from '../../state/why/ask-why';
-import { leaveWhy, showChain, useWhy } from '../../state/why/store';
+import { closeChain, showChain, useWhy } from '../../state/why/store';
 
 export function whyCommands({ selection, position }: Pick<LabState, 'selection' | 'position'>): Command[] {
   const group = 'Why';
@@ -15,7 +15,7 @@ export function whyCommands({ selection, position }: Pick<LabState, 'selection' 
     keywords: ['cause', 'reason', 'chain'],
     run: () => void showChain({ about: 'event', event: position.events }),
   };
-  const leave: Command = { id: 'why leave', group, title: 'Leave the chain of causes', run: leaveWhy };
+  const leave: Command = { id: 'why leave', group, title: 'Leave the chain of causes', run: closeChain };
   const replay: Command = {
     id: 'why',
     group,

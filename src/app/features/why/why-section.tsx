@@ -1,8 +1,8 @@
 /** Shows the causal chain that *Why?* has highlighted, or nothing if there is none. */
-import { part } from '../../state/loading/part';
+import { lazyComponent } from '../../state/loading/lazy-component';
 import { useWhy } from '../../state/why/store';
 
-const WhyChain = part('The chain of causes', async () => (await import('./why-chain')).WhyChain);
+const WhyChain = lazyComponent('The chain of causes', async () => (await import('./why-chain')).WhyChain);
 
 export function WhySection() {
   const chain = useWhy((state) => state.chain);

@@ -4,12 +4,12 @@ import { cardOf } from '../../../builder/cards';
 import { breachOf, type Limits } from '../../../builder/limits';
 import type { Edit } from '../../../builder/settle';
 import type { Scenario } from '../../../scenario/types';
-import { WIDE } from '../../state/sheet';
+import { WIDE_SCREEN } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
 import styles from './builder.module.css';
 import { Canvas } from './canvas';
 import { clearDesk, DeskContext, useDesk, useDoing, type Desk } from './desk';
-import { useHistory } from '../../state/undo';
+import { useBuilderHistory } from '../../state/undo';
 import { useKeys } from './keys';
 import { kinds } from '../../state/kinds';
 import { inLanes } from './layout';
@@ -49,11 +49,11 @@ export function Builder({
   ...bar
 }: BuilderProps) {
   const scenario = useMemo(() => inLanes(kinds, given), [given]);
-  const history = useHistory(id, given, (next) => {
+  const history = useBuilderHistory(id, given, (next) => {
     useDoing.setState({ told: null, linking: null });
     onChange(next);
   });
-  const isPhone = !useMedia(WIDE);
+  const isPhone = !useMedia(WIDE_SCREEN);
   const refusalOf = (edit: Edit): string | null =>
     edit.ok ? (limits ? breachOf(kinds, limits, scenario, edit.value) : null) : edit.problem;
   const apply = (edit: Edit): string | null => {

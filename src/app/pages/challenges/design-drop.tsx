@@ -1,10 +1,10 @@
 import { useShown } from '../builder/desk';
 import { FileDrop } from '../../features/commands/file-drop';
-import { withCode } from '../../state/loading/on-demand';
+import { loadAndRun } from '../../state/loading/on-demand';
 
 function take(files: readonly File[]): void {
   const page = location.hash;
-  void withCode(
+  void loadAndRun(
     'The code that opens files',
     () => import('../../features/commands/scenario-file'),
     ({ openAtChallenge }) =>

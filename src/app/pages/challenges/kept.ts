@@ -3,9 +3,15 @@ import { markOf } from '../../../challenges/result';
 import type { Challenge } from '../../../challenges/types';
 import { checkScenario } from '../../../scenario/schema';
 import type { Scenario } from '../../../scenario/types';
-import { followStored, readForm, recall, remember, type Form } from '../../state/storage/storage';
+import {
+  watchStorage,
+  parseVersioned,
+  loadFields,
+  saveFields,
+  type StorageFormat,
+} from '../../state/storage/storage';
 
-const FORM: Form = { subject: 'design', version: 1, migrations: {} };
+const FORM: StorageFormat = { subject: 'design', version: 1, migrations: {} };
 const nameOf = (challenge: Challenge): string => `faultline.challenge.${markOf(challenge)}`;
 
 interface Kept {
@@ -17,7 +23,7 @@ interface Kept {
 }
 
 export function keptFor(challenge: Challenge): Kept {
-  const { design, hints, best } = recall(nameOf(challenge), FORM);
+  const { design, hints, best } = loadFields(nameOf(challenge), FORM);
   const checked = checkScenario(design);
   return {
     design: checked.ok ? checked.value : null,
@@ -28,7 +34,7 @@ export function keptFor(challenge: Challenge): Kept {
 
 export function keepFor(challenge: Challenge, change: Partial<Kept>): void {
   const name = nameOf(challenge);
-  remember(name, FORM, { ...recall(name, FORM), ...change });
+  saveFields(name, FORM, { ...loadFields(name, FORM), ...change });
 }
 
 /**
@@ -38,10 +44,10 @@ export function keepFor(challenge: Challenge, change: Partial<Kept>): void {
 export function followKept(challenge: Challenge, field: keyof Kept, take: (kept: Kept) => void): () => void {
   const name = nameOf(challenge);
   const fieldIn = (text: string | null): string | undefined => {
-    const read = readForm(text ?? '', FORM);
+    const read = parseVersioned(text ?? '', FORM);
     return read.ok ? JSON.stringify(read.value[field]) : undefined;
   };
-  return followStored(name, ({ key, oldValue, newValue }) => {
+  return watchStorage(name, ({ key, oldValue, newValue }) => {
     if (key === name && fieldIn(oldValue) !== fieldIn(newValue)) take(keptFor(challenge));
   });
 }

@@ -2,7 +2,7 @@
 import { SEEDS, SPARED_SEEDS, type Challenge } from '../../../challenges/types';
 import { euros, reasonsOf, verdictWords } from '../../../challenges/words';
 import type { Outcome } from '../builder/line';
-import type { Judging } from '../../state/run/judge-challenge';
+import type { JudgingState } from '../../state/run/judge-challenge';
 
 export const THE_CHECK = `The check plays ${SEEDS} rounds with random traffic. ${SEEDS - SPARED_SEEDS} must pass.`;
 
@@ -11,7 +11,7 @@ export const unbroken = (text: string): string => text.replace(/(\d) (?=[%€]|m
 
 export function outcomeOf(
   challenge: Challenge,
-  { verdict, isDone, failure }: Judging,
+  { verdict, isDone, failure }: JudgingState,
   isWhole: boolean,
 ): Outcome {
   const saying = (says: string, hint: string, isFirst = false): Outcome => ({

@@ -3,11 +3,11 @@ import { useEffect, useState } from 'react';
 import { useLocation } from 'wouter';
 import type { Checked } from '../../../patterns/reading/checked';
 import { TipProvider } from '../../../ui/tip-provider';
-import { part } from '../../state/loading/part';
+import { lazyComponent } from '../../state/loading/lazy-component';
 import { askedBy, type Asked } from './address';
 import { ChallengeList } from './list';
 
-const Solving = part('The challenge', async () => (await import('./solving')).Solving);
+const Solving = lazyComponent('The challenge', async () => (await import('./solving')).Solving);
 
 export function ChallengesPage() {
   const [path] = useLocation();

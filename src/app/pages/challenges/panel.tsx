@@ -12,7 +12,7 @@ import { Button } from '../../../ui/button';
 import { kinds } from '../../state/kinds';
 import { Scroller } from '../builder/scroller';
 import styles from './challenges.module.css';
-import { useVerdict, type Judging } from '../../state/run/judge-challenge';
+import { useVerdict, type JudgingState } from '../../state/run/judge-challenge';
 import { followKept, keepFor, keptFor } from './kept';
 import { THE_CHECK, unbroken } from './outcome';
 import { Budget, Rules, Targets, type Watch } from './targets';
@@ -21,7 +21,7 @@ interface PanelProps {
   challenge: Challenge;
   home: string;
   design: Scenario;
-  judging: Judging;
+  judging: JudgingState;
   /** All seeds are asked for, and not only the first. */
   isWhole: boolean;
   /** The main button, unless the narration has it. */

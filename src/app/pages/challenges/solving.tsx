@@ -9,13 +9,13 @@ import { US_PER_S } from '../../../kernel/time';
 import type { Scenario } from '../../../scenario/types';
 import { parseInput } from '../../../scenario/read-input';
 import { Button } from '../../../ui/button';
-import { askToKeep } from '../../state/storage/persistence';
+import { requestPersistence } from '../../state/storage/persistence';
 import { Builder } from '../builder/builder';
 import { clearDesk } from '../builder/desk';
-import { noteStep } from '../../state/undo';
+import { recordExternalEdit } from '../../state/undo';
 import { kinds } from '../../state/kinds';
-import { openSystem, type RunFrom } from '../../state/own-system';
-import { WIDE } from '../../state/sheet';
+import { openSystem, type RunOptions } from '../../state/own-system';
+import { WIDE_SCREEN } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
 import type { Asked } from './address';
 import styles from './challenges.module.css';
@@ -43,7 +43,7 @@ function visit(
   run: TrialRun | null | undefined,
   atSec: number,
   path: string,
-  challenge: RunFrom['challenge'],
+  challenge: RunOptions['challenge'],
 ): void {
   const inputs = run?.inputs
     .map((text, i) => parseInput(text, `i${i + 1}`))
@@ -83,7 +83,7 @@ function Drawing({ challenge, home, guest, start }: Asked & { start: Scenario })
   const isWhole = checked === design;
   const judging = useVerdict(challenge, design, isWhole ? SEEDS : 1);
   const { verdict } = judging;
-  const isWide = useMedia(WIDE);
+  const isWide = useMedia(WIDE_SCREEN);
   useEffect(() => {
     document.title = `${challenge.title} · Faultline`;
     if (verdict?.passes && !guest)
@@ -100,7 +100,7 @@ function Drawing({ challenge, home, guest, start }: Asked & { start: Scenario })
     setDesign(next);
     if (guest) return;
     keepFor(challenge, { design: next });
-    askToKeep();
+    requestPersistence();
   };
   const check = (): void => {
     clearDesk();
@@ -111,7 +111,7 @@ function Drawing({ challenge, home, guest, start }: Asked & { start: Scenario })
   };
   const watch = (run: TrialRun | null | undefined, atSec: number): void => {
     const take = (fixed: Scenario): void => {
-      noteStep(id, design, fixed);
+      recordExternalEdit(id, design, fixed);
       change(fixed);
     };
     // The design of a guest is not kept, so it accepts no fixes.

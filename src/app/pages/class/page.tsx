@@ -10,7 +10,7 @@ import { Button } from '../../../ui/button';
 import { FileDrop } from '../../features/commands/file-drop';
 import { openAtClass } from '../../features/commands/scenario-file';
 import { CopyButton } from '../../features/guide/copy-button';
-import { withCode } from '../../state/loading/on-demand';
+import { loadAndRun } from '../../state/loading/on-demand';
 import { goToLab } from '../../features/share/go-to-lab';
 import { BrandMark } from '../shell/brand-mark';
 import { Notices } from '../shell/notices';
@@ -76,7 +76,7 @@ export function ClassPage() {
 }
 
 function openMaker(): void {
-  void withCode(
+  void loadAndRun(
     'The maker of guides',
     () => import('../../state/dialogs'),
     ({ openGuideMaker }) => {

@@ -3,15 +3,15 @@ import { useEffect, useState } from 'react';
 import { challengeTables } from '../../../challenges/class';
 import {
   CLASS_LIMITS,
-  gather,
-  judgePile,
+  collectResults,
+  gradeSubmissions,
   TOO_LARGE,
-  unjudged,
-  type Source,
+  describeUngraded,
+  type ResultSource,
 } from '../../../run/grading/class-results';
 import { tableOf, type ClassTable } from '../../../scenario/class-table';
-import { judgeIn, poolOfTwo } from '../../state/run/judge-challenge';
-import { threadOf, type WorkerPool } from '../../state/run/worker-pool';
+import { judgeDesign, createJudgingPool } from '../../state/run/judge-challenge';
+import { jobRunnerOf, type WorkerPool } from '../../state/run/worker-pool';
 
 export interface Reading {
   tables: ClassTable[];
@@ -25,7 +25,7 @@ const NOTHING: Reading = { tables: [], unread: [], notes: [], done: null };
 /** Reading begins when nothing has been typed for so long. */
 const READ_AFTER_MS = 200;
 
-async function sourceOf(file: File): Promise<Source> {
+async function sourceOf(file: File): Promise<ResultSource> {
   const { name } = file;
   if (file.size > CLASS_LIMITS.bytes) return { name, problem: TOO_LARGE };
   try {
@@ -36,12 +36,12 @@ async function sourceOf(file: File): Promise<Source> {
 }
 
 async function read(
-  sources: Source[],
+  sources: ResultSource[],
   pool: WorkerPool,
   onWay: (done: number) => void,
   signal: AbortSignal,
 ): Promise<Reading> {
-  const gathered = await gather(sources);
+  const gathered = await collectResults(sources);
   const { piles, unread, notes } = gathered;
   const [client] = pool.clients;
   const tables: ClassTable[] = [];
@@ -49,11 +49,11 @@ async function read(
     const { lab, guide } = pile;
     if (!client) break;
     try {
-      const results = await judgePile(
+      const results = await gradeSubmissions(
         pile,
         {
-          rights: () => threadOf(client, 'rights', { lab, guide })(null),
-          tryGoal: (index, knobs) => threadOf(client, 'tryGoal', { lab, guide, index })(knobs),
+          rights: () => jobRunnerOf(client, 'rights', { lab, guide })(null),
+          tryGoal: (index, knobs) => jobRunnerOf(client, 'tryGoal', { lab, guide, index })(knobs),
         },
         (share) => {
           onWay((i + share) / piles.length);
@@ -61,11 +61,11 @@ async function read(
       );
       tables.push(tableOf(results));
     } catch (error) {
-      unread.push(unjudged(pile, error));
+      unread.push(describeUngraded(pile, error));
     }
   }
   tables.push(
-    ...(await challengeTables(gathered, (challenge, design) => judgeIn(pool, challenge, design), onWay)),
+    ...(await challengeTables(gathered, (challenge, design) => judgeDesign(pool, challenge, design), onWay)),
   );
   if (gathered.exercises.length > 0)
     tables.push(...(await (await import('../exercise/class')).codeTables(gathered, onWay, signal)));
@@ -85,7 +85,7 @@ export function useReading(text: string, files: readonly File[]): Reading {
     };
     const begin = async (): Promise<Reading> => {
       onWay(0);
-      const own = (pool = poolOfTwo());
+      const own = (pool = createJudgingPool());
       const sources = [{ name: 'Pasted text', text }, ...(await Promise.all(files.map(sourceOf)))];
       return read(sources, own, onWay, signal).finally(() => {
         own.end();

@@ -3,19 +3,19 @@ import { ExternalLink, Pause, Play } from 'lucide-react';
 import { useEffect, useLayoutEffect } from 'react';
 import { Button, IconButton } from '../../../ui/button';
 import { LessonButton } from '../../features/lesson/lesson-button';
-import { useLessonStepPlace } from '../../state/lesson/store';
+import { useLessonProgress } from '../../state/lesson/store';
 import { ActionButtons } from '../../diagram/canvas/action-buttons';
 import { useBarPlace } from '../../diagram/canvas/bar-place';
 import { formatSince } from '../../../ui/format';
 import { goToStop, nextStop, previousStop } from '../../features/guide/player';
-import { isLed, useGuide } from '../../state/guide';
+import { isGuideLeading, useGuide } from '../../state/guide';
 import { BreakButton } from '../../features/narration/break-button';
 import { CureButton } from '../../features/narration/cure-button';
-import { imposeTheme } from '../../state/storage/prefs';
+import { overrideTheme } from '../../state/storage/prefs';
 import { controller } from '../../state/run/controller';
-import { healRefusal } from '../../state/run/open-clips';
+import { whyNothingToHeal } from '../../state/run/active-faults';
 import { useLab } from '../../state/run/store';
-import { withForm } from '../../state/address';
+import { withDisplayMode } from '../../state/address';
 import { useShare } from '../../state/share';
 import { LiveRegion } from '../shell/live-region';
 import { Notices } from '../shell/notices';
@@ -29,7 +29,7 @@ import { Words } from './words';
 export function Embed({ options }: { options: readonly string[] }) {
   useOptions(options);
   const isLocked = options.includes('locked');
-  const isGuided = useGuide(isLed);
+  const isGuided = useGuide(isGuideLeading);
   return (
     <main className={styles.embed}>
       <Scene isLocked={isLocked} />
@@ -47,7 +47,7 @@ export function Embed({ options }: { options: readonly string[] }) {
             >
               Reset
             </Button>
-            <a href={withForm(location.href, [])} target="_blank" rel="noopener">
+            <a href={withDisplayMode(location.href, [])} target="_blank" rel="noopener">
               Open in Faultline <ExternalLink size={14} aria-hidden="true" />
             </a>
           </span>
@@ -69,7 +69,7 @@ function useOptions(options: readonly string[]): void {
   const speed = Number(options.find((option) => option.startsWith('speed-'))?.slice('speed-'.length));
   const isPaused = options.includes('paused');
   useLayoutEffect(() => {
-    if (theme) imposeTheme(theme);
+    if (theme) overrideTheme(theme);
   }, [theme]);
   useEffect(() => {
     if (!hasArrived) return;
@@ -122,8 +122,8 @@ function Time() {
 
 function Breaking() {
   const hasGuide = useGuide(({ guide }) => guide !== null);
-  const { isOffered, staged, isHealthy, isBusy } = useLessonStepPlace();
-  const isHealed = useLab((state) => healRefusal(state) !== null);
+  const { isOffered, staged, isHealthy, isBusy } = useLessonProgress();
+  const isHealed = useLab((state) => whyNothingToHeal(state) !== null);
   const isAtThing = useBarPlace((bar) => bar.isAtThing);
   const selection = useLab((state) => state.selection);
   if (!isAtThing && selection && selection.kind !== 'message')

@@ -11,16 +11,16 @@ const WAITS = { times: 100, us: 100_000 };
 
 /** @returns the reason why it was refused; null when it is done */
 export async function giveInput(does: string): Promise<string | null> {
-  await controller.comeBack?.();
+  await controller.leaveReplay?.();
   const { lab } = useLab.getState();
   const text = lab && does.trim().toLowerCase() === 'break' ? await awaitFirstBreak(lab) : does;
   if (text === null) return 'This lab has no first break: name an input, such as "crash s1".';
-  const [before, wasPlaying] = [controller.place(), controller.playing];
-  let read = await controller.ask('typedAct', { text });
+  const [before, wasPlaying] = [controller.resumePoint(), controller.playing];
+  let read = await controller.request('typedAct', { text });
   let waits = 0;
   for (; waits < WAITS.times && read?.ok === false && read.isVacant && canLead(); waits++) {
-    await controller.runUntil((controller.place()?.position.us ?? 0) + WAITS.us);
-    read = await controller.ask('typedAct', { text });
+    await controller.runUntil((controller.resumePoint()?.position.us ?? 0) + WAITS.us);
+    read = await controller.request('typedAct', { text });
   }
   if (read?.ok) await controller.act(read.value);
   else if (before && waits > 0) await controller.seek(before.position.us, before.position.events);

@@ -3,13 +3,13 @@ import { US_PER_S } from '../../../kernel/time';
 import { MOMENT_LIMITS } from '../../../scenario/moment';
 import { awaitsCause } from '../../features/guide/on-call';
 import { goToStop, nextStop, previousStop } from '../../features/guide/player';
-import { isLed, useGuide } from '../../state/guide';
+import { isGuideLeading, useGuide } from '../../state/guide';
 import { textOf } from '../../features/narration/hold';
 import { controller } from '../../state/run/controller';
 import { takeStep } from '../../state/run/steps';
 import { notify, useLab } from '../../state/run/store';
 import { fieldsOf, type Fields } from '../../state/storage/storage';
-import { useNeeded } from '../../state/embed-height';
+import { useEmbedSize } from '../../state/embed-height';
 import { giveInput } from './inputs';
 import { handKeysTo } from './keys';
 
@@ -57,7 +57,7 @@ async function input(does: unknown, plays: boolean): Promise<string | null> {
   // Somebody has clicked a link, and looks at the frame.
   if (says !== null) notify(says, 'warn');
   // A guide plays by itself.
-  else if (plays && !isLed(useGuide.getState())) controller.play();
+  else if (plays && !isGuideLeading(useGuide.getState())) controller.play();
   return says;
 }
 
@@ -100,7 +100,7 @@ export function talkToParent(): () => void {
     sent = JSON.stringify(state);
   };
   const reportSize = (): void => {
-    const { height } = useNeeded.getState();
+    const { height } = useEmbedSize.getState();
     if (height > 0) post({ faultline: 'size', height });
   };
   let obeys = false;
@@ -127,7 +127,7 @@ export function talkToParent(): () => void {
     useLab.subscribe(reportNews),
     useGuide.subscribe(reportNews),
     useGuide.subscribe(reportMove),
-    useNeeded.subscribe(reportSize),
+    useEmbedSize.subscribe(reportSize),
     handKeysTo(post),
   ];
   reportNews();

@@ -4,15 +4,15 @@ import { Button } from '../../../ui/button';
 import { ActionMenu } from '../../diagram/canvas/action-menu';
 import { ChosenMessage } from '../../diagram/canvas/letter';
 import { useSize } from '../../../ui/use-size';
-import { Guard } from '../../state/loading/guard';
-import { Missing } from '../../state/loading/missing';
+import { ErrorGuard } from '../../state/loading/guard';
+import { LoadError } from '../../state/loading/missing';
 import { useLab } from '../../state/run/store';
 import { useShare } from '../../state/share';
 import { useOpeningCards } from '../../views/opening';
 import { useShownViews } from '../../views/use-shown-views';
 import styles from './embed.module.css';
 import { Picture } from '../../views/picture';
-import { GOOD_HEIGHT, need, USABLE_HEIGHT } from '../../state/embed-height';
+import { GOOD_HEIGHT, requestEmbedHeight, USABLE_HEIGHT } from '../../state/embed-height';
 
 /** The picture of an embedded lab. It tells how high the frame must be, so that nothing scrolls. */
 export function Room({ isLocked, chartsHeight }: { isLocked: boolean; chartsHeight: number }) {
@@ -56,11 +56,11 @@ export function Room({ isLocked, chartsHeight }: { isLocked: boolean; chartsHeig
           event.stopPropagation();
         }}
       >
-        {missing && <Missing {...missing} />}
+        {missing && <LoadError {...missing} />}
         {size && size.width > 0 && isShown && (
-          <Guard what="The picture">
+          <ErrorGuard what="The picture">
             <Picture width={size.width} open={open} opening={opening} cards={cards} />
-          </Guard>
+          </ErrorGuard>
         )}
       </div>
       {hasMore && (
@@ -87,5 +87,5 @@ function reportNeed(room: HTMLElement, picture: HTMLElement, chartsHeight: numbe
   picture.style.flexGrow = '';
   const fills = picture.querySelector('[data-fit="fills"]') !== null;
   const wanted = Math.max(least, fills ? GOOD_HEIGHT : 0, chartsHeight > 0 ? USABLE_HEIGHT : 0);
-  need(window.innerWidth, wanted + chartsHeight + below + 1);
+  requestEmbedHeight(window.innerWidth, wanted + chartsHeight + below + 1);
 }

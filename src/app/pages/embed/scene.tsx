@@ -4,7 +4,7 @@ import { useSize } from '../../../ui/use-size';
 import { ChartRow } from '../../charts/live/chart-row';
 import { SingleChart } from '../../charts/live/single-chart';
 import { USABLE_HEIGHT } from '../../state/embed-height';
-import { isLed, lookOf, useGuide } from '../../state/guide';
+import { isGuideLeading, guideFocusOf, useGuide } from '../../state/guide';
 import { useShare } from '../../state/share';
 import styles from './embed.module.css';
 import { Room } from './room';
@@ -19,8 +19,10 @@ export function Scene({ isLocked }: { isLocked: boolean }) {
   const size = useSize(scene);
   const awaitsGuide = useShare((share) => share.awaitsGuide);
   // The words of an outage bring their own chart.
-  const isOfOutage = useGuide((state) => isLed(state) && state.guide !== null && isOutage(state.guide));
-  const chart = useGuide((state) => (state.phase === 'standing' ? lookOf(state)?.chart : undefined));
+  const isOfOutage = useGuide(
+    (state) => isGuideLeading(state) && state.guide !== null && isOutage(state.guide),
+  );
+  const chart = useGuide((state) => (state.phase === 'standing' ? guideFocusOf(state)?.chart : undefined));
   const isWide = size !== null && size.width >= WIDE;
   const height = isOfOutage || awaitsGuide ? 0 : CHARTS_HEIGHT[isWide ? 'wide' : 'narrow'];
   return (

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { isOutage } from '../../../scenario/guide';
-import { part } from '../../state/loading/part';
+import { lazyComponent } from '../../state/loading/lazy-component';
 import { useInvitation } from '../../state/lesson/store';
 import { Asking } from '../../features/guide/asking';
 import { scoreOf, verdictOf } from '../../features/guide/result';
@@ -11,7 +11,7 @@ import { textOf } from '../../features/narration/hold';
 import { useLab } from '../../state/run/store';
 import styles from './embed.module.css';
 
-const Story = part('The outage', async () => (await import('../../features/outage/story')).Story);
+const Story = lazyComponent('The outage', async () => (await import('../../features/outage/story')).Story);
 
 /** The narration, or all that the stop of a guide says and asks. */
 export function Words({ isLocked }: { isLocked: boolean }) {

@@ -8,21 +8,21 @@ import type { SetFrame } from '../../features/film/shot';
 import { closeTool, openTool, usePrefs } from '../../state/storage/prefs';
 import { controller } from '../../state/run/controller';
 import { notify, useLab } from '../../state/run/store';
-import { formOf, pathOf } from '../../state/address';
+import { displayModeOf, pathOf } from '../../state/address';
 import { linkedCode } from '../../features/share/linked-code';
 import { useShare } from '../../state/share';
-import { WIDE } from '../../state/sheet';
+import { WIDE_SCREEN } from '../../state/sheet';
 import { useTimelineFocus } from '../../charts/slider/timeline-range';
 import { useWhy } from '../../state/why/store';
 import { keptCode, starterFor } from './drafts';
 import { guardDraft } from './editing';
 import { stopCheck } from './run-check';
-import { BASELINE, useCode } from '../../state/exercise';
+import { BASELINE, useExercise } from '../../state/exercise';
 import { followFindings, leaveRun, watch } from './watching';
 
 /** A frame of another page does not get the visitor's draft. */
 function ownCode(exercise: Exercise): Program {
-  if (formOf(location.hash)[0] !== 'embed') return keptCode(exercise.id) ?? starterFor(exercise);
+  if (displayModeOf(location.hash)[0] !== 'embed') return keptCode(exercise.id) ?? starterFor(exercise);
   const film = window.frameElement?.hasAttribute('data-film') ? (window.frameElement as SetFrame) : null;
   return film?.shot.lab.scenario.programs?.main ?? { language: 'js', source: exercise.starter };
 }
@@ -36,7 +36,7 @@ async function arrive(exercise: Exercise): Promise<void> {
     ? programAsMade(exercise, linked.program, linked.moment?.revision ?? '')
     : ownCode(exercise);
   stopCheck();
-  useCode.setState(({ visit }) => ({
+  useExercise.setState(({ visit }) => ({
     exercise,
     program,
     linked,
@@ -59,7 +59,7 @@ function followSelection(): () => void {
     if (selection === before.selection) return;
     if (
       selection?.kind === 'node' &&
-      matchMedia(WIDE).matches &&
+      matchMedia(WIDE_SCREEN).matches &&
       usePrefs.getState().tools.every((id) => id === 'more')
     ) {
       hasOpened = true;
@@ -80,7 +80,7 @@ function followWhy(): () => void {
 
 /** The timeline ends with the run or its failure, and names the moment of the cause. */
 function fitTimeline(): () => void {
-  const end = useCode.subscribe(({ watched }, before) => {
+  const end = useExercise.subscribe(({ watched }, before) => {
     if (watched === before.watched) return;
     const { atUs = watched ? endUsOf(watched.program) : UNTIL_US, cause } = watched?.failure ?? {};
     useTimelineFocus.setState({
@@ -98,7 +98,7 @@ export function enterExercise(exercise: Exercise): () => void {
   const follow = (): void => void arrive(exercise);
   const ends = [guardDraft(exercise.id), followFindings(), followSelection(), followWhy(), fitTimeline()];
   // A tool that a lab has left open would hide the task.
-  if (formOf(location.hash)[0] !== 'embed') usePrefs.getState().tools.forEach(closeTool);
+  if (displayModeOf(location.hash)[0] !== 'embed') usePrefs.getState().tools.forEach(closeTool);
   controller.prepare();
   follow();
   window.addEventListener('hashchange', follow);
@@ -108,6 +108,6 @@ export function enterExercise(exercise: Exercise): () => void {
     leaveRun();
     for (const end of ends) end();
     useShare.setState({ hasArrived: false });
-    useCode.setState({ exercise: null, check: null, watched: null });
+    useExercise.setState({ exercise: null, check: null, watched: null });
   };
 }

@@ -1,11 +1,11 @@
 import { exerciseTables } from '../../../exercises/class';
-import type { Gathered } from '../../../run/grading/class-results';
+import type { CollectedResults } from '../../../run/grading/class-results';
 import type { ClassTable } from '../../../scenario/class-table';
 import { checkInWorkers } from './checking';
 
 /** Checks the code that a class has handed in, until the signal. */
 export function codeTables(
-  gathered: Gathered,
+  gathered: CollectedResults,
   onWay: (share: number) => void,
   signal: AbortSignal,
 ): Promise<ClassTable[]> {

@@ -9,32 +9,34 @@ import { saveItem } from '../../features/backup/actions';
 import { usePersistence } from '../../state/storage/persistence';
 import { saveBlob } from '../../../ui/save-file';
 import { MenuButton } from '../../state/loading/menus';
-import { part } from '../../state/loading/part';
+import { lazyComponent } from '../../state/loading/lazy-component';
 import { ToolPanel } from '../../features/panels/tool-panel';
 import { closeTool, usePrefs } from '../../state/storage/prefs';
 import { timeOfDay } from '../../features/share/words';
-import { WIDE } from '../../state/sheet';
+import { WIDE_SCREEN } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
 import { WhySection } from '../../features/why/why-section';
 import { useWhy } from '../../state/why/store';
 import { isDraftUnstored, isSameCode, keptCode, otherCode, starterFor } from './drafts';
 import { edit, replaceCode, takeFiles, takeLinkedCode } from './editing';
 import { runCalmly, runCheck } from './run-check';
-import { useCode } from '../../state/exercise';
+import { useExercise } from '../../state/exercise';
 import { Api, Hints, Messages, Task } from './task';
 
-const Editor = part('The editor', async () => (await import('./editor')).Editor, { waiting: <PlainCode /> });
+const Editor = lazyComponent('The editor', async () => (await import('./editor')).Editor, {
+  waiting: <PlainCode />,
+});
 
 function PlainCode() {
-  return <pre tabIndex={0}>{useCode(({ program }) => program.source)}</pre>;
+  return <pre tabIndex={0}>{useExercise(({ program }) => program.source)}</pre>;
 }
 
 const HELPS = ['A hint', 'What node can do'] as const;
 const LANGUAGES = { js: 'JavaScript', ts: 'TypeScript' };
 
 export function Desk({ exercise }: { exercise: Exercise }) {
-  const visit = useCode((code) => code.visit);
-  const isWide = useMedia(WIDE);
+  const visit = useExercise((code) => code.visit);
+  const isWide = useMedia(WIDE_SCREEN);
   // A tool takes the place of the task, so that the picture keeps its size.
   const tools = usePrefs((prefs) => prefs.tools);
   const tool = isWide ? tools.at(-1) : undefined;
@@ -42,9 +44,9 @@ export function Desk({ exercise }: { exercise: Exercise }) {
   const knowsMessages = useMedia('(max-height: 799px)') && Boolean(exercise.startsFrom);
   const hasCauses = useWhy(({ chain }) => chain !== null);
   // The cause of a failure is sought in the code, and code from a link is there to be read.
-  const isAtWork = useCode(({ linked, watched }) => linked !== null || Boolean(watched?.failure?.cause));
+  const isAtWork = useExercise(({ linked, watched }) => linked !== null || Boolean(watched?.failure?.cause));
   // There is one main button. Until the code changes, it is that of the verdict.
-  const isTold = useCode(
+  const isTold = useExercise(
     ({ check, watched, program }) =>
       (check?.now?.verdict === 'passed' || Boolean(watched?.failure?.cause)) &&
       isSameCode(program, (check ?? watched)?.program ?? program),
@@ -132,8 +134,8 @@ function bringInSight(element: HTMLElement | null): void {
 
 /** Says so when the code in the editor is not stored. */
 function Origin({ id }: { id: string }) {
-  const linked = useCode((code) => code.linked);
-  const isUnstored = useCode(() => isDraftUnstored(id));
+  const linked = useExercise((code) => code.linked);
+  const isUnstored = useExercise(() => isDraftUnstored(id));
   if (!linked)
     return (
       isUnstored && (
@@ -170,7 +172,7 @@ function Origin({ id }: { id: string }) {
 }
 
 function save(id: string): void {
-  const { source, language } = useCode.getState().program;
+  const { source, language } = useExercise.getState().program;
   saveBlob(new Blob([source]), `${id}.${language}`);
 }
 
@@ -186,7 +188,7 @@ function fromBackups(id: string): MenuItem[] {
 }
 
 function CodeMenu({ exercise }: { exercise: Exercise }) {
-  const language = useCode(({ program }) => program.language);
+  const language = useExercise(({ program }) => program.language);
   const field = useRef<HTMLInputElement>(null);
   const isPromised = usePersistence();
   const groups = (): MenuGroup[] => {

@@ -5,9 +5,16 @@ import type { Program } from '../../../scenario/types';
 import { parseInput } from '../../../scenario/read-input';
 import { formatInput } from '../../../scenario/words';
 import { otherNames } from '../../features/backup/others';
-import { fieldsOf, isUnstored, recall, remember, type Fields, type Form } from '../../state/storage/storage';
+import {
+  fieldsOf,
+  isUnstored,
+  loadFields,
+  saveFields,
+  type Fields,
+  type StorageFormat,
+} from '../../state/storage/storage';
 
-const FORM: Form = { subject: 'code', version: 1, migrations: {} };
+const FORM: StorageFormat = { subject: 'code', version: 1, migrations: {} };
 const FAILURES_KEPT = 5;
 
 type Slot = 'draft' | 'replaced';
@@ -18,20 +25,20 @@ function programIn({ language, source }: Fields): Program | null {
 }
 
 export function keptCode(id: string, slot: Slot = 'draft'): Program | null {
-  return programIn(recall(nameOf(id, slot), FORM));
+  return programIn(loadFields(nameOf(id, slot), FORM));
 }
 
 /** The versions that backups have put beside the draft, with the time of each backup. */
 export function otherCode(id: string): { name: string; program: Program; savedAtMs: number }[] {
   return otherNames(nameOf(id, 'draft')).flatMap((name) => {
-    const fields = recall(name, FORM);
+    const fields = loadFields(name, FORM);
     const program = programIn(fields);
     return program ? { name, program, savedAtMs: Number(fields.savedAtMs ?? 0) } : [];
   });
 }
 
 export function keepCode(id: string, program: Program, slot: Slot = 'draft'): void {
-  remember(nameOf(id, slot), FORM, program);
+  saveFields(nameOf(id, slot), FORM, program);
 }
 
 export const isDraftUnstored = (id: string): boolean => isUnstored(nameOf(id, 'draft'));
@@ -47,7 +54,7 @@ export function starterFor(exercise: Exercise): Program {
 
 /** The newest comes first. */
 export function keptFailures(id: string): Trial[] {
-  const { runs } = recall(nameOf(id, 'failures'), FORM);
+  const { runs } = loadFields(nameOf(id, 'failures'), FORM);
   return (Array.isArray(runs) ? runs : []).flatMap((run) => {
     const { seed, faults } = fieldsOf(run);
     if (!Number.isSafeInteger(seed) || !Array.isArray(faults)) return [];
@@ -63,5 +70,5 @@ export function keepFailure(id: string, trial: Trial): void {
   const runs = [trial, ...keptFailures(id).filter(({ seed }) => seed !== trial.seed)]
     .slice(0, FAILURES_KEPT)
     .map(({ seed, inputs }) => ({ seed, faults: inputs.map(formatInput) }));
-  remember(nameOf(id, 'failures'), FORM, { runs });
+  saveFields(nameOf(id, 'failures'), FORM, { runs });
 }

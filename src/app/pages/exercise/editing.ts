@@ -1,43 +1,43 @@
 /** Changes of the code. Each is stored at once, unless the code came by a link. */
 import { readCodeFile } from '../../../exercises/code-file';
 import { CODE_LAB, type Program } from '../../../scenario/types';
-import { askToKeep } from '../../state/storage/persistence';
-import { withCode } from '../../state/loading/on-demand';
+import { requestPersistence } from '../../state/storage/persistence';
+import { loadAndRun } from '../../state/loading/on-demand';
 import { notify } from '../../state/run/store';
 import { isDraftUnstored, isSameCode, keepCode, keptCode } from './drafts';
-import { useCode } from '../../state/exercise';
+import { useExercise } from '../../state/exercise';
 
 const ABOUT = 'code';
 /** More than a node may have, in any encoding. */
 const READ_BYTES = 1 << 21;
 
 export function edit(change: Partial<Program>): void {
-  const { exercise, linked, program: before } = useCode.getState();
+  const { exercise, linked, program: before } = useExercise.getState();
   const { language, source } = { ...before, ...change };
   const program = isSameCode(before, { language, source }) ? before : { language, source };
   if (exercise && !linked) {
     keepCode(exercise.id, program);
-    askToKeep();
+    requestPersistence();
   }
-  useCode.setState({ program });
+  useExercise.setState({ program });
 }
 
 /** Replaces all of the code. The old one can be brought back, also after a reload. */
-export function replaceCode(program: Program, says: string, before = useCode.getState().program): void {
-  const { exercise, linked, visit } = useCode.getState();
+export function replaceCode(program: Program, says: string, before = useExercise.getState().program): void {
+  const { exercise, linked, visit } = useExercise.getState();
   if (exercise && !linked && !isSameCode(before, program)) keepCode(exercise.id, before, 'replaced');
   edit(program);
   const run = (): void => {
-    if (useCode.getState().visit === visit) replaceCode(before, 'The earlier code is back.');
+    if (useExercise.getState().visit === visit) replaceCode(before, 'The earlier code is back.');
   };
   notify(says, 'calm', { title: 'Undo', run }, ABOUT);
 }
 
 export function takeLinkedCode(): void {
-  const { exercise, program } = useCode.getState();
+  const { exercise, program } = useExercise.getState();
   if (!exercise) return;
   history.replaceState(null, '', `#/${CODE_LAB}${exercise.id}`);
-  useCode.setState({ linked: null });
+  useExercise.setState({ linked: null });
   replaceCode(program, 'This code is now your draft.', keptCode(exercise.id) ?? program);
 }
 
@@ -60,7 +60,7 @@ export function takeFiles(files: readonly File[]): void {
   if (file)
     void openCodeFile(file, files.length > 1 ? ' A node is one file, so the others were left out.' : '');
   else
-    void withCode(
+    void loadAndRun(
       'The code that opens files',
       () => import('../../features/commands/scenario-file'),
       ({ openFiles }) => openFiles(files),
@@ -73,10 +73,10 @@ export function guardDraft(id: string): () => void {
   const listening = new AbortController();
   const { signal } = listening;
   const follow = (event: Event): void => {
-    const { exercise, linked, program } = useCode.getState();
+    const { exercise, linked, program } = useExercise.getState();
     const kept = keptCode(id);
     if (exercise?.id !== id || linked || !kept || isSameCode(kept, program)) return;
-    useCode.setState({ program: kept });
+    useExercise.setState({ program: kept });
     // The event of a backup comes from this page, which says itself what came back.
     if (event.isTrusted) notify('Another tab has changed this code.', 'calm', undefined, ABOUT);
   };

@@ -4,11 +4,11 @@ import { javascriptLanguage, typescriptLanguage } from '@codemirror/lang-javascr
 import { Compartment, EditorState, Transaction } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { useLab } from '../../state/run/store';
-import { WIDE } from '../../state/sheet';
+import { WIDE_SCREEN } from '../../state/sheet';
 import { edit } from './editing';
 import { markedLines, marking } from './editor-marks';
 import { SETUP } from './editor-setup';
-import { useCode } from '../../state/exercise';
+import { useExercise } from '../../state/exercise';
 import { findingIn } from './watching';
 import { withoutAside } from './words';
 
@@ -25,7 +25,7 @@ function tell(transactions: readonly Transaction[], view: EditorView): void {
 }
 
 function showCode(view: EditorView): void {
-  const { source, language } = useCode.getState().program;
+  const { source, language } = useExercise.getState().program;
   const { state } = view;
   if (!state.doc.eq(state.toText(source)))
     view.dispatch({
@@ -37,7 +37,7 @@ function showCode(view: EditorView): void {
 }
 
 function showMarks(view: EditorView): void {
-  const { watched, program } = useCode.getState();
+  const { watched, program } = useExercise.getState();
   const failure =
     watched?.program.source === program.source && (findingIn(useLab.getState()) ?? watched.failure);
   const cause = failure && failure.cause ? { ...failure.cause, says: withoutAside(failure.cause) } : [];
@@ -45,7 +45,7 @@ function showMarks(view: EditorView): void {
 }
 
 function mount(parent: HTMLDivElement): () => void {
-  const { visit, program } = useCode.getState();
+  const { visit, program } = useExercise.getState();
   const state =
     left?.visit === visit
       ? left.state
@@ -58,9 +58,9 @@ function mount(parent: HTMLDivElement): () => void {
     const { value, from } = view.state.field(markedLines).iter();
     if (value && !view.hasFocus) view.dispatch({ effects: EditorView.scrollIntoView(from, { y: 'center' }) });
   });
-  if (matchMedia(WIDE).matches) resized.observe(parent);
+  if (matchMedia(WIDE_SCREEN).matches) resized.observe(parent);
   const ends = [
-    useCode.subscribe((now, before) => {
+    useExercise.subscribe((now, before) => {
       if (now.program !== before.program) showCode(view);
       if (now.watched !== before.watched) showMarks(view);
     }),

@@ -4,13 +4,13 @@ import type { Exercise } from '../../../exercises/list';
 import { CODE_LAB } from '../../../scenario/types';
 import { Group, Panel, Separator } from '../../../ui/panels';
 import { FileDrop } from '../../features/commands/file-drop';
-import { Guard } from '../../state/loading/guard';
+import { ErrorGuard } from '../../state/loading/guard';
 import { useLab } from '../../state/run/store';
 import { RunPage } from '../running';
 import { Failure } from '../shell/failure';
 import { usePanelSizes } from '../shell/panel-sizes';
 import { Phone } from '../shell/phone';
-import { useSheet, WIDE } from '../../state/sheet';
+import { useSheet, WIDE_SCREEN } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
 import { RunColumn } from '../shell/workbench';
 import { enterExercise } from './arrival';
@@ -20,12 +20,12 @@ import { Desk } from './desk';
 import { takeFiles } from './editing';
 import { runCheck } from './run-check';
 import { CourseMenu, Steps } from './steps';
-import { useCode } from '../../state/exercise';
+import { useExercise } from '../../state/exercise';
 import { Verdict } from './verdict';
 
 export function ExercisePage({ exercise }: { exercise: Exercise }) {
   const { id, title } = exercise;
-  const isOpen = useCode((code) => code.exercise === exercise);
+  const isOpen = useExercise((code) => code.exercise === exercise);
   useEffect(() => enterExercise(exercise), [exercise]);
   useEffect(() => {
     document.title = `${title} · Write your own node · Faultline`;
@@ -54,13 +54,13 @@ function checkByKey(event: KeyboardEvent): void {
 }
 
 function showTab(tab: string): void {
-  useCode.setState({ tab: tab === 'run' ? 'run' : 'code' });
+  useExercise.setState({ tab: tab === 'run' ? 'run' : 'code' });
 }
 
 /** Code and run: side by side, or as two tabs. */
 function Halves({ exercise }: { exercise: Exercise }) {
-  const isWide = useMedia(WIDE);
-  const tab = useCode((code) => code.tab);
+  const isWide = useMedia(WIDE_SCREEN);
+  const tab = useExercise((code) => code.tab);
   const sheet = useSheet(({ open }) => open);
   const failure = useLab((state) => state.failure);
   const sizes = usePanelSizes('faultline.code', ['desk', 'run']);
@@ -76,7 +76,7 @@ function Halves({ exercise }: { exercise: Exercise }) {
   const line = <Verdict exercise={exercise} />;
   const Run = isWide ? RunColumn : Phone;
   const run = (
-    <Guard what="The run">
+    <ErrorGuard what="The run">
       {failure === null ? (
         <Run line={line} />
       ) : (
@@ -85,7 +85,7 @@ function Halves({ exercise }: { exercise: Exercise }) {
           {line}
         </div>
       )}
-    </Guard>
+    </ErrorGuard>
   );
   if (isWide)
     return (

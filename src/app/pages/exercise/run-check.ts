@@ -10,13 +10,13 @@ import { select, useLab } from '../../state/run/store';
 import { checkInWorkers } from './checking';
 import { isSameCode, keepFailure, keptFailures } from './drafts';
 import { edit } from './editing';
-import { BASELINE, isBaseline, useCode, type Check } from '../../state/exercise';
+import { BASELINE, isBaseline, useExercise, type Check } from '../../state/exercise';
 import { isUntouched, watch } from './watching';
 
 let running: AbortController | null = null;
 
 function change(part: Partial<Check>): void {
-  useCode.setState(({ check }) => ({ check: check && { ...check, ...part } }));
+  useExercise.setState(({ check }) => ({ check: check && { ...check, ...part } }));
 }
 
 export function stopCheck(): void {
@@ -26,20 +26,23 @@ export function stopCheck(): void {
 
 /** @param more further seeds, after a pass */
 export async function runCheck(more?: Pick<CheckOptions, 'firstSeed' | 'seeds'>): Promise<void> {
-  const { exercise, program, linked, watched } = useCode.getState();
+  const { exercise, program, linked, watched } = useExercise.getState();
   if (!exercise) return;
   const { id } = exercise;
   const { scenario } = labOf(exercise, program);
   edit({});
   stopCheck();
   forgetHung(scenario);
-  void controller.comeBack?.();
+  void controller.leaveReplay?.();
   controller.pause();
   select(null);
   useLab.setState({ step: null });
   const { signal } = (running = new AbortController());
   const failures = new Map<number, Failure>();
-  useCode.setState({ check: { program, isRunning: true, now: null, problem: null, failures }, tab: 'run' });
+  useExercise.setState({
+    check: { program, isRunning: true, now: null, problem: null, failures },
+    tab: 'run',
+  });
   let told: Failure | null = null;
   const onChange = (now: Checking): void => {
     if (signal.aborted) return;
@@ -66,7 +69,7 @@ export async function runCheck(more?: Pick<CheckOptions, 'firstSeed' | 'seeds'>)
     change({ isRunning: false });
     if (verdict === 'passed' && !linked && isSameCode(program, withTerms(program, {})))
       tick([exerciseTick(id)]);
-    const isLooking = useCode.getState().watched !== watched;
+    const isLooking = useExercise.getState().watched !== watched;
     if (verdict !== 'failed' && !more && !isLooking)
       await watch({ program, trial: BASELINE, failure: null }, 'ended');
   } catch (error) {
@@ -79,13 +82,13 @@ export async function runCheck(more?: Pick<CheckOptions, 'firstSeed' | 'seeds'>)
 
 /** Nothing is stored of code from a link, so its kept failure is the one on screen. */
 function linkedFailures() {
-  const failure = useCode.getState().watched?.failure;
+  const failure = useExercise.getState().watched?.failure;
   return failure && !isBaseline(failure) ? [failure] : [];
 }
 
 /** Opens the run of a seed in the strip. */
 export function watchSeed(seed: number): void {
-  const { check } = useCode.getState();
+  const { check } = useExercise.getState();
   const drawn = check?.now?.trials[seed - check.now.firstSeed];
   if (!drawn) return;
   const own = check.failures.get(seed) ?? null;
@@ -95,11 +98,11 @@ export function watchSeed(seed: number): void {
 
 /** Plays the code of the editor without faults, and without a check. */
 export function runCalmly(): void {
-  const { exercise, program } = useCode.getState();
+  const { exercise, program } = useExercise.getState();
   if (!exercise) return;
   edit({});
   stopCheck();
   forgetHung(labOf(exercise, program).scenario);
-  useCode.setState({ tab: 'run', check: null });
+  useExercise.setState({ tab: 'run', check: null });
   void watch({ program, trial: BASELINE, failure: null }, 'playing');
 }

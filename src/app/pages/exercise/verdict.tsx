@@ -13,12 +13,12 @@ import { Words } from '../../features/narration/words';
 import { useHistory } from '../../state/run/history';
 import { takeStep } from '../../state/run/steps';
 import { useLab } from '../../state/run/store';
-import { WIDE } from '../../state/sheet';
+import { WIDE_SCREEN } from '../../state/sheet';
 import { isSameCode } from './drafts';
 import { HandIn } from './hand-in';
 import { runCheck, stopCheck, watchSeed } from './run-check';
 import { SeedStrip } from './seed-strip';
-import { isBaseline, useCode, type Check, type Finding } from '../../state/exercise';
+import { isBaseline, useExercise, type Check, type Finding } from '../../state/exercise';
 import { explain, goToCause, goToFailure, watch } from './watching';
 import { captionOf, faultsOf, leadOf, partsOf, runsMade, standingOf, unbroken, withoutAside } from './words';
 
@@ -27,15 +27,15 @@ const MORE_SEEDS = 1_000;
 /** On a phone a check hides the editor, which had the focus. */
 function takeFocus(verdict: HTMLElement | null): void {
   if (
-    useCode.getState().check?.isRunning &&
-    !matchMedia(WIDE).matches &&
+    useExercise.getState().check?.isRunning &&
+    !matchMedia(WIDE_SCREEN).matches &&
     document.activeElement?.role !== 'tab'
   )
     verdict?.focus({ preventScroll: true });
 }
 
 export function Verdict({ exercise }: { exercise: Exercise }) {
-  const { check, watched, program } = useCode();
+  const { check, watched, program } = useExercise();
   const isAtThing = useBarPlace((bar) => bar.isAtThing);
   const isLooking = useLab(
     ({ step, selection }) =>
@@ -194,7 +194,7 @@ function Ways({ failure, isOlder }: { failure: Finding; isOlder: boolean }) {
         <Button
           className="code-narrow"
           onClick={() => {
-            useCode.setState({ tab: 'code' });
+            useExercise.setState({ tab: 'code' });
           }}
         >
           Go to line {line}
@@ -213,7 +213,7 @@ function Ways({ failure, isOlder }: { failure: Finding; isOlder: boolean }) {
 
 /** The run that the verdict is about, while another one is on screen. */
 function OtherRun({ check: { now, program, isRunning } }: { check: Check }) {
-  const shown = useCode(({ watched }) => watched?.failure);
+  const shown = useExercise(({ watched }) => watched?.failure);
   const unsure = now?.verdict === 'unsure' ? now.seeds.indexOf('unsure') : -1;
   if (now && unsure >= 0)
     return (
@@ -236,7 +236,7 @@ function OtherRun({ check: { now, program, isRunning } }: { check: Check }) {
 
 function Passed({ exercise, now, isOlder }: { exercise: Exercise; now: Checking; isOlder: boolean }) {
   const [, go] = useLocation();
-  const { program, linked } = useCode();
+  const { program, linked } = useExercise();
   const next = exercises.at(exercise.number);
   if (isOlder) return <Button onClick={() => void runCheck()}>Check the new code</Button>;
   return (

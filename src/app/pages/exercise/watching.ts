@@ -7,15 +7,15 @@ import { CODE_LAB } from '../../../scenario/types';
 import { useDialogs } from '../../state/dialogs';
 import { controller } from '../../state/run/controller';
 import { useHistory } from '../../state/run/history';
-import { startOf } from '../../state/run/place';
+import { defaultStartOf } from '../../state/run/place';
 import { showStep } from '../../state/run/steps';
 import { select, useLab, type LabState } from '../../state/run/store';
-import { useTrouble } from '../../state/run/find-failure';
+import { useFailureSearch } from '../../state/run/find-failure';
 import { enterLab } from '../../features/share/open';
 import { useShare } from '../../state/share';
 import { askWhy } from '../../state/why/ask-why';
 import { useWhy } from '../../state/why/store';
-import { useCode, type Finding, type Watched } from '../../state/exercise';
+import { useExercise, type Finding, type WatchedRun } from '../../state/exercise';
 
 let openings = 0;
 
@@ -24,24 +24,24 @@ export function leaveRun(): void {
   openings++;
   controller.leave();
   useHistory.setState({ past: [], future: [] });
-  useTrouble.setState({ says: null });
+  useFailureSearch.setState({ says: null });
 }
 
 /** Opens a run: paused at its failure or its start, playing from its start, at its end, or at the moment of the address. */
 export async function watch(
-  watched: Watched,
+  watched: WatchedRun,
   how: 'paused' | 'playing' | 'ended' | 'linked' = 'paused',
 ): Promise<void> {
-  const { exercise } = useCode.getState();
+  const { exercise } = useExercise.getState();
   if (!exercise) return;
   leaveRun();
   const opening = openings;
   const alive = (): boolean => opening === openings;
-  useCode.setState({ watched });
+  useExercise.setState({ watched });
   const { program, trial, failure } = watched;
   const lab = labOf(exercise, program);
   const log = createLog(trial.inputs);
-  const spec = { ...startOf(lab, {}).spec, seed: trial.seed, log };
+  const spec = { ...defaultStartOf(lab, {}).spec, seed: trial.seed, log };
   const stop = how === 'ended' ? { atUs: endUsOf(program), events: Number.MAX_SAFE_INTEGER } : failure;
   const at = stop && { branch: log.current, us: stop.atUs, events: stop.events };
   const start = how === 'linked' ? undefined : { spec, at, playing: how === 'playing' };
@@ -49,7 +49,7 @@ export async function watch(
   if (!alive()) return;
   useShare.setState({ hasArrived: true });
   if (how === 'playing')
-    controller.whenPast(endUsOf(program), () => {
+    controller.callAt(endUsOf(program), () => {
       if (!isChangedByHand()) controller.pause();
     });
 }
@@ -60,7 +60,7 @@ const isChangedByHand = (): boolean => useHistory.getState().past.length > 0;
 export function isUntouched(failure: Finding): boolean {
   const { opened, life, position, step, selection } = useLab.getState();
   const { chain, replay } = useWhy.getState();
-  if (useCode.getState().watched?.failure !== failure) return false;
+  if (useExercise.getState().watched?.failure !== failure) return false;
   const hasMoved = opened !== null && (life !== 'paused' || position.events !== failure.events);
   return (
     !hasMoved && !isChangedByHand() && !(step ?? selection ?? chain ?? replay ?? useDialogs.getState().open)
@@ -92,19 +92,19 @@ export function findingIn({
 /** A run that no check has made, such as that of a link, tells its failure itself. @returns what ends it */
 export function followFindings(): () => void {
   return useLab.subscribe((state) => {
-    const { watched } = useCode.getState();
+    const { watched } = useExercise.getState();
     if (!watched || watched.failure || isChangedByHand()) return;
     const failure = findingIn(state);
     if (!failure) return;
-    useCode.setState({ watched: { ...watched, trial: failure, failure } });
+    useExercise.setState({ watched: { ...watched, trial: failure, failure } });
     if (state.life === 'running') void goToFailure();
   });
 }
 
 /** Goes back to the run as it was opened, and there to its failure. */
 export async function goToFailure(): Promise<void> {
-  const { watched } = useCode.getState();
-  await controller.comeBack?.();
+  const { watched } = useExercise.getState();
+  await controller.leaveReplay?.();
   select(null);
   if (watched && isChangedByHand()) await watch(watched);
   else if (watched?.failure) await controller.seek(watched.failure.atUs, watched.failure.events);

@@ -4,7 +4,7 @@ import type { Checking, Trial } from '../../../exercises/types';
 import { FAULT_SETS } from '../../../nodes/own-code/rules';
 import type { NarrationPart } from '../../../protocol/messages';
 import { counted } from '../../../scenario/wording';
-import { isBaseline, type Check, type Finding, type Watched } from '../../state/exercise';
+import { isBaseline, type Check, type Finding, type WatchedRun } from '../../state/exercise';
 
 export const runsMade = (now: Checking | null): number =>
   now?.seeds.filter((is) => is !== 'waits').length ?? 0;
@@ -55,7 +55,7 @@ export const faultsOf = ({ inputs }: Trial): string =>
   inputs.length === 0 ? 'no fault' : counted(inputs.length, 'fault');
 
 /** Above the strip. */
-export function captionOf({ now, isRunning }: Check, watched: Watched | null): string {
+export function captionOf({ now, isRunning }: Check, watched: WatchedRun | null): string {
   const failure = now?.failure;
   if (failure && isRunning && now.phase === 'shrinking')
     return `Shrinking: ${faultsOf(failure)} of ${now.drawnFaults} left…`;

@@ -3,8 +3,8 @@ import { Search } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { navigate } from 'wouter/use-hash-location';
 import { labEntries } from '../../../labs/index';
-import { Missing } from '../../state/loading/missing';
-import { part } from '../../state/loading/part';
+import { LoadError } from '../../state/loading/missing';
+import { lazyComponent } from '../../state/loading/lazy-component';
 import { useLoaded } from '../../features/panels/use-loaded';
 import { useMedia } from '../../../ui/use-media';
 import { EntryPoints } from './entry-points';
@@ -21,7 +21,7 @@ async function loadPlaying() {
   return Playing;
 }
 
-const Playing = part('The running system', loadPlaying, {
+const Playing = lazyComponent('The running system', loadPlaying, {
   waiting: <Still />,
   frame: (trouble) => <Still>{trouble}</Still>,
 });
@@ -96,7 +96,7 @@ export function Gallery({ notice }: { notice?: string }) {
         ) : (
           <div className={styles.found}>
             <h1 className="visually-hidden">Search</h1>
-            {loaded.state === 'failed' && <Missing what="The search" {...loaded} />}
+            {loaded.state === 'failed' && <LoadError what="The search" {...loaded} />}
             {search && hits && <search.Found text={text} hits={hits} />}
           </div>
         )}

@@ -2,7 +2,7 @@ import { loadLab } from '../../../labs/index';
 import { controller } from '../../state/run/controller';
 import { useHistory } from '../../state/run/history';
 import { select, useLab } from '../../state/run/store';
-import { untilThere } from '../../state/run/until-there';
+import { loadWithRetry } from '../../state/run/load-with-retry';
 
 /**
  * Runs a lab in the gallery. Nothing of this run stays: it has no draft, and undo still leads to the user's own runs.
@@ -16,7 +16,7 @@ export function play(labId: string): () => void {
     if (selection) select(null);
   });
   controller.prepare();
-  untilThere(
+  loadWithRetry(
     'The lab',
     async () => loadLab(labId),
     () => !ended,

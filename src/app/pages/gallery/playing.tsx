@@ -8,12 +8,12 @@ import { Button, IconButton } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { BreakButton } from '../../features/narration/break-button';
 import { followLine, useHeldLine } from '../../features/narration/held-narration';
-import { Missing } from '../../state/loading/missing';
-import { Trouble } from '../../state/loading/trouble';
+import { LoadError } from '../../state/loading/missing';
+import { ErrorPanel } from '../../state/loading/error-panel';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { LiveRegion } from '../shell/live-region';
-import { WIDE } from '../../state/sheet';
+import { WIDE_SCREEN } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
 import { TOPOLOGY } from '../../state/view-choice';
 import { Picture } from '../../views/picture';
@@ -39,9 +39,9 @@ export function Playing({ labId }: { labId: string }) {
     setRound(round + 1);
   };
   const trouble = missing ? (
-    <Missing {...missing} />
+    <LoadError {...missing} />
   ) : (
-    failure !== null && <Trouble says={failure} again={again} />
+    failure !== null && <ErrorPanel says={failure} again={again} />
   );
   if (trouble) return <Still>{trouble}</Still>;
   if (!hasRun) return <Still />;
@@ -72,7 +72,7 @@ export function Playing({ labId }: { labId: string }) {
 
 /** The larger part of the lab's first picture. A view needs a wide window; in its place the canvas has all cards. */
 function LargerPart({ opening: { view, cards, beside } = {} }: { opening?: Opening }) {
-  const isWide = useMedia(WIDE);
+  const isWide = useMedia(WIDE_SCREEN);
   const id = view && (view.share >= 0.5 || beside) ? view.id : null;
   const shown = {
     open: [id !== null && isWide ? id : TOPOLOGY],

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { ROUTES } from '../../../labs/routes';
 import { Button } from '../../../ui/button';
 import { Thumb } from '../../features/thumbnails/index';
-import { Missing } from '../../state/loading/missing';
+import { LoadError } from '../../state/loading/missing';
 import { useLoaded } from '../../features/panels/use-loaded';
 import { marksOf, ROUTE_ROUND } from '../../features/progress/answers';
 import { Heading } from '../../features/interview/heading';
@@ -83,7 +83,7 @@ export function Setup({ last }: { last?: string }) {
           );
         })}
       </fieldset>
-      {loaded.state === 'failed' && <Missing what="The list of questions" {...loaded} />}
+      {loaded.state === 'failed' && <LoadError what="The list of questions" {...loaded} />}
       <div className={styles.marks}>
         <Button look="primary" onClick={() => void start()}>
           Start the round <ArrowRight size={18} aria-hidden="true" />

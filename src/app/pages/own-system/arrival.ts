@@ -1,13 +1,13 @@
 /** Finds the system that the address asks for: that of a link, the one that this tab had open, or the newest. */
 import { OWN_LAB } from '../../../scenario/types';
 import type { SetFrame } from '../../features/film/shot';
-import { formOf, pathOf } from '../../state/address';
+import { displayModeOf, pathOf } from '../../state/address';
 import { codeOf } from '../../features/share/link';
 import { readLink } from '../../features/share/read-link';
 import { readSystemLink, SYSTEM_PATH } from '../../features/share/system-link';
 import { openOwnMoment } from '../../features/open-system/open';
-import { keptSystem } from '../../state/storage/systems';
-import { openKept, openNewest, openSystem, useOwn } from '../../state/own-system';
+import { loadSystem } from '../../state/storage/systems';
+import { openSavedSystem, openNewest, openSystem, useOwnSystem } from '../../state/own-system';
 
 /** The number of opened systems when the page was last left. A higher one was opened on the way here. */
 let leftAt = 0;
@@ -32,25 +32,28 @@ export async function followOwnAddress(): Promise<string | null> {
 
 /** The entry of the browser's history names the open system, so that a reload and *Back* return to it. */
 export function openUnlessOpen(): void {
-  if (useOwn.getState().opened > leftAt) return;
+  if (useOwnSystem.getState().opened > leftAt) return;
   const { system, isEditing } = { ...(history.state as Partial<Record<string, unknown>> | null) };
-  const kept = typeof system === 'string' ? keptSystem(system) : null;
-  const opening = { isEditing: isEditing !== false && formOf(location.hash).length === 0, isLinked: true };
-  if (kept) openKept(kept, opening);
+  const kept = typeof system === 'string' ? loadSystem(system) : null;
+  const opening = {
+    isEditing: isEditing !== false && displayModeOf(location.hash).length === 0,
+    isLinked: true,
+  };
+  if (kept) openSavedSystem(kept, opening);
   else openNewest(opening);
 }
 
 /** @returns a function that ends it */
 export function noteInHistory(): () => void {
   const note = (): void => {
-    const { system, isEditing } = useOwn.getState();
+    const { system, isEditing } = useOwnSystem.getState();
     const state = { system: system.id, isEditing };
     if (JSON.stringify(state) !== JSON.stringify(history.state)) history.replaceState(state, '');
   };
   note();
-  const end = useOwn.subscribe(note);
+  const end = useOwnSystem.subscribe(note);
   return () => {
     end();
-    leftAt = useOwn.getState().opened;
+    leftAt = useOwnSystem.getState().opened;
   };
 }

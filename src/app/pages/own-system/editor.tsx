@@ -2,13 +2,13 @@ import { Zap } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { Button } from '../../../ui/button';
 import { ReportButton } from '../../features/resilience/report-button';
-import { openBreaking } from '../../state/dialogs';
-import { useApplied } from '../../state/resilience/applied';
+import { openResilienceDialog } from '../../state/dialogs';
+import { useAppliedFix } from '../../state/resilience/applied';
 import { Builder } from '../builder/builder';
 import { goingOn } from './going-on';
 import { ShareButton } from './share-button';
 import { Starts } from './starts';
-import { changeScenario, runSystem, useOwn } from '../../state/own-system';
+import { changeScenario, runSystem, useOwnSystem } from '../../state/own-system';
 import { TitleMenu } from './title-menu';
 
 /** The open system while it is edited. */
@@ -16,7 +16,7 @@ export function Editor() {
   const {
     system: { id, scenario },
     left,
-  } = useOwn();
+  } = useOwnSystem();
   const [before] = useState(scenario);
   const next = useMemo(() => left && goingOn(left, before, scenario), [left, before, scenario]);
   const banner = next && scenario.nodes.length > 0 && (
@@ -34,7 +34,7 @@ export function Editor() {
       )}
     </>
   );
-  const applied = useApplied();
+  const applied = useAppliedFix();
   // The button stays through later edits. The words hold only for the drawing that the fix gave.
   const outcome = {
     says: (applied.nodes === scenario.nodes && applied.says) || '',
@@ -43,7 +43,7 @@ export function Editor() {
       <Button
         look="primary"
         onClick={() => {
-          openBreaking('report');
+          openResilienceDialog('report');
         }}
       >
         <Zap size={16} aria-hidden="true" /> Break it again

@@ -5,18 +5,18 @@ import { US_PER_S } from '../../../kernel/time';
 import { changeBranch, currentBranch, freshInputId } from '../../../run/history/log';
 import type { Scenario } from '../../../scenario/types';
 import { kinds } from '../../state/kinds';
-import type { RunPlace } from '../../state/run/store';
-import type { RunFrom } from '../../state/own-system';
+import type { ResumePoint } from '../../state/run/store';
+import type { RunOptions } from '../../state/own-system';
 
 /** Changes take effect at the next tenth of a second. */
 const STEP_US = US_PER_S / 10;
 
 /** What *Run* will do, in a sentence. Without `from` the run starts anew. */
 export function goingOn(
-  { spec, position }: RunPlace,
+  { spec, position }: ResumePoint,
   before: Scenario,
   after: Scenario,
-): { says: string; from?: RunFrom } {
+): { says: string; from?: RunOptions } {
   const result = joined(kinds, { running: spec.scenario, before, after });
   if (!result.ok) return { says: `The run will start anew: ${result.problem}.` };
   const { scenario, acts } = result.value;

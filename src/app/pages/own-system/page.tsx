@@ -3,20 +3,20 @@ import { useEffect, useState } from 'react';
 import { TipProvider } from '../../../ui/tip-provider';
 import { ReportHost } from '../../features/commands/dialog-host';
 import { FileDrop } from '../../features/commands/file-drop';
-import { part } from '../../state/loading/part';
+import { lazyComponent } from '../../state/loading/lazy-component';
 import { notify } from '../../state/run/store';
-import { formOf } from '../../state/address';
+import { displayModeOf } from '../../state/address';
 import shell from '../shell/shell.module.css';
 import { followOwnAddress, noteInHistory, openUnlessOpen } from './arrival';
 import styles from './own.module.css';
 import { Running } from './running';
-import { useOwn } from '../../state/own-system';
+import { useOwnSystem } from '../../state/own-system';
 
-const Editor = part('The builder', async () => (await import('./editor')).Editor);
+const Editor = lazyComponent('The builder', async () => (await import('./editor')).Editor);
 
 export function OwnPage() {
   const [arrival, setArrival] = useState<{ problem: string | null }>();
-  const { isEditing, opened, runs, system } = useOwn();
+  const { isEditing, opened, runs, system } = useOwnSystem();
   useEffect(() => {
     let end: (() => void) | undefined;
     let isOpen = true;
@@ -41,7 +41,7 @@ export function OwnPage() {
     document.title = `${title} · Faultline`;
   }, [title, isEditing]);
   if (!arrival) return null;
-  if (formOf(location.hash)[0] === 'embed' && (arrival.problem !== null || isEditing)) {
+  if (displayModeOf(location.hash)[0] === 'embed' && (arrival.problem !== null || isEditing)) {
     return (
       <p className={styles.refused} role="alert">
         {arrival.problem ?? 'This address holds no system. Copy the code of the frame from Share.'}

@@ -4,10 +4,10 @@ import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
 import { useLab } from '../../state/run/store';
 import styles from './own.module.css';
-import { changeScenario, useOwn } from '../../state/own-system';
+import { changeScenario, useOwnSystem } from '../../state/own-system';
 
 function rename(title: string): void {
-  const { system, isEditing } = useOwn.getState();
+  const { system, isEditing } = useOwnSystem.getState();
   changeScenario({ ...system.scenario, title });
   const { lab } = useLab.getState();
   if (lab && !isEditing) useLab.setState({ lab: { ...lab, scenario: { ...lab.scenario, title } } });
@@ -15,7 +15,7 @@ function rename(title: string): void {
 
 /** Asks for the title of the open system. */
 export function Rename({ onClose }: { onClose: () => void }) {
-  const [title, setTitle] = useState(useOwn.getState().system.scenario.title);
+  const [title, setTitle] = useState(useOwnSystem.getState().system.scenario.title);
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
     // The dialog first gives the focus to its own button.

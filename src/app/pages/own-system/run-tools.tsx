@@ -3,30 +3,30 @@ import { navigate } from 'wouter/use-hash-location';
 import { withoutGuess } from '../../../scenario/guessed';
 import { Button } from '../../../ui/button';
 import { ReportButton } from '../../features/resilience/report-button';
-import { knobsNow, notify, partsOf, useLab } from '../../state/run/store';
-import { afterRun } from '../../state/run/after-run';
+import { currentKnobs, notify, splitTarget, useLab } from '../../state/run/store';
+import { afterRunCloses } from '../../state/run/after-run';
 import styles from './own.module.css';
-import { changeScenario, editSystem, useOwn } from '../../state/own-system';
+import { changeScenario, editSystem, useOwnSystem } from '../../state/own-system';
 
 /** Knobs belong to a run. The user decides whether the drawing takes their values. */
 function edit(): void {
-  const turned = Object.entries(knobsNow(useLab.getState()))
-    .map(([target, value]) => [...partsOf(target), value] as const)
+  const turned = Object.entries(currentKnobs(useLab.getState()))
+    .map(([target, value]) => [...splitTarget(target), value] as const)
     .filter(([name, param]) => name !== 'links' && param !== 'present')
     // Edits that have joined the run are in the drawing already.
     .filter(([name, param, value]) =>
-      useOwn
+      useOwnSystem
         .getState()
         .system.scenario.nodes.some(
           ({ id, group, params }) => [id, group].includes(name) && params?.[param] !== value,
         ),
     );
   editSystem();
-  const { opened } = useOwn.getState();
+  const { opened } = useOwnSystem.getState();
   if (turned.length === 0) return;
   const run = (): void => {
-    if (useOwn.getState().opened !== opened) return;
-    const { scenario } = useOwn.getState().system;
+    if (useOwnSystem.getState().opened !== opened) return;
+    const { scenario } = useOwnSystem.getState().system;
     const nodes = scenario.nodes.map((node) => {
       const own = turned.filter(([name]) => name === node.id || name === node.group);
       const params = Object.fromEntries(own.map(([, param, value]) => [param, value]));
@@ -35,12 +35,12 @@ function edit(): void {
     });
     changeScenario({ ...scenario, nodes });
   };
-  afterRun(() => notify('You turned knobs in the run.', 'calm', { title: 'Keep their values', run }));
+  afterRunCloses(() => notify('You turned knobs in the run.', 'calm', { title: 'Keep their values', run }));
 }
 
 /** What the bar at the top has for an own system that runs. */
 export function RunTools() {
-  const back = useOwn(({ from }) => from.back);
+  const back = useOwnSystem(({ from }) => from.back);
   return (
     <span className={styles.main}>
       <ReportButton />

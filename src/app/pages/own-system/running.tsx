@@ -1,25 +1,25 @@
 import { useEffect } from 'react';
 import { createLog } from '../../../run/history/log';
-import { labAround } from '../../../run/history/made-with';
+import { labForOwnSystem } from '../../../run/history/saved-moment';
 import { OWN_LAB } from '../../../scenario/types';
 import { useOwnPlaces } from '../../diagram/canvas/layout';
 import { useSweep } from '../../views/sweep/sweeps';
 import { useHistory } from '../../state/run/history';
-import { startOf } from '../../state/run/place';
+import { defaultStartOf } from '../../state/run/place';
 import { useLab } from '../../state/run/store';
-import { useTrouble } from '../../state/run/find-failure';
+import { useFailureSearch } from '../../state/run/find-failure';
 import { LabPage } from '../running';
-import { formOf } from '../../state/address';
+import { displayModeOf } from '../../state/address';
 import type { Entry } from '../../features/share/open';
 import { RunTools } from './run-tools';
-import { changeScenario, useOwn } from '../../state/own-system';
+import { changeScenario, useOwnSystem } from '../../state/own-system';
 import { TitleMenu } from './title-menu';
 
 async function load(): Promise<Entry> {
-  const { system, from } = useOwn.getState();
+  const { system, from } = useOwnSystem.getState();
   const { scenario = system.scenario, seed = scenario.seed, knobs = {}, inputs, atUs, playing } = from;
-  const lab = await labAround(scenario);
-  const usual = startOf(lab, knobs);
+  const lab = await labForOwnSystem(scenario);
+  const usual = defaultStartOf(lab, knobs);
   const log = createLog(inputs);
   const at =
     atUs === undefined ? usual.at : { branch: log.current, us: atUs, events: Number.MAX_SAFE_INTEGER };
@@ -30,8 +30,8 @@ async function load(): Promise<Entry> {
 /** A card that is moved during the run has that place in the drawing too. */
 function followPlaces(): () => void {
   return useOwnPlaces.subscribe((places) => {
-    if (formOf(location.hash)[0] === 'embed') return;
-    const { scenario } = useOwn.getState().system;
+    if (displayModeOf(location.hash)[0] === 'embed') return;
+    const { scenario } = useOwnSystem.getState().system;
     const nodes = scenario.nodes.map((node) => {
       const place = places[node.id];
       return place ? { ...node, at: [place.x, place.y] as const } : node;
@@ -44,7 +44,7 @@ function followPlaces(): () => void {
 function forgetRun(): void {
   useOwnPlaces.setState({}, true);
   useHistory.setState({ past: [], future: [] });
-  useTrouble.setState({ says: null });
+  useFailureSearch.setState({ says: null });
   useSweep.setState({ sweep: null });
   useLab.setState({ labId: '' });
 }

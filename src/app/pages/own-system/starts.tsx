@@ -1,11 +1,11 @@
 import { useState } from 'react';
 import { checkScenario } from '../../../scenario/schema';
 import { Button } from '../../../ui/button';
-import { part } from '../../state/loading/part';
+import { lazyComponent } from '../../state/loading/lazy-component';
 import styles from './own.module.css';
 import { openSystem } from '../../state/own-system';
 
-const FromMermaid = part('The dialog', async () => (await import('./mermaid')).FromMermaid);
+const FromMermaid = lazyComponent('The dialog', async () => (await import('./mermaid')).FromMermaid);
 
 const files = import.meta.glob('../../../../docs/systems/*.scenario.json', {
   eager: true,

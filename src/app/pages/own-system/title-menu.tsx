@@ -10,27 +10,27 @@ import { usePersistence } from '../../state/storage/persistence';
 import { pickScenarioFile } from '../../features/commands/pick-file';
 import { saveBlob } from '../../../ui/save-file';
 import { MenuButton } from '../../state/loading/menus';
-import { part } from '../../state/loading/part';
+import { lazyComponent } from '../../state/loading/lazy-component';
 import { notify } from '../../state/run/store';
 import { saveAsFile } from '../../features/share/actions';
 import { timeOfDay } from '../../features/share/words';
 import bar from '../shell/top-bar.module.css';
-import { afterRun } from '../../state/run/after-run';
+import { afterRunCloses } from '../../state/run/after-run';
 import { copyTitle } from '../../features/open-system/open';
 import styles from './own.module.css';
 import { Rename } from './rename';
-import { keptSystem, keptSystems, unreadSystems } from '../../state/storage/systems';
-import { deleteSystem, openKept, openSystem, useOwn } from '../../state/own-system';
+import { loadSystem, savedSystems, unreadableSystems } from '../../state/storage/systems';
+import { deleteSystem, openSavedSystem, openSystem, useOwnSystem } from '../../state/own-system';
 import { saveFlowchart } from '../../features/mermaid/with-mermaid';
 
-const Starts = part('The examples', async () => (await import('./starts')).Starts);
-const FromMermaid = part('The dialog', async () => (await import('./mermaid')).FromMermaid);
+const Starts = lazyComponent('The examples', async () => (await import('./starts')).Starts);
+const FromMermaid = lazyComponent('The dialog', async () => (await import('./mermaid')).FromMermaid);
 
 type Asked = 'name' | 'mermaid' | 'example' | null;
 
 /** The title of the open system. Its menu has all that is done with systems as a whole. */
 export function TitleMenu() {
-  const title = useOwn(({ system }) => system.scenario.title);
+  const title = useOwnSystem(({ system }) => system.scenario.title);
   const [asked, ask] = useState<Asked>(null);
   const isPromised = usePersistence();
   const close = (): void => {
@@ -68,7 +68,7 @@ const item = (title: string, run: () => void, disabled = false): MenuItem => ({
 });
 
 function thisSystem(ask: (asked: Asked) => void): MenuGroup {
-  const { scenario, stamp } = useOwn.getState().system;
+  const { scenario, stamp } = useOwnSystem.getState().system;
   const isEmpty = scenario.nodes.length === 0;
   const rename = (): void => {
     ask('name');
@@ -82,7 +82,7 @@ function thisSystem(ask: (asked: Asked) => void): MenuGroup {
   const remove = (): void => {
     const run = deleteSystem();
     // This tone stays until it is dismissed, and so does the way back.
-    afterRun(() => notify(`Deleted “${scenario.title}”.`, 'bad', { title: 'Bring it back', run }));
+    afterRunCloses(() => notify(`Deleted “${scenario.title}”.`, 'bad', { title: 'Bring it back', run }));
   };
   return {
     title: '',
@@ -116,15 +116,15 @@ function newSystem(ask: (asked: Asked) => void): MenuGroup {
 
 /** The title, with a number if a kept system has it already. */
 function freeTitle(wanted: string): string {
-  const taken = new Set(keptSystems().map(({ scenario }) => scenario.title));
+  const taken = new Set(savedSystems().map(({ scenario }) => scenario.title));
   let title = wanted;
   for (let n = 2; taken.has(title); n++) title = `${wanted.slice(0, 110)} ${n}`;
   return title;
 }
 
 function yourSystems(isPromised: boolean): MenuGroup {
-  const { system: open, isEditing } = useOwn.getState();
-  const kept = keptSystems().map((system): MenuItem => {
+  const { system: open, isEditing } = useOwnSystem.getState();
+  const kept = savedSystems().map((system): MenuItem => {
     const { id, scenario, savedAtMs = 0 } = system;
     const parts = counted(cardsOf(scenario).length, 'part');
     return {
@@ -133,11 +133,11 @@ function yourSystems(isPromised: boolean): MenuGroup {
       note: `${parts}, ${timeOfDay(savedAtMs, Date.now())}`,
       chosen: { of: 'one', is: id === open.id },
       run: () => {
-        if (system.stamp !== open.stamp) openKept(keptSystem(id) ?? system, { isEditing });
+        if (system.stamp !== open.stamp) openSavedSystem(loadSystem(id) ?? system, { isEditing });
       },
     };
   });
-  const unread = unreadSystems().map((text, index) => ({
+  const unread = unreadableSystems().map((text, index) => ({
     id: `unread ${index}`,
     title: 'A system that this page cannot read',
     note: 'Save it as a file',

@@ -2,10 +2,10 @@
 import { useEffect, useState, type ReactElement } from 'react';
 import { TipProvider } from '../../../ui/tip-provider';
 import { Dialogs } from '../../features/commands/dialog-host';
-import { Guard } from '../../state/loading/guard';
-import { part } from '../../state/loading/part';
+import { ErrorGuard } from '../../state/loading/guard';
+import { lazyComponent } from '../../state/loading/lazy-component';
 import { useLab } from '../../state/run/store';
-import { formOf } from '../../state/address';
+import { displayModeOf } from '../../state/address';
 import { ArrivalLine, MomentBar } from '../../features/share/moment-bar';
 import type { Entry } from '../../features/share/open';
 import { labTitle } from '../../features/share/title';
@@ -15,19 +15,19 @@ import { Failure } from './failure';
 import { LiveRegion } from './live-region';
 import { Phone } from './phone';
 import { RunLines } from './run-lines';
-import { showPanel, WIDE } from '../../state/sheet';
+import { showPanel, WIDE_SCREEN } from '../../state/sheet';
 import styles from './shell.module.css';
 import { TopBar, type OwnBar } from './top-bar';
 import { useMedia } from '../../../ui/use-media';
 import { Workbench } from './workbench';
 
 /** A film is drawn in a frame, too. */
-const Embed = part<{ options: readonly string[] }>('The lab', async () =>
+const Embed = lazyComponent<{ options: readonly string[] }>('The lab', async () =>
   window.frameElement?.hasAttribute('data-film')
     ? (await import('../../features/film/set')).FilmSet
     : (await import('../embed/embed')).Embed,
 );
-const Stage = part('The stage', async () => (await import('../stage/stage')).Stage);
+const Stage = lazyComponent('The stage', async () => (await import('../stage/stage')).Stage);
 
 interface LabPageProps extends Pick<RunPageProps, 'labId' | 'title' | 'line'> {
   own?: OwnBar & { load: () => Promise<Entry> };
@@ -35,7 +35,7 @@ interface LabPageProps extends Pick<RunPageProps, 'labId' | 'title' | 'line'> {
 
 /** The page of one lab: whole, on a stage, or in a frame of another page. */
 export function LabPage(props: LabPageProps) {
-  const [[form]] = useState(() => formOf(location.hash));
+  const [[form]] = useState(() => displayModeOf(location.hash));
   const problem = useArrival(props.labId, form !== 'embed', props.own?.load);
   return <RunPage {...props} problem={problem} />;
 }
@@ -54,10 +54,10 @@ interface RunPageProps {
 
 /** The page around a run, whoever opens that. */
 export function RunPage({ labId, own, title: brought, line, problem, drop, children }: RunPageProps) {
-  const [[form, ...options]] = useState(() => formOf(location.hash));
+  const [[form, ...options]] = useState(() => displayModeOf(location.hash));
   const failure = useLab((state) => problem ?? state.failure);
   const isOnStage = useOnStage(({ isOn }) => isOn) && failure === null;
-  const wide = useMedia(WIDE);
+  const wide = useMedia(WIDE_SCREEN);
   const title = own ? null : (brought ?? labTitle(labId));
   useEffect(() => {
     if (title !== null) document.title = `${title} · Faultline`;
@@ -80,23 +80,23 @@ export function RunPage({ labId, own, title: brought, line, problem, drop, child
         ) : (
           <>
             <div>
-              <Guard what="The bar at the top">
+              <ErrorGuard what="The bar at the top">
                 <TopBar labId={labId} title={title ?? ''} own={own} />
                 {line}
                 {own && <ArrivalLine />}
                 <RunLines />
                 <MomentBar />
-              </Guard>
+              </ErrorGuard>
             </div>
-            <Guard what="The lab">
+            <ErrorGuard what="The lab">
               {children ?? (failure !== null ? <Failure text={failure} /> : wide ? <Workbench /> : <Phone />)}
-            </Guard>
+            </ErrorGuard>
           </>
         )}
-        <Guard what="The dialog">
+        <ErrorGuard what="The dialog">
           <LiveRegion />
           <Dialogs drop={drop} />
-        </Guard>
+        </ErrorGuard>
       </div>
     </TipProvider>
   );

@@ -19,7 +19,7 @@ export function Lacks() {
   useEffect(() => {
     if (!spec) return;
     let isOpen = true;
-    void controller.look('lacks', {}).then((found) => {
+    void controller.tryRequest('lacks', {}).then((found) => {
       if (isOpen) setLacks(found ?? []);
     });
     return () => {

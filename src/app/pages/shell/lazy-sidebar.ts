@@ -1,4 +1,4 @@
-import { part } from '../../state/loading/part';
+import { lazyComponent } from '../../state/loading/lazy-component';
 
 /** The list of labs is loaded when it is opened. */
-export const Sidebar = part('The list of labs', async () => (await import('./sidebar')).Sidebar);
+export const Sidebar = lazyComponent('The list of labs', async () => (await import('./sidebar')).Sidebar);

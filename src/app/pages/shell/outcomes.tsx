@@ -1,7 +1,7 @@
 import { outcomesOf } from '../../../scenario/outcome';
 import { Button } from '../../../ui/button';
 import { Tip } from '../../../ui/tip';
-import { openTrouble } from '../../state/dialogs';
+import { openFailureSearch } from '../../state/dialogs';
 import { NONE, useLab } from '../../state/run/store';
 import styles from './sidebar.module.css';
 
@@ -12,7 +12,7 @@ export function Outcomes({ onLeave }: { onLeave?: () => void }) {
   if (outcomesOf(declared, invariants).length === 0) return null;
   const open = (outcome: string | null) => () => {
     onLeave?.();
-    openTrouble(outcome);
+    openFailureSearch(outcome);
   };
   return (
     <section>

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { Layout } from '../../../ui/panels';
-import { fieldsOf, keepText, readText, reportNotKept } from '../../state/storage/storage';
+import { fieldsOf, writeText, readText, reportStorageFailure } from '../../state/storage/storage';
 
 /** The stored sizes, if they are valid for these panels. */
 function sizesFrom(text: string | null, panels: readonly string[]): Layout | undefined {
@@ -26,7 +26,7 @@ export function usePanelSizes(id: string, panelIds: readonly string[]) {
     return {
       defaultLayout: sizesFrom(readText(name), panels.split(':')),
       onLayoutChanged: (layout: Layout): void => {
-        reportNotKept(keepText(name, JSON.stringify(layout)));
+        reportStorageFailure(writeText(name, JSON.stringify(layout)));
       },
     };
   }, [id, panels]);

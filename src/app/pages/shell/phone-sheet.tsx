@@ -2,7 +2,7 @@ import { Dialog } from 'radix-ui';
 import { ChartRow } from '../../charts/live/chart-row';
 import { MainSettings } from '../../features/panels/main-settings';
 import { ToolContent } from '../../features/panels/tool-panel';
-import { Guard } from '../../state/loading/guard';
+import { ErrorGuard } from '../../state/loading/guard';
 import { showCanvas, type SheetId } from '../../state/sheet';
 import { TOOL_TITLES } from '../../state/tools';
 import { Sidebar } from './lazy-sidebar';
@@ -25,7 +25,7 @@ export function Sheet({ id }: { id: SheetId }) {
           <Dialog.Close className={styles.sheetClose}>Close</Dialog.Close>
         </div>
         <div key={id} className={styles.sheetBody}>
-          <Guard what="This panel">
+          <ErrorGuard what="This panel">
             {id === 'labs' ? (
               <Sidebar onLeave={showCanvas} />
             ) : id === 'charts' ? (
@@ -33,7 +33,7 @@ export function Sheet({ id }: { id: SheetId }) {
             ) : (
               <ToolContent id={id} />
             )}
-          </Guard>
+          </ErrorGuard>
         </div>
       </Dialog.Content>
     </Dialog.Root>

@@ -1,12 +1,12 @@
 import { useEffect, useRef, type ReactNode } from 'react';
 import { classes } from '../../../ui/classes';
-import { useLessonStepPlace } from '../../state/lesson/store';
+import { useLessonProgress } from '../../state/lesson/store';
 import { useSize } from '../../../ui/use-size';
 import { GuideCard } from '../../features/guide/lazy-card';
-import { isLed, useGuide } from '../../state/guide';
+import { isGuideLeading, useGuide } from '../../state/guide';
 import { SpeakingLine } from '../../features/narration/narration-bar';
-import { Guard } from '../../state/loading/guard';
-import { part } from '../../state/loading/part';
+import { ErrorGuard } from '../../state/loading/guard';
+import { lazyComponent } from '../../state/loading/lazy-component';
 import { Transport } from '../../features/timeline/transport';
 import { ExportMenu } from '../../features/export/export-menu';
 import { ViewArea } from '../../views/view-area';
@@ -16,7 +16,7 @@ import { useSheet } from '../../state/sheet';
 import styles from './shell.module.css';
 import { VerdictSheet } from './time-sheet';
 
-const Sheet = part('This panel', async () => (await import('./phone-sheet')).Sheet, {
+const Sheet = lazyComponent('This panel', async () => (await import('./phone-sheet')).Sheet, {
   waiting: null,
   frame: (content) => <div className={styles.sheet}>{content}</div>,
 });
@@ -31,7 +31,7 @@ const ROOM_FOR_CHART_PX = 680;
  */
 export function Phone({ line }: { line?: ReactNode }) {
   const hasGuide = useGuide(({ guide }) => guide !== null);
-  const isGuided = useGuide(isLed);
+  const isGuided = useGuide(isGuideLeading);
   const open = useSheet((state) => state.open);
   const scroller = useRef<HTMLDivElement>(null);
   const picture = useRef<HTMLDivElement>(null);
@@ -42,7 +42,7 @@ export function Phone({ line }: { line?: ReactNode }) {
   const time = useRef<HTMLDivElement>(null);
   const timePx = useSize(time)?.height ?? 0;
   // With the guided steps, the lesson chart and the timeline stay in sight too.
-  const { isOffered } = useLessonStepPlace();
+  const { isOffered } = useLessonProgress();
   const chartPx = isOffered && !isGuided && roomPx >= ROOM_FOR_CHART_PX ? timePx : 0;
   useEffect(() => {
     // The action bar pushes the narration up, which must not hide what was tapped.
@@ -70,15 +70,15 @@ export function Phone({ line }: { line?: ReactNode }) {
           style={{ bottom: line ? 'var(--verdict-bottom, 0)' : chartPx - timePx }}
         >
           <div ref={effect} className={styles.effect}>
-            <Guard what="The line below the picture">
+            <ErrorGuard what="The line below the picture">
               {hasGuide && <GuideCard />}
               {!isGuided && !line && chartPx === 0 && picturePx + LINE_PX > roomPx && <ClientsRow />}
               {line ? <VerdictSheet>{line}</VerdictSheet> : !isGuided && <SpeakingLine />}
               {!isGuided && !line && <ReplayPlace />}
-            </Guard>
+            </ErrorGuard>
           </div>
           <div ref={time} className={styles.time}>
-            <Guard what="The timeline">{!isGuided && !line && <Transport />}</Guard>
+            <ErrorGuard what="The timeline">{!isGuided && !line && <Transport />}</ErrorGuard>
           </div>
         </div>
       </div>

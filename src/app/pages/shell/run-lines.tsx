@@ -1,14 +1,14 @@
 import { Button } from '../../../ui/button';
 import { DismissButton } from '../../../ui/dismiss-button';
-import { useOpenedRun } from '../../state/resilience/opened';
-import { part } from '../../state/loading/part';
+import { useReportRun } from '../../state/resilience/opened';
+import { lazyComponent } from '../../state/loading/lazy-component';
 import { useLab } from '../../state/run/store';
 import { isInLab } from '../../features/share/title';
-import { backToMyRun, useTrouble } from '../../state/run/find-failure';
+import { returnToPreviousRun, useFailureSearch } from '../../state/run/find-failure';
 import { Line } from '../../features/share/line';
 import { openHome } from './open-home';
 
-const OpenedLine = part(
+const OpenedLine = lazyComponent(
   'The line about this run',
   async () => (await import('../../features/resilience/opened-line')).OpenedLine,
   { waiting: null },
@@ -19,7 +19,7 @@ export function RunLines() {
   const stopped = useLab((state) => state.stopped);
   const isLab = useLab(isInLab);
   const loading = useLab((state) => state.loading);
-  const isOpened = useOpenedRun(({ opened }) => opened !== null);
+  const isOpened = useReportRun(({ opened }) => opened !== null);
   return (
     <>
       {loading && <Line text="The simulator is still loading. The lab continues when loading is done." />}
@@ -41,18 +41,18 @@ export function RunLines() {
 /** The result of the last search in this lab, with the way back to the run before it. */
 function Found() {
   const labId = useLab((state) => state.labId);
-  const says = useTrouble((state) => state.says);
+  const says = useFailureSearch((state) => state.says);
   if (says?.labId !== labId) return null;
   return (
     <Line text={says.text}>
       {says.before && (
-        <Button size="small" onClick={() => void backToMyRun()}>
+        <Button size="small" onClick={() => void returnToPreviousRun()}>
           Back to my run
         </Button>
       )}
       <DismissButton
         onClick={() => {
-          useTrouble.setState({ says: null });
+          useFailureSearch.setState({ says: null });
         }}
       />
     </Line>

@@ -8,8 +8,8 @@ import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { Tip } from '../../../ui/tip';
 import { formatMoment } from '../../../ui/format';
-import { openKeptRuns, openTrouble } from '../../state/dialogs';
-import { startWith } from '../../state/run/baseline';
+import { openSavedRuns, openFailureSearch } from '../../state/dialogs';
+import { restartWithKnobs } from '../../state/run/baseline';
 import { doneLabs, useProgress } from '../../features/progress/store';
 import { controller } from '../../state/run/controller';
 import { NONE, useLab } from '../../state/run/store';
@@ -111,7 +111,7 @@ function Presets({ onLeave }: { onLeave?: () => void }) {
               look="ghost"
               className={styles.preset}
               onClick={() => {
-                void startWith(knobs);
+                void restartWithKnobs(knobs);
                 onLeave?.();
               }}
             >
@@ -125,7 +125,7 @@ function Presets({ onLeave }: { onLeave?: () => void }) {
           className={styles.preset}
           onClick={() => {
             onLeave?.();
-            openKeptRuns();
+            openSavedRuns();
           }}
         >
           Your kept runs…
@@ -161,7 +161,7 @@ function Invariants() {
                   className={classes(styles.promise, broken ? styles.broken : styles.held)}
                   onClick={() => {
                     if (broken) void controller.seek(state?.brokenAtUs ?? 0);
-                    else openTrouble(`invariant:${id}`);
+                    else openFailureSearch(`invariant:${id}`);
                   }}
                 >
                   {broken ? (

@@ -1,10 +1,10 @@
 import { Moon, Sun } from 'lucide-react';
 import { IconButton } from '../../../ui/button';
-import { themeInForce, toggleTheme, usePrefs } from '../../state/storage/prefs';
+import { currentTheme, toggleTheme, usePrefs } from '../../state/storage/prefs';
 
 export function ThemeButton() {
   usePrefs((prefs) => prefs.theme);
-  const dark = themeInForce() === 'dark';
+  const dark = currentTheme() === 'dark';
   return (
     <IconButton
       label={dark ? 'Light theme' : 'Dark theme'}

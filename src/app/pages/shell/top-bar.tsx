@@ -14,7 +14,7 @@ import { focusMainButton } from './keep-focus';
 import { LabsMenu } from './labs-menu';
 import { Lacks } from './lacks';
 import { Notices } from './notices';
-import { showCanvas, useSheet, WIDE } from '../../state/sheet';
+import { showCanvas, useSheet, WIDE_SCREEN } from '../../state/sheet';
 import styles from './top-bar.module.css';
 import { useMedia } from '../../../ui/use-media';
 
@@ -28,7 +28,7 @@ export interface OwnBar {
 
 /** The lab's name, which is the menu of labs, the tools, and sharing. */
 export function TopBar({ labId, title, own }: { labId: string; title: string; own?: OwnBar }) {
-  const wide = useMedia(WIDE);
+  const wide = useMedia(WIDE_SCREEN);
   const share = (): void => void shareMoment();
   return (
     <header className={styles.bar}>

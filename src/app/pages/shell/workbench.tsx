@@ -1,8 +1,8 @@
 import { Fragment, type ReactNode } from 'react';
 import { Group, Panel, Separator } from '../../../ui/panels';
-import { isLed, useGuide } from '../../state/guide';
-import { Guard } from '../../state/loading/guard';
-import { part } from '../../state/loading/part';
+import { isGuideLeading, useGuide } from '../../state/guide';
+import { ErrorGuard } from '../../state/loading/guard';
+import { lazyComponent } from '../../state/loading/lazy-component';
 import { ToolPanel } from '../../features/panels/tool-panel';
 import { usePrefs } from '../../state/storage/prefs';
 import { useLab } from '../../state/run/store';
@@ -13,7 +13,7 @@ import { usePanelSizes } from './panel-sizes';
 import styles from './shell.module.css';
 import { TimeSheet, VerdictSheet } from './time-sheet';
 
-const MainSettings = part(
+const MainSettings = lazyComponent(
   'The settings',
   async () => (await import('../../features/panels/main-settings')).MainSettings,
   { waiting: null },
@@ -25,12 +25,12 @@ const OF_LABS = ['story', 'code', 'interview'];
 /** The picture with the time below it. @param line stands in place of the narration */
 export function RunColumn({ line }: { line?: ReactNode }) {
   // A verdict and the card of a guide stand in place of the charts, which show what a setting does.
-  const hasCharts = !useGuide(isLed) && !line;
+  const hasCharts = !useGuide(isGuideLeading) && !line;
   return (
     <div className={styles.middle}>
-      <Guard what="The system">
+      <ErrorGuard what="The system">
         <ViewArea tools={<ExportMenu />} Settings={hasCharts ? MainSettings : undefined} />
-      </Guard>
+      </ErrorGuard>
       {line ? (
         <div className={styles.verdictSheet}>
           <VerdictSheet>{line}</VerdictSheet>

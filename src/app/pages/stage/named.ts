@@ -1,9 +1,9 @@
 /** The picture for a stop of a guide where it stands alone: it has the cards that the stop names. Pure. */
-import type { OpenedNode } from '../../../protocol/messages';
+import type { NodeDescription } from '../../../protocol/messages';
 import type { Stop } from '../../../scenario/guide';
 import type { Opening } from '../../../scenario/types';
 
-type Nodes = readonly Pick<OpenedNode, 'id' | 'group' | 'isSource'>[];
+type Nodes = readonly Pick<NodeDescription, 'id' | 'group' | 'isSource'>[];
 
 /** A row has no room for more cards. */
 const MOST_IN_ROW = 4;

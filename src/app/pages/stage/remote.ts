@@ -2,7 +2,7 @@
 import { keyName } from '../../state/actions/keys';
 import { controller } from '../../state/run/controller';
 import { select, useLab } from '../../state/run/store';
-import { leaveWhy } from '../../state/why/store';
+import { closeChain } from '../../state/why/store';
 import { leaveStage, useOnStage } from '../../state/stage';
 import { goBack, goHome, goOn, inTurn } from './talk';
 
@@ -21,7 +21,7 @@ function toggleBlank(): Promise<void> {
 }
 
 function leaveLayer(): void {
-  if (leaveWhy()) return;
+  if (closeChain()) return;
   if (useLab.getState().selection) select(null);
   else leaveStage();
 }

@@ -6,7 +6,7 @@ import { Canvas } from '../../diagram/canvas/canvas';
 import { ChosenMessage } from '../../diagram/canvas/letter';
 import { useSize, type Size } from '../../../ui/use-size';
 import { useOpenedCards } from '../../diagram/detail/open-cards';
-import { Missing } from '../../state/loading/missing';
+import { LoadError } from '../../state/loading/missing';
 import { NONE, useLab } from '../../state/run/store';
 import styles from './scaled-picture.module.css';
 import { TOPOLOGY } from '../../state/view-choice';
@@ -76,7 +76,7 @@ export function ScaledPicture({ instead, stop }: ScaledPictureProps) {
     : 0;
   return (
     <div ref={box} className={styles.room}>
-      {missing && <Missing {...missing} />}
+      {missing && <LoadError {...missing} />}
       {size && nodes && scale > 0 && (
         <div
           className={styles.scaled}

@@ -2,7 +2,7 @@
 import { labEntries } from '../../../labs/index';
 import { lessonStepsOf, type LessonStep } from '../../../scenario/lesson';
 import type { Stop } from '../../../scenario/guide';
-import { stepTitles } from '../../state/lesson/line';
+import { stepTitles } from '../../state/lesson/narration';
 import type { TalkStop } from './stops';
 import { BEFORE, isOver, stopOf, type Phase, type Talk } from './talk-store';
 

@@ -10,9 +10,9 @@ import { ActionButtons } from '../../diagram/canvas/action-buttons';
 import { useBarPlace } from '../../diagram/canvas/bar-place';
 import { SingleChart } from '../../charts/live/single-chart';
 import { StageCharts } from '../../charts/live/stage-charts';
-import { isLed, lookOf, useGuide } from '../../state/guide';
+import { isGuideLeading, guideFocusOf, useGuide } from '../../state/guide';
 import { followLine } from '../../features/narration/held-narration';
-import { part } from '../../state/loading/part';
+import { lazyComponent } from '../../state/loading/lazy-component';
 import { useLab } from '../../state/run/store';
 import { isInLab } from '../../features/share/title';
 import { Notices } from '../shell/notices';
@@ -28,16 +28,21 @@ import { followTalk } from './talk';
 import { isOver, useTalk } from './talk-store';
 import { usePrepared } from './use-prepared';
 
-const OnStage = part('The outage', async () => (await import('../../features/outage/story')).OnStage);
+const OnStage = lazyComponent(
+  'The outage',
+  async () => (await import('../../features/outage/story')).OnStage,
+);
 
 export function Stage() {
   const stage = useRef<HTMLElement>(null);
   useEffect(() => listenToRemote(window), []);
-  const isOfOutage = useGuide((state) => isLed(state) && state.guide !== null && isOutage(state.guide));
+  const isOfOutage = useGuide(
+    (state) => isGuideLeading(state) && state.guide !== null && isOutage(state.guide),
+  );
   // The narration could give the cause of an outage away.
   useEffect(() => (isOfOutage ? undefined : followLine()), [isOfOutage]);
   useEffect(followTalk, []);
-  const chart = useGuide((state) => (state.phase === 'standing' ? lookOf(state)?.chart : undefined));
+  const chart = useGuide((state) => (state.phase === 'standing' ? guideFocusOf(state)?.chart : undefined));
   const stop = useGuide(({ guide, index, phase }) => (phase === 'astray' ? undefined : guide?.stops[index]));
   const isPrepared = usePrepared();
   const hasStops = useTalk(({ stops }) => stops.length > 0);

@@ -2,7 +2,7 @@
 import { create } from 'zustand';
 import type { Lesson } from '../../../scenario/lesson';
 import type { Guide } from '../../../scenario/guide';
-import { lessonStepOn, isHealthy } from '../../state/lesson/store';
+import { currentLessonStep, isHealthy } from '../../state/lesson/store';
 import { useGuide, type GuideState } from '../../state/guide';
 import { useLab, type LabState } from '../../state/run/store';
 import type { TalkStop } from './stops';
@@ -49,7 +49,7 @@ function phaseOf(stop: TalkStop | undefined, ofGuide: Phase, state: LabState): P
   if (!stop) return 'standing';
   if (stop.part === 'guide') return ofGuide;
   if (stop.part === 'opening') return isHealthy(state) ? 'standing' : 'astray';
-  const staged = lessonStepOn(state);
+  const staged = currentLessonStep(state);
   if (staged?.index !== stop.index || state.position.us > staged.toldUs) return 'astray';
   return state.position.us < staged.toldUs ? 'playing' : 'standing';
 }

@@ -1,15 +1,15 @@
 /** Leads the run on screen through the stops of the talk. */
 import { guideIds, loadGuide } from '../../../labs/guides';
 import type { Guide } from '../../../scenario/guide';
-import { lessonStepSentence } from '../../state/lesson/line';
+import { lessonStepSentence } from '../../state/lesson/narration';
 import { openLessonStep } from '../../features/lesson/player';
-import { lessonStepOn, useLesson } from '../../state/lesson/store';
+import { currentLessonStep, useLesson } from '../../state/lesson/store';
 import { goToStop, leaveGuide, nextStop, startGuide } from '../../features/guide/player';
 import { useGuide } from '../../state/guide';
 import { textOf } from '../../features/narration/hold';
-import { loadOrSay } from '../../state/loading/on-demand';
+import { loadOrNotify } from '../../state/loading/on-demand';
 import { controller } from '../../state/run/controller';
-import { startOf } from '../../state/run/place';
+import { defaultStartOf } from '../../state/run/place';
 import { useLab } from '../../state/run/store';
 import { useShare } from '../../state/share';
 import { setOpenViews } from '../../state/open-views';
@@ -52,7 +52,7 @@ export function planTalk(): Promise<void> {
   return inTurn(async () => {
     const { labId } = useLab.getState();
     const load = async () => ({ guide: await loadGuide(labId, guideIds(labId).at(-1) ?? '') });
-    ownGuide = (await loadOrSay('The guide', load, () => void planTalk()))?.guide ?? null;
+    ownGuide = (await loadOrNotify('The guide', load, () => void planTalk()))?.guide ?? null;
     plan(useGuide.getState().guide ?? ownGuide);
   });
 }
@@ -62,7 +62,7 @@ function plan(guide: Guide | null): void {
   const lesson = guide === ownGuide ? useLesson.getState().lesson : null;
   const [stops, more] = partsOf(lesson, guide);
   useTalk.setState({ lesson, guide, stops, more, at: BEFORE, outcomes: {} });
-  notePlace('lessonStep', lessonStepOn(useLab.getState())?.index ?? BEFORE);
+  notePlace('lessonStep', currentLessonStep(useLab.getState())?.index ?? BEFORE);
 }
 
 function addSecondPart(): void {
@@ -109,7 +109,7 @@ async function open(at: number, plays = false): Promise<void> {
     const { lesson } = useLesson.getState();
     const isOpen = await (stop.part === 'lessonStep'
       ? openLessonStep(stop.index, plays)
-      : controller.openInstead('go to the opening', startOf(home.lab, lesson?.opening ?? {})));
+      : controller.openUndoable('go to the opening', defaultStartOf(home.lab, lesson?.opening ?? {})));
     if (!isOpen) return;
     useLesson.setState({ isOffered: true });
     useLab.setState({ lab: home.lab, selection: null, step: null });
@@ -122,14 +122,14 @@ async function open(at: number, plays = false): Promise<void> {
 }
 
 async function skipLessonStep(): Promise<void> {
-  const staged = lessonStepOn(useLab.getState());
+  const staged = currentLessonStep(useLab.getState());
   controller.pause();
   if (staged) await controller.runUntil(staged.toldUs);
   controller.refresh();
 }
 
 function noteOutcome(): void {
-  const [{ lesson, outcomes }, staged] = [useTalk.getState(), lessonStepOn(useLab.getState())];
+  const [{ lesson, outcomes }, staged] = [useTalk.getState(), currentLessonStep(useLab.getState())];
   const narration = lesson && staged && lessonStepSentence(lesson, staged, staged.toldUs);
   if (narration) useTalk.setState({ outcomes: { ...outcomes, [staged.index]: textOf(narration) } });
 }

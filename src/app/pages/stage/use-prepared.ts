@@ -22,14 +22,14 @@ export function usePrepared(): boolean {
     const { lab, opened } = useLab.getState();
     loadMenus();
     void Promise.allSettled([
-      controller.ask('prepare', {}),
+      controller.request('prepare', {}),
       planTalk(),
       Plot.preload(),
       preloadLetters(),
       OpenedDetail.preload(),
       Wires.preload(),
       loadDrawers('all'),
-      controller.look('details', {
+      controller.tryRequest('details', {
         cards: opened?.nodes.filter(({ hasDetail }) => hasDetail).map(({ id }) => ({ id })) ?? [],
         names: {},
       }),

@@ -1,5 +1,5 @@
 /** The types of the actions that menus, buttons and the command palette offer. */
-import type { Act } from '../../../protocol/messages';
+import type { ActionRequest } from '../../../protocol/messages';
 import { controller } from '../run/controller';
 
 export interface Action {
@@ -22,7 +22,7 @@ export interface ActionGroup {
 }
 
 /** The handler of a button that gives an input to the run. */
-export function act(action: string, target: string, ...args: Act['args']): () => void {
+export function inputHandler(action: string, target: string, ...args: ActionRequest['args']): () => void {
   return () => void controller.act({ action, target, args });
 }
 

@@ -2,15 +2,15 @@
  * The user's actions on nodes, links and messages, mostly fault injection. Menus, buttons, palette and keys share them.
  */
 import { labEntries } from '../../../labs/index';
-import type { Act, NodeDetails, SummaryView } from '../../../protocol/messages';
+import type { ActionRequest, NodeDetails, SummaryView } from '../../../protocol/messages';
 import { CRASH_HELP, KILL_HELP } from '../down-words';
 import { controller } from '../run/controller';
 import { isSource } from '../run/nodes';
-import { healRefusal, openFaults } from '../run/open-clips';
-import { meddle } from '../run/steps';
+import { whyNothingToHeal, activeFaults } from '../run/active-faults';
+import { actOnMessage } from '../run/steps';
 import { useLab } from '../run/store';
 import { useShare } from '../share';
-import { act, type Action, type ActionGroup } from './action';
+import { inputHandler, type Action, type ActionGroup } from './action';
 
 const US_PER_S = 1_000_000;
 const SPIKE_FACTOR = 10;
@@ -27,7 +27,7 @@ export function nodeActions(summary: SummaryView, details: NodeDetails | null): 
           title: 'Restart',
           shortcut: 'X',
           keywords: [`start ${id}`],
-          run: act('restart', id),
+          run: inputHandler('restart', id),
         }
       : {
           id: `crash ${id}`,
@@ -35,7 +35,7 @@ export function nodeActions(summary: SummaryView, details: NodeDetails | null): 
           help: CRASH_HELP,
           shortcut: 'X',
           keywords: [`stop ${id}`],
-          run: act('crash', id),
+          run: inputHandler('crash', id),
         },
     {
       id: `kill ${id}`,
@@ -43,29 +43,29 @@ export function nodeActions(summary: SummaryView, details: NodeDetails | null): 
       help: KILL_HELP,
       keywords: [`kill ${id}`],
       refusal: down,
-      run: act('kill', id),
+      run: inputHandler('kill', id),
     },
     summary.paused
-      ? { id: `resume ${id}`, title: 'Resume', run: act('resume', id) }
-      : { id: `pause ${id}`, title: 'Pause', refusal: down, run: act('pause', id) },
-    { id: `slow ${id}`, title: 'Slow ×5', refusal: down, run: act('slow', id, 5) },
+      ? { id: `resume ${id}`, title: 'Resume', run: inputHandler('resume', id) }
+      : { id: `pause ${id}`, title: 'Pause', refusal: down, run: inputHandler('pause', id) },
+    { id: `slow ${id}`, title: 'Slow ×5', refusal: down, run: inputHandler('slow', id, 5) },
     {
       id: `isolate ${id}`,
       title: 'Cut off',
       keywords: [`isolate ${id}`, `partition ${id}`],
       refusal: summary.isolated ? `${id} is cut off already.` : null,
-      run: act('isolate', id),
+      run: inputHandler('isolate', id),
     },
-    { id: `skew ${id}`, title: 'Skew clock +0.5 s', refusal: down, run: act('skew', id, 500_000) },
-    { id: `drift ${id}`, title: 'Drift clock ×1.1', refusal: down, run: act('drift', id, 1.1) },
+    { id: `skew ${id}`, title: 'Skew clock +0.5 s', refusal: down, run: inputHandler('skew', id, 500_000) },
+    { id: `drift ${id}`, title: 'Drift clock ×1.1', refusal: down, run: inputHandler('drift', id, 1.1) },
   ];
-  const hurt =
-    summary.life === 'down' || openFaults(useLab.getState()).some(({ input }) => input.target === id);
+  const hasFault =
+    summary.life === 'down' || activeFaults(useLab.getState()).some(({ input }) => input.target === id);
   faults.push({
     id: `heal ${id}`,
     title: `Heal ${id}`,
-    refusal: hurt ? null : `${id} has no fault to heal.`,
-    run: act('heal', id),
+    refusal: hasFault ? null : `${id} has no fault to heal.`,
+    run: inputHandler('heal', id),
   });
   const offered = useLab.getState().opened?.nodes.find((node) => node.id === id)?.actions ?? [];
   const known = details?.actions ?? offered.map((action) => ({ ...action, refusal: down }));
@@ -74,12 +74,12 @@ export function nodeActions(summary: SummaryView, details: NodeDetails | null): 
     title,
     help,
     refusal,
-    run: act('do', id, name),
+    run: inputHandler('do', id, name),
   }));
   const groups: ActionGroup[] = [{ title: 'Faults', actions: faults }, ...zoneActions(id)];
   if (own.length > 0) groups.unshift({ title: 'Actions', actions: own });
   if (isSource(useLab.getState(), id)) groups.unshift({ title: 'Traffic', actions: trafficActions(id) });
-  const parts = partActions(id);
+  const parts = componentLabActions(id);
   return parts.length > 0 ? [...groups, { title: 'As its own lab', actions: parts }] : groups;
 }
 
@@ -90,19 +90,19 @@ function zoneActions(id: string): ActionGroup[] {
   if (zone === undefined) return [];
   const others = [...new Set(nodes.flatMap((node) => (node.zone === zone ? [] : (node.zone ?? []))))];
   const actions: Action[] = [
-    { id: `crash ${zone} of ${id}`, title: `Crash all of ${zone}`, run: act('crash', zone) },
+    { id: `crash ${zone} of ${id}`, title: `Crash all of ${zone}`, run: inputHandler('crash', zone) },
     {
       id: `partition ${zone} of ${id}`,
       title: `Cut ${zone} off from the other zones`,
       refusal: others.length > 0 ? null : 'There is no other zone.',
-      run: act('partition', `${zone} | ${others.join(',')}`),
+      run: inputHandler('partition', `${zone} | ${others.join(',')}`),
     },
   ];
   return [{ title: 'Zone', actions }];
 }
 
 /** Actions that open a component of a larger system in the lab about that component. */
-function partActions(id: string): Action[] {
+function componentLabActions(id: string): Action[] {
   const { lab, opened } = useLab.getState();
   const group = opened?.nodes.find((node) => node.id === id)?.group;
   return (lab?.parts ?? [])
@@ -144,26 +144,34 @@ export function linkActions(from: string, to: string): ActionGroup[] {
   const both = state.opened?.links.some((link) => link.from === to && link.to === from) === true;
   const target = both ? `${from}<->${to}` : `${from}->${to}`;
   const names = new Set([target, `${to}<->${from}`, `${from}->${to}`, `${to}->${from}`]);
-  const hurt = openFaults(state).some(({ input }) => names.has(input.target));
+  const hasFault = activeFaults(state).some(({ input }) => names.has(input.target));
   const actions: Action[] = [
-    { id: `cut ${target}`, title: both ? 'Cut both ways' : 'Cut', run: act('cut', target) },
-    { id: `latency ${target}`, title: 'Add 200 ms', run: act('latency', target, 200_000) },
-    { id: `loss ${target}`, title: 'Lose 20 %', run: act('loss', target, 0.2) },
-    { id: `duplicate ${target}`, title: 'Duplicate 20 %', run: act('duplicate', target, 0.2) },
-    { id: `reorder ${target}`, title: 'Reorder 30 %', run: act('reorder', target, 0.3) },
+    { id: `cut ${target}`, title: both ? 'Cut both ways' : 'Cut', run: inputHandler('cut', target) },
+    { id: `latency ${target}`, title: 'Add 200 ms', run: inputHandler('latency', target, 200_000) },
+    { id: `loss ${target}`, title: 'Lose 20 %', run: inputHandler('loss', target, 0.2) },
+    { id: `duplicate ${target}`, title: 'Duplicate 20 %', run: inputHandler('duplicate', target, 0.2) },
+    { id: `reorder ${target}`, title: 'Reorder 30 %', run: inputHandler('reorder', target, 0.3) },
     {
       id: `restore ${target}`,
       title: 'Restore',
-      refusal: hurt ? null : 'This link has no fault of its own.',
-      run: act('restore', target),
+      refusal: hasFault ? null : 'This link has no fault of its own.',
+      run: inputHandler('restore', target),
     },
   ];
   if (both) {
     actions.splice(
       1,
       0,
-      { id: `cut ${from}->${to}`, title: `Cut ${from} → ${to} only`, run: act('cut', `${from}->${to}`) },
-      { id: `cut ${to}->${from}`, title: `Cut ${to} → ${from} only`, run: act('cut', `${to}->${from}`) },
+      {
+        id: `cut ${from}->${to}`,
+        title: `Cut ${from} → ${to} only`,
+        run: inputHandler('cut', `${from}->${to}`),
+      },
+      {
+        id: `cut ${to}->${from}`,
+        title: `Cut ${to} → ${from} only`,
+        run: inputHandler('cut', `${to}->${from}`),
+      },
     );
   }
   return [{ title: `${from} ${both ? '↔' : '→'} ${to}`, actions }];
@@ -172,11 +180,11 @@ export function linkActions(from: string, to: string): ActionGroup[] {
 /** The actions on a message in flight. */
 export function messageActions(from: string, to: string, number: number): ActionGroup[] {
   const target = `${from}->${to}#${number}`;
-  const on = (action: string, title: string, help: string, ...args: Act['args']): Action => ({
+  const on = (action: string, title: string, help: string, ...args: ActionRequest['args']): Action => ({
     id: `${action} ${target}`,
     title,
     help,
-    run: () => void meddle({ action, target, args }),
+    run: () => void actOnMessage({ action, target, args }),
   });
   const actions = [
     on('drop', 'Drop', 'It never arrives.'),
@@ -193,8 +201,8 @@ export function healEverything(): Action {
     id: 'heal',
     title: 'Heal everything',
     shortcut: 'H',
-    refusal: healRefusal(useLab.getState()),
-    run: act('heal', ''),
+    refusal: whyNothingToHeal(useLab.getState()),
+    run: inputHandler('heal', ''),
   };
 }
 
@@ -207,5 +215,5 @@ export function partition(a: readonly string[], b: readonly string[]): void {
 export function toggleCrash(id: string): void {
   const summary = useLab.getState().summaries[id];
   if (!summary) return;
-  act(summary.life === 'down' ? 'restart' : 'crash', id)();
+  inputHandler(summary.life === 'down' ? 'restart' : 'crash', id)();
 }

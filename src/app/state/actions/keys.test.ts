@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { commandOf, KEY_ROWS, keyName, shortcutOf, showKey, type KeyPlace, type KeyPress } from './keys';
+import { commandOf, KEY_ROWS, keyName, shortcutOf, formatKey, type KeyContext, type KeyPress } from './keys';
 
 function press(key: string, more: Partial<KeyPress> = {}): KeyPress {
   const none = { shiftKey: false, ctrlKey: false, altKey: false, metaKey: false, repeat: false };
   return { key, code: '', ...none, ...more };
 }
 
-function place(more: Partial<KeyPlace> = {}): KeyPlace {
+function place(more: Partial<KeyContext> = {}): KeyContext {
   return { focus: 'page', overlay: 'none', nodeSelected: false, singleKeys: true, ...more };
 }
 
@@ -111,12 +111,12 @@ describe('when a key does something', () => {
 });
 
 it('shows keys as they are written', () => {
-  expect(showKey('Mod+k', true)).toBe('⌘K');
-  expect(showKey('Mod+k', false)).toBe('Ctrl K');
-  expect(showKey('Mod+Shift+z', true)).toBe('⇧⌘Z');
-  expect(showKey('Mod+Shift+z', false)).toBe('Ctrl ⇧Z');
-  expect(showKey('Shift+n')).toBe('⇧N');
-  expect(showKey('ArrowRight')).toBe('→');
+  expect(formatKey('Mod+k', true)).toBe('⌘K');
+  expect(formatKey('Mod+k', false)).toBe('Ctrl K');
+  expect(formatKey('Mod+Shift+z', true)).toBe('⇧⌘Z');
+  expect(formatKey('Mod+Shift+z', false)).toBe('Ctrl ⇧Z');
+  expect(formatKey('Shift+n')).toBe('⇧N');
+  expect(formatKey('ArrowRight')).toBe('→');
   expect(shortcutOf('play')).toBe('K');
   expect(shortcutOf('restart')).toBeUndefined();
 });

@@ -94,7 +94,7 @@ export type KeyPress = Pick<
 >;
 
 /** The state of the page when a key is pressed. */
-export interface KeyPlace {
+export interface KeyContext {
   /** The element that has the focus: none, a plain button, an element with keys of its own, or a text field. */
   focus: 'page' | 'button' | 'control' | 'text';
   /** The dialog that covers the page. */
@@ -108,7 +108,7 @@ export interface KeyPlace {
  * uses.
  */
 export function keyName({ key, code, shiftKey, ctrlKey, altKey, metaKey }: KeyPress): string | null {
-  const letter = /^[a-z]$/i.test(key) ? key.toLowerCase() : letterOfPlace(key, code);
+  const letter = /^[a-z]$/i.test(key) ? key.toLowerCase() : letterOfKeyCode(key, code);
   if (ctrlKey || metaKey) {
     if (altKey || letter === null) return null;
     return shiftKey ? `Mod+Shift+${letter}` : `Mod+${letter}`;
@@ -122,22 +122,22 @@ export function keyName({ key, code, shiftKey, ctrlKey, altKey, metaKey }: KeyPr
 }
 
 /** On keyboards with other scripts, the position of the key determines the letter. */
-function letterOfPlace(key: string, code: string): string | null {
+function letterOfKeyCode(key: string, code: string): string | null {
   const foreign = key.length === 1 && key.charCodeAt(0) > 127;
   return foreign ? (/^Key([A-Z])$/.exec(code)?.[1]?.toLowerCase() ?? null) : null;
 }
 
 /** The command that a key runs in this state of the page; null when the page must ignore the key. */
-export function commandOf(press: KeyPress, place: KeyPlace): string | null {
+export function commandOf(press: KeyPress, context: KeyContext): string | null {
   const name = keyName(press);
   const row = name === null ? undefined : KEY_ROWS.find((one) => Object.hasOwn(one.commands, name));
   if (name === null || !row) return null;
   if (press.repeat && row.repeats !== true) return null;
-  if (!place.singleKeys && row.always !== true) return null;
-  return allowed(name, place) ? (row.commands[name] ?? null) : null;
+  if (!context.singleKeys && row.always !== true) return null;
+  return isAllowed(name, context) ? (row.commands[name] ?? null) : null;
 }
 
-function allowed(name: string, { focus, overlay, nodeSelected }: KeyPlace): boolean {
+function isAllowed(name: string, { focus, overlay, nodeSelected }: KeyContext): boolean {
   if (name === 'Mod+k') return overlay !== 'other';
   if (overlay !== 'none' || focus === 'text') return false;
   if (name === 'Space') return focus === 'page';
@@ -146,14 +146,19 @@ function allowed(name: string, { focus, overlay, nodeSelected }: KeyPlace): bool
   return true;
 }
 
-const SHOWN: Readonly<Record<string, string>> = { ArrowRight: '→', ArrowLeft: '←', Escape: 'Esc', '-': '−' };
+const KEY_LABELS: Readonly<Record<string, string>> = {
+  ArrowRight: '→',
+  ArrowLeft: '←',
+  Escape: 'Esc',
+  '-': '−',
+};
 
 /** The text of a key for the user. */
-export function showKey(name: string, mac = onMac()): string {
+export function formatKey(name: string, mac = onMac()): string {
   if (name.startsWith('Mod+Shift+')) return `${mac ? '⇧⌘' : 'Ctrl ⇧'}${name.slice(10).toUpperCase()}`;
   if (name.startsWith('Mod+')) return `${mac ? '⌘' : 'Ctrl '}${name.slice(4).toUpperCase()}`;
   if (name.startsWith('Shift+')) return `⇧${name.slice(6).toUpperCase()}`;
-  return SHOWN[name] ?? (name.length === 1 ? name.toUpperCase() : name);
+  return KEY_LABELS[name] ?? (name.length === 1 ? name.toUpperCase() : name);
 }
 
 function onMac(): boolean {
@@ -164,7 +169,7 @@ function onMac(): boolean {
 export function shortcutOf(command: string): string | undefined {
   for (const { commands } of KEY_ROWS) {
     const found = Object.entries(commands).find(([, id]) => id === command);
-    if (found) return showKey(found[0]);
+    if (found) return formatKey(found[0]);
   }
   return undefined;
 }

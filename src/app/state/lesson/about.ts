@@ -1,13 +1,13 @@
 /** Hooks that tell the diagram which nodes the current lesson step concerns. */
 import { lessonStepsOf } from '../../../scenario/lesson';
 import { NONE, useLab } from '../run/store';
-import { troubleOf } from './line';
-import { lessonStepOn, lessonFor } from './store';
+import { faultLabelOfStep } from './narration';
+import { currentLessonStep, lessonFor } from './store';
 
 /** Ids of the nodes and groups that the lesson step on screen is about. */
-export function useLessonStepAbout(): readonly string[] {
+export function useLessonStepNodes(): readonly string[] {
   return useLab((state) => {
-    const [lesson, staged] = [lessonFor(state), lessonStepOn(state)];
+    const [lesson, staged] = [lessonFor(state), currentLessonStep(state)];
     return (lesson && staged && lessonStepsOf(lesson)[staged.index]?.words?.about) ?? NONE;
   });
 }
@@ -17,9 +17,9 @@ export function useLessonStepAbout(): readonly string[] {
  * @param apart members that the card draws separately. A tag on its edge could be next to the wrong one, so all of them
  * must be hit
  */
-export function useLessonStepTrouble(ids: readonly string[], apart: readonly string[]): string {
+export function useLessonStepFault(ids: readonly string[], apart: readonly string[]): string {
   return useLab((state) => {
-    const [lesson, staged] = [lessonFor(state), lessonStepOn(state)];
+    const [lesson, staged] = [lessonFor(state), currentLessonStep(state)];
     if (!lesson || !staged || state.position.us < staged.now.atUs) return '';
     // A fault that takes effect later than its input is marked where it takes effect.
     if (lesson.chart?.acts && staged.index < 2) return '';
@@ -31,6 +31,6 @@ export function useLessonStepTrouble(ids: readonly string[], apart: readonly str
     if (inputs.some(({ action }) => action === 'set') && ids.some((id) => state.summaries[id]?.signals))
       return '';
     const isOver = inputs.every(({ untilUs }) => untilUs !== null && untilUs <= state.position.us);
-    return isHit ? `${isOver ? 'earlier: ' : ''}${troubleOf(lesson, staged)}` : '';
+    return isHit ? `${isOver ? 'earlier: ' : ''}${faultLabelOfStep(lesson, staged)}` : '';
   });
 }

@@ -8,9 +8,9 @@ import type { RunSpec, StagedLessonStep, Narration } from '../../../protocol/mes
 import { currentBranch } from '../../../run/history/log';
 import type { Lesson } from '../../../scenario/lesson';
 import type { Invitation, Lab } from '../../../scenario/types';
-import { runOf } from '../run/same-run';
+import { runIdentity } from '../run/same-run';
 import { useLab, type LabState } from '../run/store';
-import { lessonStepSentence } from './line';
+import { lessonStepSentence } from './narration';
 
 interface LessonState {
   /** The lab as it ships, and its lesson. */
@@ -42,8 +42,8 @@ useLesson.subscribe(() => {
   useLab.setState({});
 });
 
-export function enterLesson(lab: Lab, lesson: Lesson | null, isBare: boolean): void {
-  useLesson.setState({ ...NO_LESSON, lab, lesson, isOffered: isBare && lesson !== null });
+export function enterLesson(lab: Lab, lesson: Lesson | null, isPlainUrl: boolean): void {
+  useLesson.setState({ ...NO_LESSON, lab, lesson, isOffered: isPlainUrl && lesson !== null });
 }
 
 /** The lesson of the lab on screen; null while a file or link has replaced its scenario. */
@@ -62,7 +62,7 @@ export function openingKnobs(): RunSpec['knobs'] {
 const played = new WeakMap<object, StagedLessonStep>();
 
 export function noteLessonStep(spec: RunSpec, staged: StagedLessonStep): void {
-  played.set(runOf(spec), staged);
+  played.set(runIdentity(spec), staged);
   useLesson.setState(({ seen }) => ({ isOffered: true, last: staged, seen: [...seen, staged.index] }));
 }
 
@@ -85,8 +85,8 @@ export function isRunOf({ now, press }: StagedLessonStep, { spec, log }: LabStat
 }
 
 /** The lesson step on screen; null before the first one is played, and after any other action. */
-export function lessonStepOn(state: LabState): StagedLessonStep | null {
-  const staged = state.spec && played.get(runOf(state.spec));
+export function currentLessonStep(state: LabState): StagedLessonStep | null {
+  const staged = state.spec && played.get(runIdentity(state.spec));
   return staged && lessonFor(state) && isRunOf(staged, state) ? staged : null;
 }
 
@@ -96,12 +96,14 @@ export function lessonStepOn(state: LabState): StagedLessonStep | null {
 export function lessonStepNumber(): number | null {
   const state = useLab.getState();
   if (!useLesson.getState().isOffered || !lessonFor(state)) return null;
-  return isHealthy(state) ? 0 : ((lessonStepOn(state) ?? useLesson.getState().last)?.index ?? -1) + 1;
+  return isHealthy(state) ? 0 : ((currentLessonStep(state) ?? useLesson.getState().last)?.index ?? -1) + 1;
 }
 
 /** The simulated time, in µs, at which the user started that step; null when none was played. */
-export function pressTime(): number | null {
-  const staged = lessonStepNumber() ? (lessonStepOn(useLab.getState()) ?? useLesson.getState().last) : null;
+export function lessonStartUs(): number | null {
+  const staged = lessonStepNumber()
+    ? (currentLessonStep(useLab.getState()) ?? useLesson.getState().last)
+    : null;
   return staged && Math.round(staged.press.atSec * 1_000_000);
 }
 
@@ -109,21 +111,21 @@ export function pressTime(): number | null {
 export function isHealthy(state: LabState): boolean {
   const { spec, log, trial } = state;
   const lesson = lessonFor(state);
-  if (!lesson || !spec || !log || trial || lessonStepOn(state)) return false;
+  if (!lesson || !spec || !log || trial || currentLessonStep(state)) return false;
   return sameKnobs(spec.knobs, lesson.opening ?? {}) && currentBranch(log).inputs.length === 0;
 }
 
 /** The narration of the lesson step on screen; null where the run's general narration applies. */
 export function lessonStepNarration(state: LabState): Narration | null {
-  const [lesson, staged] = [lessonFor(state), lessonStepOn(state)];
+  const [lesson, staged] = [lessonFor(state), currentLessonStep(state)];
   return lesson && staged && lessonStepSentence(lesson, staged, state.position.us);
 }
 
 /** The user's progress in the lesson. */
-export function useLessonStepPlace() {
+export function useLessonProgress() {
   const { isOffered, last, seen, isBusy } = useLesson();
   const lesson = useLab((state) => (state.trial ? null : lessonFor(state)));
-  const [staged, baseline] = [useLab(lessonStepOn), useLab(isHealthy)];
+  const [staged, baseline] = [useLab(currentLessonStep), useLab(isHealthy)];
   const next = staged ? staged.index + 1 : baseline ? 0 : (last?.index ?? 0);
   return { lesson, staged, isHealthy: baseline, next, seen, isBusy, isOffered: isOffered && lesson !== null };
 }
@@ -139,10 +141,13 @@ export function invitationOf(state: LabState): Invitation | undefined {
   const opening = lesson.opening ?? {};
   const isOpening = state.spec !== null && sameKnobs(state.spec.knobs, opening);
   if (isOpening && lesson.invitation) return lesson.invitation;
-  const isReleased = sameKnobs(state.spec?.knobs ?? {}, {});
+  const hasDefaultKnobs = sameKnobs(state.spec?.knobs ?? {}, {});
   const summary = labEntries.find(({ id }) => id === state.labId)?.summary ?? '';
   const { button } = 'impact' in lesson ? lesson.break : lesson.holds;
-  return { is: (isReleased && own?.is) || summary, try: isOpening ? `${button}, and see what follows.` : '' };
+  return {
+    is: (hasDefaultKnobs && own?.is) || summary,
+    try: isOpening ? `${button}, and see what follows.` : '',
+  };
 }
 
 export function useInvitation(): Invitation | undefined {

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { settle, withoutBrowser } from '../run/testing/page';
-import { findCause, type Cause } from './cause';
+import { settle, installFakeBrowser } from '../run/testing/page';
+import { diagnoseLoadFailure, type LoadFailure } from './cause';
 
-withoutBrowser();
+installFakeBrowser();
 
 /** Mocks a server that lists these files, or that does not answer. */
 function serverWith(files: string | null): void {
@@ -19,13 +19,13 @@ beforeEach(() => {
 const missing = new Error('log-now.js could not be loaded.');
 
 describe('code that does not come', () => {
-  it.each<[string, string | null, Cause]>([
+  it.each<[string, string | null, LoadFailure]>([
     ['is missing on a server of the same version', 'assets/index-now.js', 'missing'],
     ['belongs to an older version', 'assets/index-next.js', 'newer'],
     ['is out of reach', null, 'away'],
   ])('%s', async (_why, files, cause) => {
     serverWith(files);
-    expect(await findCause()).toBe(cause);
+    expect(await diagnoseLoadFailure()).toBe(cause);
   });
 });
 
@@ -42,7 +42,7 @@ describe('an action', () => {
     vi.resetModules();
     vi.stubGlobal('location', { reload });
     vi.stubGlobal('navigator', {});
-    const { withCode } = await import('./on-demand');
+    const { loadAndRun: withCode } = await import('./on-demand');
     const { useLab } = await import('../run/store');
     await withCode('The code that saves files', load, act, failed);
     return useLab.getState().notices;

@@ -1,9 +1,9 @@
 /** The error boundary around each part of the page. */
 import type { ReactNode } from 'react';
 import { Boundary } from '../../../ui/boundary';
-import { Trouble } from './trouble';
+import { ErrorPanel } from './error-panel';
 
-interface GuardProps {
+interface ErrorGuardProps {
   /** The name of the part, as the subject of a sentence. */
   what: string;
   children: ReactNode;
@@ -17,13 +17,13 @@ interface GuardProps {
  * Limits the effect of an error to one part of the page. A sentence replaces this part, and the user can show it
  * again.
  */
-export function Guard({ what, children, frame = (content) => content, whole = false }: GuardProps) {
+export function ErrorGuard({ what, children, frame = (content) => content, whole = false }: ErrorGuardProps) {
   return (
     <Boundary
       fallback={(error, again) => {
         const reason = error instanceof Error ? error.message : String(error);
         const says = `${what} cannot be shown: ${reason.replace(/\.$/, '')}.`;
-        return frame(<Trouble says={says} again={whole ? null : again} />);
+        return frame(<ErrorPanel says={says} again={whole ? null : again} />);
       }}
     >
       {children}

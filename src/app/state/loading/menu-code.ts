@@ -2,16 +2,16 @@
 import type { ComponentType } from 'react';
 import { create } from 'zustand';
 import type { MenuProps } from '../../../ui/menu';
-import { withCode } from './on-demand';
+import { loadAndRun } from './on-demand';
 
-export const useCode = create<{ Menu: ComponentType<MenuProps> | null }>(() => ({ Menu: null }));
+export const useMenuCode = create<{ Menu: ComponentType<MenuProps> | null }>(() => ({ Menu: null }));
 
-export const load = () => import('../../../ui/menu');
+export const importMenu = () => import('../../../ui/menu');
 
 /** Loads the code of menus. */
 export function loadMenus(): void {
-  const take = ({ Menu }: Awaited<ReturnType<typeof load>>): void => {
-    useCode.setState({ Menu });
+  const store = ({ Menu }: Awaited<ReturnType<typeof importMenu>>): void => {
+    useMenuCode.setState({ Menu });
   };
-  void withCode('The menu', load, take, 'The menu could not be shown.');
+  void loadAndRun('The menu', importMenu, store, 'The menu could not be shown.');
 }

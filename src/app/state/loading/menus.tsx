@@ -1,7 +1,7 @@
 /** Menus: their code is loaded when the first of them is opened. */
 import { cloneElement, useEffect, useState, type ButtonHTMLAttributes, type ReactElement } from 'react';
 import type { MenuProps } from '../../../ui/menu';
-import { load, loadMenus, useCode } from './menu-code';
+import { importMenu, loadMenus, useMenuCode } from './menu-code';
 
 /** A button with a menu. */
 export function MenuButton({
@@ -12,7 +12,7 @@ export function MenuButton({
   button: ReactElement<ButtonHTMLAttributes<HTMLButtonElement>>;
   onClose?: () => void;
 }) {
-  const { Menu } = useCode();
+  const { Menu } = useMenuCode();
   const [open, setOpen] = useState(false);
   const toggle = (isOpen: boolean): void => {
     setOpen(isOpen);
@@ -23,7 +23,7 @@ export function MenuButton({
     'aria-haspopup': 'menu',
     'aria-expanded': false,
     onPointerEnter: () => {
-      load().catch(() => undefined);
+      importMenu().catch(() => undefined);
     },
     onClick: () => {
       setOpen(true);
@@ -34,7 +34,7 @@ export function MenuButton({
 
 /** A menu at a position of the screen. Another component opens it. */
 export function MenuAt({ x, y, ...menu }: Omit<MenuProps, 'trigger'> & { x: number; y: number }) {
-  const { Menu } = useCode();
+  const { Menu } = useMenuCode();
   const { open } = menu;
   useEffect(() => {
     if (open) loadMenus();

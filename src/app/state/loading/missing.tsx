@@ -1,9 +1,9 @@
 /** The error message for code that could not be loaded. */
 import { useEffect, useState } from 'react';
-import { findCause, sayMissing, type Cause } from './cause';
-import { Trouble } from './trouble';
+import { diagnoseLoadFailure, loadFailureMessage, type LoadFailure } from './cause';
+import { ErrorPanel } from './error-panel';
 
-export interface MissingProps {
+export interface LoadErrorProps {
   /** The name of the part, as the subject of a sentence. */
   what: string;
   error: unknown;
@@ -12,11 +12,11 @@ export interface MissingProps {
 }
 
 /** Replaces a part that could not be loaded. It shows the reason and a button for another attempt. */
-export function Missing({ what, error, again }: MissingProps) {
-  const [cause, setCause] = useState<Cause>('missing');
+export function LoadError({ what, error, again }: LoadErrorProps) {
+  const [cause, setCause] = useState<LoadFailure>('missing');
   useEffect(() => {
     let ended = false;
-    void findCause().then((found) => {
+    void diagnoseLoadFailure().then((found) => {
       if (!ended) setCause(found);
     });
     return () => {
@@ -24,10 +24,10 @@ export function Missing({ what, error, again }: MissingProps) {
     };
   }, [error]);
   // The worker client's own message is more specific, unless the server is the cause.
-  const isOwn = cause === 'missing' && error instanceof Error && error.name === 'RequestProblem';
+  const hasOwnMessage = cause === 'missing' && error instanceof Error && error.name === 'RequestProblem';
   return (
-    <Trouble
-      says={isOwn ? error.message : sayMissing(what, cause)}
+    <ErrorPanel
+      says={hasOwnMessage ? error.message : loadFailureMessage(what, cause)}
       again={cause === 'newer' ? null : again}
     />
   );

@@ -1,14 +1,14 @@
 /** Runs user actions whose code is loaded on demand, and reports loading failures in a notice. */
 import { notify, type Notice } from '../run/store';
-import { findCause, sayMissing } from './cause';
+import { diagnoseLoadFailure, loadFailureMessage } from './cause';
 import { loadAgain, reloadFromServer } from './reload';
 
 /** The button of a notice about code that can be loaded only after a page reload. */
-export const RELOAD: Notice['action'] = {
+export const RELOAD_ACTION: Notice['action'] = {
   title: 'Reload the page',
   run: () => {
     void reloadFromServer().then((isReloading) => {
-      if (!isReloading) notify(sayMissing('The page', 'away'), 'bad', RELOAD);
+      if (!isReloading) notify(loadFailureMessage('The page', 'away'), 'bad', RELOAD_ACTION);
     });
   },
 };
@@ -19,7 +19,7 @@ export const RELOAD: Notice['action'] = {
  * @param again repeats the whole action
  * @returns null when loading failed
  */
-export async function loadOrSay<T extends object>(
+export async function loadOrNotify<T extends object>(
   what: string,
   load: () => Promise<T>,
   again: () => void,
@@ -27,9 +27,9 @@ export async function loadOrSay<T extends object>(
   try {
     return await load();
   } catch {
-    const cause = await findCause();
+    const cause = await diagnoseLoadFailure();
     const retry = { title: 'Try again', run: () => void loadAgain(load).then(again, again) };
-    notify(sayMissing(what, cause), 'bad', cause === 'newer' ? RELOAD : retry);
+    notify(loadFailureMessage(what, cause), 'bad', cause === 'newer' ? RELOAD_ACTION : retry);
     return null;
   }
 }
@@ -39,13 +39,13 @@ export async function loadOrSay<T extends object>(
  * @param what the code, as the subject of a sentence
  * @param failed the message when the action itself fails
  */
-export async function withCode<T extends object>(
+export async function loadAndRun<T extends object>(
   what: string,
   load: () => Promise<T>,
   act: (code: T) => void | Promise<void>,
   failed: string,
 ): Promise<void> {
-  const code = await loadOrSay(what, load, () => void withCode(what, load, act, failed));
+  const code = await loadOrNotify(what, load, () => void loadAndRun(what, load, act, failed));
   if (!code) return;
   try {
     await act(code);

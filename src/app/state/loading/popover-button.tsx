@@ -3,13 +3,13 @@ import { Slot } from 'radix-ui';
 import { useEffect, useEffectEvent, useId, useState, type ReactElement } from 'react';
 import { create } from 'zustand';
 import type { Popover, PopoverProps } from '../../../ui/popover';
-import { loadOrSay } from './on-demand';
+import { loadOrNotify } from './on-demand';
 
-const useCode = create<{ Popover: typeof Popover | null }>(() => ({ Popover: null }));
+const usePopoverCode = create<{ Popover: typeof Popover | null }>(() => ({ Popover: null }));
 
 async function load(): Promise<object> {
   const { Popover } = await import('../../../ui/popover');
-  useCode.setState({ Popover });
+  usePopoverCode.setState({ Popover });
   return Popover;
 }
 
@@ -22,28 +22,28 @@ type Props = Omit<PopoverProps, 'id' | 'trigger' | 'open' | 'onOpen'> &
 
 /** A button with a popover. Without `open` and `onOpen` it keeps that state itself. */
 export function PopoverButton({ button, ...props }: Props) {
-  const { Popover: Shown } = useCode();
+  const { Popover: LoadedPopover } = usePopoverCode();
   const id = useId();
   const [trigger, setTrigger] = useState<HTMLElement | null>(null);
   const own = useState(false);
   const { open = own[0], onOpen = own[1] } = props;
   const setOpen = useEffectEvent(onOpen);
   useEffect(() => {
-    if (!open || Shown) return;
+    if (!open || LoadedPopover) return;
     const again = (): void => {
       setOpen(true);
     };
-    void loadOrSay(`“${props.title}”`, load, again).then((code) => {
+    void loadOrNotify(`“${props.title}”`, load, again).then((code) => {
       if (!code) setOpen(false);
     });
-  }, [open, Shown, props.title]);
+  }, [open, LoadedPopover, props.title]);
   return (
     <>
       <Slot.Root
         ref={setTrigger}
         aria-haspopup="dialog"
         aria-expanded={open}
-        aria-controls={open && Shown ? id : undefined}
+        aria-controls={open && LoadedPopover ? id : undefined}
         onPointerEnter={preload}
         onFocus={preload}
         onClick={() => {
@@ -52,7 +52,9 @@ export function PopoverButton({ button, ...props }: Props) {
       >
         {button}
       </Slot.Root>
-      {Shown && trigger && <Shown {...props} id={id} trigger={trigger} open={open} onOpen={onOpen} />}
+      {LoadedPopover && trigger && (
+        <LoadedPopover {...props} id={id} trigger={trigger} open={open} onOpen={onOpen} />
+      )}
     </>
   );
 }

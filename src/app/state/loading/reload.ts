@@ -1,5 +1,5 @@
 /** Reloads the page after a loading failure or an update, with a hook for saving the run first. */
-import { findCause } from './cause';
+import { diagnoseLoadFailure } from './cause';
 
 let prepare: (() => Promise<void>) | null = null;
 
@@ -25,7 +25,7 @@ export async function reloadPage(): Promise<void> {
  * @returns false when the server does not answer. Nothing is done then, since the page might not come back
  */
 export async function reloadFromServer(): Promise<boolean> {
-  if ((await findCause()) === 'away') return false;
+  if ((await diagnoseLoadFailure()) === 'away') return false;
   if ('serviceWorker' in navigator) {
     // In an iframe without storage access, even this call is rejected.
     const registration = await navigator.serviceWorker.getRegistration().catch(() => undefined);

@@ -2,22 +2,23 @@
 import { isAlarm, KEPT_BUSY } from '../../../nodes/own-code/guest/watchdog';
 import { labRevision } from '../../../scenario/revision';
 import type { Scenario } from '../../../scenario/types';
-import { keepText, readText, removeText } from '../storage/storage';
+import { writeText, readText, removeText } from '../storage/storage';
 
-const nameOf = (scenario: Scenario): string => `faultline.hung.${labRevision({ scenario, invariants: [] })}`;
+const storageKeyOf = (scenario: Scenario): string =>
+  `faultline.hung.${labRevision({ scenario, invariants: [] })}`;
 
 /** The sentence with which this code was stopped, or null. */
 export function alarmOf(scenario: Scenario): string | null {
-  const kept = readText(nameOf(scenario));
-  return kept === null || isAlarm(kept) ? kept : KEPT_BUSY;
+  const stored = readText(storageKeyOf(scenario));
+  return stored === null || isAlarm(stored) ? stored : KEPT_BUSY;
 }
 
 /** Records a problem if it is an alarm of the watchdog. @returns whether it is one */
 export function noteHung(scenario: Scenario, problem: string): boolean {
-  if (isAlarm(problem)) keepText(nameOf(scenario), problem);
+  if (isAlarm(problem)) writeText(storageKeyOf(scenario), problem);
   return isAlarm(problem);
 }
 
 export function forgetHung(scenario: Scenario): void {
-  removeText(nameOf(scenario));
+  removeText(storageKeyOf(scenario));
 }

@@ -2,8 +2,8 @@
 import type { Scenario } from '../../../scenario/types';
 
 /** A browser allows about 100 WebAssembly memories, and each worker needs one for each node that runs user code. */
-const MOST_GUESTS = 56;
+const MAX_WASM_MEMORIES = 56;
 
 export function fittingWorkers(scenario?: Scenario): number {
-  return scenario?.programs ? Math.max(1, Math.floor(MOST_GUESTS / scenario.nodes.length)) : Infinity;
+  return scenario?.programs ? Math.max(1, Math.floor(MAX_WASM_MEMORIES / scenario.nodes.length)) : Infinity;
 }

@@ -4,7 +4,7 @@
  */
 import { KEPT_BUSY, RAN_LONG, RUN_MS, WATCHDOG_MS } from '../../../nodes/own-code/guest/watchdog';
 
-const HELD_MS = 1_000;
+const BLOCKED_AFTER_MS = 1_000;
 
 export class Watchdog {
   /** User code is running, so the worker cannot read its messages. */
@@ -13,11 +13,11 @@ export class Watchdog {
   private heardAtMs = 0;
 
   /** The worker has been blocked for a while. Many slow events can block it for long before there is an alarm. */
-  get isHeld(): boolean {
-    return this.isRunning && performance.now() - this.sinceMs > HELD_MS;
+  get isBlocked(): boolean {
+    return this.isRunning && performance.now() - this.sinceMs > BLOCKED_AFTER_MS;
   }
 
-  hear(isRunning: boolean): void {
+  onHeartbeat(isRunning: boolean): void {
     this.heardAtMs = performance.now();
     if (!this.isRunning) this.sinceMs = this.heardAtMs;
     this.isRunning = isRunning;

@@ -3,4 +3,4 @@ import { create } from 'zustand';
 import type { Scenario } from '../../../scenario/types';
 
 /** The fix that was applied last: the id of its system, the resulting nodes, and a sentence about the gain. */
-export const useApplied = create<{ id?: string; nodes?: Scenario['nodes']; says?: string }>(() => ({}));
+export const useAppliedFix = create<{ id?: string; nodes?: Scenario['nodes']; says?: string }>(() => ({}));

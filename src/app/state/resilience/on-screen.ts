@@ -1,9 +1,9 @@
 /** Ties a caption from a resilience report to the run on screen. Another input or another run invalidates it. */
 import { currentBranch } from '../../../run/history/log';
 import { formatInput } from '../../../scenario/words';
-import { runOf } from '../run/same-run';
+import { runIdentity } from '../run/same-run';
 import { useLab, type LabState } from '../run/store';
-import { useOpenedRun, type WatchedFix } from './opened';
+import { useReportRun, type WatchedFix } from './opened';
 
 function inputsOf({ log }: LabState): string {
   return log
@@ -14,18 +14,20 @@ function inputsOf({ log }: LabState): string {
     : '';
 }
 
-export function sayOfRun(from: 'report' | 'rescue', text: string, fix?: WatchedFix): void {
+export function setRunCaption(from: 'report' | 'rescue', text: string, fix?: WatchedFix): void {
   const state = useLab.getState();
   if (state.spec)
-    useOpenedRun.setState({ opened: { from, text, run: runOf(state.spec), inputs: inputsOf(state), fix } });
+    useReportRun.setState({
+      opened: { from, text, run: runIdentity(state.spec), inputs: inputsOf(state), fix },
+    });
 }
 
-export function isOnScreen(state: LabState): boolean {
-  const { opened } = useOpenedRun.getState();
-  return state.spec !== null && opened?.run === runOf(state.spec) && opened.inputs === inputsOf(state);
+export function isReportRunOnScreen(state: LabState): boolean {
+  const { opened } = useReportRun.getState();
+  return state.spec !== null && opened?.run === runIdentity(state.spec) && opened.inputs === inputsOf(state);
 }
 
 export function fixOnScreen(state: LabState): WatchedFix | undefined {
-  const fix = useOpenedRun.getState().opened?.fix;
-  return fix && isOnScreen(state) ? fix : undefined;
+  const fix = useReportRun.getState().opened?.fix;
+  return fix && isReportRunOnScreen(state) ? fix : undefined;
 }

@@ -1,18 +1,18 @@
 /** State of a run that was opened from a resilience report or a rescue search, and the caption that explains it. */
 import { create } from 'zustand';
 import type { RunSpec } from '../../../protocol/messages';
-import type { BreakingPlan } from '../../../run/resilience/jobs';
-import type { RunFrom } from '../own-system';
+import type { ResiliencePlan } from '../../../run/resilience/jobs';
+import type { RunOptions } from '../own-system';
 
 /** The system that a report is about. */
-export interface Subject {
+export interface ReportSubject {
   /** Stable while the system is edited: the id of a user-built system, or the path of a lab or challenge. */
   id: string;
-  plan: BreakingPlan;
+  plan: ResiliencePlan;
   /** The report is about the design in the builder, and not the scenario of the run on screen. */
   isDrawing: boolean;
   /** The page to return to from the run. */
-  visit: Pick<RunFrom, 'back' | 'challenge'>;
+  visit: Pick<RunOptions, 'back' | 'challenge'>;
   /** Null for a user-built system. */
   lab: { id: string; path: string } | null;
 }
@@ -20,13 +20,13 @@ export interface Subject {
 /** A suggested fix whose run is on screen. */
 export interface WatchedFix {
   /** The system without the fix. */
-  subject: Subject;
+  subject: ReportSubject;
   apply: () => void;
   /** The same run without the fix, for comparison in the charts, and the time of the failure. */
   ghost: { spec: RunSpec; fromUs: number; toUs: number };
 }
 
-interface OpenedRun {
+interface ReportRun {
   text: string;
   /** The dialog that it came from. */
   from: 'report' | 'rescue';
@@ -36,4 +36,4 @@ interface OpenedRun {
   fix: WatchedFix | undefined;
 }
 
-export const useOpenedRun = create<{ opened: OpenedRun | null }>(() => ({ opened: null }));
+export const useReportRun = create<{ opened: ReportRun | null }>(() => ({ opened: null }));

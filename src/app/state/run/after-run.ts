@@ -2,14 +2,14 @@
 import { useShare } from '../share';
 
 /** Calls back once the current run has been closed. Closing removes all notices, so a new one must wait for that. */
-export function afterRun(act: () => void): void {
+export function afterRunCloses(callback: () => void): void {
   if (!useShare.getState().hasArrived) {
-    act();
+    callback();
     return;
   }
-  const end = useShare.subscribe(({ hasArrived }) => {
+  const unsubscribe = useShare.subscribe(({ hasArrived }) => {
     if (hasArrived) return;
-    end();
-    queueMicrotask(act);
+    unsubscribe();
+    queueMicrotask(callback);
   });
 }

@@ -6,14 +6,14 @@ import type { Clip, InputLog, RunSpec } from '../../../protocol/messages';
 import { changeBranch, createLog, currentBranch } from '../../../run/history/log';
 import { controller } from './controller';
 import { shouldCompareAgain } from './divergence';
-import { goingOn } from './same-run';
-import { notify, sameKnob, useLab, type Baseline } from './store';
+import { markSameRun } from './same-run';
+import { notify, knobAliases, useLab, type Baseline } from './store';
 
 /** The two runs differ in the knobs with which they start, so they can differ from time 0 on. */
 const START_US = 0;
 
 /** Tells whether an input changes a knob. */
-export function isTurn({ action }: Clip['input']): boolean {
+export function isKnobChange({ action }: Clip['input']): boolean {
   return action === 'set';
 }
 
@@ -23,7 +23,7 @@ export function isTurn({ action }: Clip['input']): boolean {
  * @returns whether it could be pinned
  */
 export async function pinBaseline(shared: boolean): Promise<boolean> {
-  const place = controller.place();
+  const place = controller.resumePoint();
   if (!place) return false;
   const { inputs } = currentBranch(place.spec.log);
   return openBaseline({ ...place.spec, log: createLog(inputs) }, shared);
@@ -31,9 +31,9 @@ export async function pinBaseline(shared: boolean): Promise<boolean> {
 
 async function openBaseline(spec: RunSpec, shared: boolean): Promise<boolean> {
   unpinBaseline();
-  const run = await controller.openBeside(spec);
+  const run = await controller.openHidden(spec);
   if (run === null) return false;
-  useLab.setState({ baseline: { run, title: 'baseline', spec, shared, divergence: null, lookedUs: 0 } });
+  useLab.setState({ baseline: { run, title: 'baseline', spec, shared, divergence: null, searchedUs: 0 } });
   controller.pinnedRun.attach(run);
   controller.refresh();
   void findDivergence();
@@ -49,29 +49,29 @@ export async function shareInputs(shared: boolean): Promise<void> {
   const { baseline } = useLab.getState();
   if (!baseline) return;
   useLab.setState({ baseline: { ...baseline, shared } });
-  if (shared) await takeOverInputs();
+  if (shared) await copyInputsToBaseline();
 }
 
 /** Applies the inputs of the current run to the pinned run. The pinned run keeps its own knobs. */
-async function takeOverInputs(): Promise<void> {
+async function copyInputsToBaseline(): Promise<void> {
   const { baseline, log } = useLab.getState();
   if (!baseline || !log) return;
-  const own = currentBranch(baseline.spec.log).inputs.filter(isTurn);
-  const shared = currentBranch(log).inputs.filter((input) => !isTurn(input));
+  const own = currentBranch(baseline.spec.log).inputs.filter(isKnobChange);
+  const shared = currentBranch(log).inputs.filter((input) => !isKnobChange(input));
   const spec = { ...baseline.spec, log: createLog([...own, ...shared].sort((a, b) => a.atUs - b.atUs)) };
   useLab.setState({ baseline: { ...baseline, spec } });
-  await controller.look('setLog', { log: spec.log }, baseline.run);
+  await controller.tryRequest('setLog', { log: spec.log }, baseline.run);
   controller.refresh();
 }
 
 /** Exchanges the current run and the pinned run. */
 export async function swapWithBaseline(): Promise<void> {
   const { baseline } = useLab.getState();
-  const place = controller.place();
+  const place = controller.resumePoint();
   if (!baseline || !place) return;
   const { inputs } = currentBranch(place.spec.log);
   const pinned = { ...place.spec, log: createLog(inputs) };
-  if (await openAgain(baseline.spec, 'swap runs')) await openBaseline(pinned, baseline.shared);
+  if (await openAtCurrentTime(baseline.spec, 'swap runs')) await openBaseline(pinned, baseline.shared);
 }
 
 /**
@@ -79,27 +79,28 @@ export async function swapWithBaseline(): Promise<void> {
  * all inputs up to the current time.
  * @param changed the changed knobs; by default all. Earlier inputs that change them are left out
  */
-export async function startWith(knobs: RunSpec['knobs'], turned?: readonly string[]): Promise<void> {
+export async function restartWithKnobs(knobs: RunSpec['knobs'], changed?: readonly string[]): Promise<void> {
   const state = useLab.getState();
-  const place = controller.place();
+  const place = controller.resumePoint();
   if (!state.baseline || state.trial || !place) {
     await controller.restart(knobs);
     return;
   }
   const { inputs } = currentBranch(place.spec.log);
   const replaced = (input: Clip['input']): boolean =>
-    isTurn(input) && (!turned || turned.some((target) => sameKnob(state, target).has(input.target)));
+    isKnobChange(input) &&
+    (!changed || changed.some((target) => knobAliases(state, target).has(input.target)));
   const log = changeBranch(place.spec.log, { inputs: inputs.filter((input) => !replaced(input)) });
-  await openAgain(goingOn({ ...place.spec, knobs, log }, place.spec), 'other knobs');
+  await openAtCurrentTime(markSameRun({ ...place.spec, knobs, log }, place.spec), 'other knobs');
 }
 
 /** Opens another run at the time of the current run. */
-async function openAgain(spec: RunSpec, words: string): Promise<boolean> {
-  const place = controller.place();
+async function openAtCurrentTime(spec: RunSpec, words: string): Promise<boolean> {
+  const place = controller.resumePoint();
   if (!place) return false;
   const { life } = useLab.getState();
   const at = { branch: spec.log.current, us: place.position.us, events: Number.MAX_SAFE_INTEGER };
-  return controller.openInstead(words, { spec, at, playing: life === 'running' });
+  return controller.openUndoable(words, { spec, at, playing: life === 'running' });
 }
 
 async function findDivergence(): Promise<void> {
@@ -109,20 +110,20 @@ async function findDivergence(): Promise<void> {
     const now = useLab.getState().baseline;
     if (now?.run === baseline.run) useLab.setState({ baseline: { ...now, ...found } });
   };
-  note({ lookedUs: headUs });
-  if (spec && log && sameRuns({ ...spec, log }, baseline.spec)) {
+  note({ searchedUs: headUs });
+  if (spec && log && isSameRun({ ...spec, log }, baseline.spec)) {
     note({ divergence: { first: null, effect: null } });
     return;
   }
-  const divergence = await controller.look('divergeFrom', { beside: baseline.run });
+  const divergence = await controller.tryRequest('divergeFrom', { beside: baseline.run });
   if (divergence) note({ divergence });
 }
 
 /** Tells whether two specifications give the same run. */
-function sameRuns(a: RunSpec, b: RunSpec): boolean {
-  const made = ({ knobs, seed, log }: RunSpec): string =>
+function isSameRun(a: RunSpec, b: RunSpec): boolean {
+  const fingerprint = ({ knobs, seed, log }: RunSpec): string =>
     JSON.stringify([Object.entries(knobs).sort(), seed, currentBranch(log).inputs]);
-  return made(a) === made(b);
+  return fingerprint(a) === fingerprint(b);
 }
 
 /** Goes to the time at which the current run and the compared run diverge. */
@@ -137,24 +138,24 @@ export async function goToDivergence(us: number | undefined): Promise<void> {
  * Keeps the pinned run and its comparison up to date as the current run, its inputs or the worker change.
  * @returns a function that unsubscribes
  */
-export function followBaseline(): () => void {
+export function watchBaseline(): () => void {
   return useLab.subscribe((state, before) => {
     const { baseline } = state;
     if (before.baseline && before.baseline.run !== baseline?.run) {
-      controller.closeBeside(before.baseline.run);
+      controller.closeRun(before.baseline.run);
       if (!baseline) controller.pinnedRun.attach(null);
     }
     if (!baseline || baseline.run !== before.baseline?.run) return;
     if (state.labId !== before.labId) unpinBaseline();
     else if (state.workers !== before.workers) void openBaseline(baseline.spec, baseline.shared);
-    else if (state.opened !== before.opened && state.opened) void takeChange(baseline);
-    else if (isEdited(state.log, before.log)) void takeChange(baseline);
+    else if (state.opened !== before.opened && state.opened) void onRunChanged(baseline);
+    else if (isEdited(state.log, before.log)) void onRunChanged(baseline);
     else if (shouldCompareAgain(baseline, START_US)) void findDivergence();
   });
 }
 
-async function takeChange({ shared }: Baseline): Promise<void> {
-  if (shared && !useLab.getState().trial) await takeOverInputs();
+async function onRunChanged({ shared }: Baseline): Promise<void> {
+  if (shared && !useLab.getState().trial) await copyInputsToBaseline();
   await findDivergence();
 }
 

@@ -86,11 +86,11 @@ describe('the watchdog', () => {
       worker.says({ type: 'guest', isRunning: true });
       await loadForPrograms();
     }
-    expect(client.watchdog?.isHeld).toBe(true);
+    expect(client.watchdog?.isBlocked).toBe(true);
     worker.says({ type: 'guest', isRunning: false });
     await loadForPrograms();
     vi.advanceTimersByTime(60_000);
-    expect([worker.ended, client.watchdog?.isHeld]).toEqual([false, false]);
+    expect([worker.ended, client.watchdog?.isBlocked]).toEqual([false, false]);
   });
 
   it('does not count the time of a hidden or a sleeping tab', async () => {

@@ -3,7 +3,7 @@
  * that hangs or loads slowly.
  */
 import type {
-  Answer,
+  ResponseOf,
   Frame,
   FromWorker,
   RequestMessage,
@@ -36,7 +36,7 @@ export class RequestProblem extends Error {
 export class WorkerGone extends RequestProblem {}
 
 /** Tells whether a request failed because code could not be loaded. */
-export function isMissing(error: unknown): error is RequestProblem {
+export function isMissingCode(error: unknown): error is RequestProblem {
   return error instanceof RequestProblem && error.missing;
 }
 
@@ -54,7 +54,7 @@ export interface ClientEvents {
   onLoading?: (loading: boolean) => void;
 }
 
-interface Waiting {
+interface PendingRequest {
   resolve: (value: never) => void;
   reject: (problem: RequestProblem) => void;
   sinceMs: number;
@@ -62,11 +62,11 @@ interface Waiting {
 
 /** A worker that has a pending request and sends nothing for this time counts as hung. */
 const HANGS_AFTER_MS = 8_000;
-const LOOK_EVERY_MS = 1_000;
+const CHECK_EVERY_MS = 1_000;
 const GIVES_UP_LOADING_AFTER_MS = 30_000;
 const NOT_LOADED =
   'The simulator could not be loaded. Its file is missing or blocked: allow scripts for this site, and try again.';
-export const LATE = 'The simulator has not arrived yet: check the network, or reload the page.';
+export const SLOW_LOAD_MESSAGE = 'The simulator has not arrived yet: check the network, or reload the page.';
 
 /** Some browsers throw at once for a blocked worker, where others send an error event later. */
 function startWorker(): Worker | null {
@@ -83,22 +83,22 @@ export class WorkerClient {
   watchdog: Watchdog | null = null;
   private readonly worker = startWorker();
   private readonly events: ClientEvents;
-  private readonly waiting = new Map<number, Waiting>();
-  private readonly watch: ReturnType<typeof setInterval>;
+  private readonly pending = new Map<number, PendingRequest>();
+  private readonly healthTimer: ReturnType<typeof setInterval>;
   private requests = 0;
   private tickSinceMs = 0;
-  private ticked: RunId = 0;
+  private tickedRun: RunId = 0;
   private heardAtMs = 0;
-  private lookedAtMs = performance.now();
+  private checkedAtMs = performance.now();
   /** Why the worker can no longer be used; null while it can. */
   private problem: string | null = null;
   private loadingSinceMs: number | null = null;
 
   constructor(events: ClientEvents) {
     this.events = events;
-    this.watch = setInterval(() => {
-      this.look();
-    }, LOOK_EVERY_MS);
+    this.healthTimer = setInterval(() => {
+      this.checkHealth();
+    }, CHECK_EVERY_MS);
     if (!this.worker) return;
     this.worker.onmessage = (event: MessageEvent<FromWorker>) => {
       this.receive(event.data);
@@ -106,12 +106,10 @@ export class WorkerClient {
     this.worker.onerror = (event) => {
       event.preventDefault();
       // An event without a message means that a file could not be loaded.
-      if (!event.message) this.breakDown(NOT_LOADED);
-      else if (this.loaded) this.breakDown(event.message);
+      if (!event.message) this.fail(NOT_LOADED);
+      else if (this.loaded) this.fail(event.message);
       else
-        this.breakDown(
-          `The simulator failed at its start (${event.message}): try again, or use another browser.`,
-        );
+        this.fail(`The simulator failed at its start (${event.message}): try again, or use another browser.`);
     };
   }
 
@@ -121,26 +119,26 @@ export class WorkerClient {
   }
 
   /** The number of requests so far; null while a request or tick is pending. */
-  get asked(): number | null {
-    return this.waiting.size > 0 || this.ticking ? null : this.requests;
+  get settledRequests(): number | null {
+    return this.pending.size > 0 || this.ticking ? null : this.requests;
   }
 
-  request<T extends RequestType>(type: T, run: RunId, ask: Requests[T]['ask']): Promise<Answer<T>> {
+  request<T extends RequestType>(type: T, run: RunId, params: Requests[T]['ask']): Promise<ResponseOf<T>> {
     const request = ++this.requests;
-    return new Promise<Answer<T>>((resolve, reject) => {
+    return new Promise<ResponseOf<T>>((resolve, reject) => {
       if (this.problem !== null) {
         reject(new WorkerGone(this.problem, false));
         return;
       }
-      this.waiting.set(request, { resolve, reject, sinceMs: performance.now() });
-      this.post({ type, request, run, ...ask } as RequestMessage);
+      this.pending.set(request, { resolve, reject, sinceMs: performance.now() });
+      this.post({ type, request, run, ...params } as RequestMessage);
     });
   }
 
   tick(run: RunId, elapsedMs: number, speed: number, adaptive?: boolean, untilUs?: number): void {
     // The time of the first unanswered tick is kept. So a repeated tick does not make a hanging worker look alive.
     if (!this.ticking) this.tickSinceMs = performance.now();
-    this.ticked = run;
+    this.tickedRun = run;
     this.post({ type: 'tick', run, elapsedMs, speed, adaptive, untilUs });
   }
 
@@ -156,23 +154,23 @@ export class WorkerClient {
   private receive(message: FromWorker): void {
     this.heardAtMs = performance.now();
     // A worker that starts a second time has lost its runs, and would reject every request.
-    if (message.type === 'ready' && this.loaded) this.breakDown('The browser started the simulator twice.');
+    if (message.type === 'ready' && this.loaded) this.fail('The browser started the simulator twice.');
     else if (message.type === 'ready') {
       this.loaded = true;
       this.noteLoading(false);
     } else if (message.type === 'loading') this.noteLoading(message.loading);
-    else if (message.type === 'guest') this.watchGuest(message.isRunning);
+    else if (message.type === 'guest') this.watchUserCode(message.isRunning);
     else if (message.type === 'frame') {
-      if (message.run === this.ticked) this.tickSinceMs = 0;
+      if (message.run === this.tickedRun) this.tickSinceMs = 0;
       this.events.onFrame(message);
-    } else if (message.type === 'failed') this.breakDown(message.problem);
+    } else if (message.type === 'failed') this.fail(message.problem);
     else if (message.type === 'answer') {
-      const waiting = this.waiting.get(message.request);
-      this.waiting.delete(message.request);
-      if (message.ok) waiting?.resolve(message.value as never);
+      const pending = this.pending.get(message.request);
+      this.pending.delete(message.request);
+      if (message.ok) pending?.resolve(message.value as never);
       else {
-        waiting?.reject(new RequestProblem(message.problem, message.fatal, message.missing, message.path));
-        if (message.fatal) this.breakDown(message.problem);
+        pending?.reject(new RequestProblem(message.problem, message.fatal, message.missing, message.path));
+        if (message.fatal) this.fail(message.problem);
       }
     }
   }
@@ -180,13 +178,13 @@ export class WorkerClient {
   /**
    * The worker reports user code itself, so no caller can forget the watchdog. If that cannot load, the worker ends.
    */
-  private watchGuest(isRunning: boolean): void {
+  private watchUserCode(isRunning: boolean): void {
     loadForPrograms().then(
       (parts) => {
-        (this.watchdog ??= new parts.Watchdog()).hear(isRunning);
+        (this.watchdog ??= new parts.Watchdog()).onHeartbeat(isRunning);
       },
       () => {
-        this.breakDown(NOT_LOADED);
+        this.fail(NOT_LOADED);
       },
     );
   }
@@ -201,36 +199,36 @@ export class WorkerClient {
    * Checks whether the worker hangs. Time in which the page was suspended does not count, and neither does the time
    * in which the worker loads its files.
    */
-  private look(): void {
+  private checkHealth(): void {
     const nowMs = performance.now();
-    if (!this.worker) this.breakDown(NOT_LOADED);
+    if (!this.worker) this.fail(NOT_LOADED);
     else if (!this.loaded) this.noteLoading(true);
     if (!this.events.onLoading && nowMs - (this.loadingSinceMs ?? nowMs) > GIVES_UP_LOADING_AFTER_MS)
-      this.breakDown(LATE);
-    const slept = nowMs - this.lookedAtMs > 2 * LOOK_EVERY_MS;
-    this.lookedAtMs = nowMs;
+      this.fail(SLOW_LOAD_MESSAGE);
+    const slept = nowMs - this.checkedAtMs > 2 * CHECK_EVERY_MS;
+    this.checkedAtMs = nowMs;
     if (this.watchdog?.isRunning) {
       const alarm = this.watchdog.alarm(slept);
       if (alarm === null) return;
-      for (const { reject } of this.waiting.values()) reject(new RequestProblem(alarm, true));
-      this.breakDown(alarm);
+      for (const { reject } of this.pending.values()) reject(new RequestProblem(alarm, true));
+      this.fail(alarm);
       return;
     }
     if (slept) {
       if (this.tickSinceMs > 0) this.tickSinceMs = nowMs;
-      for (const waiting of this.waiting.values()) waiting.sinceMs = nowMs;
+      for (const pending of this.pending.values()) pending.sinceMs = nowMs;
       return;
     }
     const since = Math.min(
       this.tickSinceMs > 0 ? this.tickSinceMs : Infinity,
-      ...[...this.waiting.values()].map((waiting) => waiting.sinceMs),
+      ...[...this.pending.values()].map((pending) => pending.sinceMs),
     );
     // A worker that sends messages is busy with a long task, such as running to a distant time.
     if (this.loaded && nowMs - Math.max(since, this.heardAtMs) > HANGS_AFTER_MS)
-      this.breakDown('The simulator does not answer.');
+      this.fail('The simulator does not answer.');
   }
 
-  private breakDown(problem: string): void {
+  private fail(problem: string): void {
     if (this.problem !== null) return;
     this.close(problem);
     this.events.onBroken(problem);
@@ -239,10 +237,10 @@ export class WorkerClient {
   /** Ends the worker. Pending requests fail. */
   close(problem = 'The simulator was closed.'): void {
     this.problem ??= problem;
-    clearInterval(this.watch);
+    clearInterval(this.healthTimer);
     this.worker?.terminate();
     this.noteLoading(false);
-    for (const { reject } of this.waiting.values()) reject(new WorkerGone(problem, false, !this.loaded));
-    this.waiting.clear();
+    for (const { reject } of this.pending.values()) reject(new WorkerGone(problem, false, !this.loaded));
+    this.pending.clear();
   }
 }

@@ -4,11 +4,11 @@ import { nodeKinds } from '../../../nodes/index';
 import { chain } from '../../../run/testing/sessions';
 import { chainSpec } from '../../../worker/testing/rig';
 import { HostWorker } from './testing/host-worker';
-import { animate, lab, openPage, settle, withoutBrowser } from './testing/page';
+import { animate, lab, openPage, settle, installFakeBrowser } from './testing/page';
 
 const SECOND_US = 1_000_000;
 
-withoutBrowser();
+installFakeBrowser();
 
 describe('a lab that is opened', () => {
   it('runs at its own pace', async () => {
@@ -337,7 +337,7 @@ describe('code that does not come', () => {
   it('of another run leaves the one on screen, and says so', async () => {
     const { controller, state, worker, notices } = await openPage();
     const { spec } = state();
-    const opening = controller.openInstead('start over', {
+    const opening = controller.openUndoable('start over', {
       spec: { ...chainSpec(), seed: 9 },
       name: 'The file',
     });
@@ -356,7 +356,7 @@ describe('code that does not come', () => {
     const { controller, worker, notices } = await openPage();
     const problem = 'A part of the simulator could not be loaded.';
     for (let i = 0; i < 3; i++) {
-      const looking = controller.look('summary', {});
+      const looking = controller.tryRequest('summary', {});
       const { request } = worker().got.at(-1) as ToWorker & { request: number };
       worker().says({ type: 'answer', request, ok: false, problem, fatal: false, missing: true });
       expect(await looking).toBeNull();
@@ -373,7 +373,7 @@ describe('a run that cannot go on', () => {
     const works = vi.spyOn(service, 'onWork').mockImplementation((ctx) => {
       throw new Error(`${ctx.id} is out of paper.`);
     });
-    await done(controller.openInstead('start over', { spec: chainSpec() }));
+    await done(controller.openUndoable('start over', { spec: chainSpec() }));
     await animate(60);
     const { stopped, life, position, failure } = state();
     expect(stopped).toMatch(/^The run stopped at .* ms: \w+ is out of paper\.$/);

@@ -1,57 +1,72 @@
 /** Controls the run on screen through the worker: opening, playback, seeking, user actions and crash recovery. */
-import type { Act, Answer, Frame, Requests, RequestType, RunId, RunSpec } from '../../../protocol/messages';
+import type {
+  ActionRequest,
+  ResponseOf,
+  Frame,
+  Requests,
+  RequestType,
+  RunId,
+  RunSpec,
+} from '../../../protocol/messages';
 import { createLog } from '../../../run/history/log';
 import type { Lab } from '../../../scenario/types';
 import { inputWords } from '../../../scenario/words';
 import { forPrograms, loadForPrograms } from '../programs/load';
-import { isMissing, WorkerClient } from './client';
+import { isMissingCode, WorkerClient } from './client';
 import { PinnedRun } from './pinned-run';
 import { FrameBus } from './frame-bus';
-import { remember, rememberLeaving } from './history';
-import { RunLife } from './life';
-import { type RunStart, keptSelection, placeOf, startOf, storeFrame, storePosition } from './place';
-import { reportMissing, reportRefusal } from './refusal';
-import { ABOUT_STORAGE, EMPTY_RUN, knobsNow, notify, useLab, type RunPlace } from './store';
+import { recordUndoStep, recordLeavingLab } from './history';
+import { PlaybackMachine } from './playback';
+import {
+  type RunStart,
+  keptSelection,
+  resumePointOf,
+  defaultStartOf,
+  storeFrame,
+  storePosition,
+} from './place';
+import { reportMissingCode, reportRejection } from './rejection';
+import { STORAGE_TOPIC, EMPTY_RUN, currentKnobs, notify, useLab, type ResumePoint } from './store';
 import { Ticker } from './ticker';
-import { reportLoading, untilThere } from './until-there';
+import { reportLoading, loadWithRetry } from './load-with-retry';
 
 const SPEED_MIN = 0.001;
 const SPEED_MAX = 1000;
 /** While the run continues, the store gets the playhead this often. The frame bus has every frame. */
 const STORE_EVERY_MS = 160;
 /** The run is given up when its worker fails more often than this within a minute. */
-const BREAKS_ALLOWED = 3;
+const MAX_FAILURES = 3;
 
 export class RunController {
   readonly frames = new FrameBus();
   readonly pinnedRun = new PinnedRun();
   /** Set during a *Why?* replay: it returns to the position before the replay, and must precede any action. */
-  comeBack: (() => Promise<void>) | null = null;
+  leaveReplay: (() => Promise<void>) | null = null;
   private client: WorkerClient | null = null;
   private runs = 0;
-  private leavings = 0;
+  private leaveCount = 0;
   private run: RunId = 0;
   private generation = 0;
-  private readonly life = new RunLife((life) => {
+  private readonly playback = new PlaybackMachine((life) => {
     useLab.setState(life === 'paused' ? { life } : { life, step: null });
   });
   private readonly ticker: Ticker;
   private storedAtMs = 0;
-  private breaks: number[] = [];
+  private failureTimes: number[] = [];
   private seekTo: { us: number; events?: number } | null = null;
   /** A callback for when the playhead reaches a time. */
   private alarm: { atUs: number; action: () => void } | null = null;
   /** The run that is being opened in place of the one on screen. */
   private opening: RunId | null = null;
   /** The run is fast-forwarding or jumping to another time. */
-  private travelling = false;
+  private isSeeking = false;
 
   constructor() {
     this.ticker = new Ticker(this);
   }
 
   get playing(): boolean {
-    return this.life.value === 'running';
+    return this.playback.value === 'running';
   }
 
   /** Tells whether a tick has been sent that no frame has answered yet. */
@@ -60,8 +75,8 @@ export class RunController {
   }
 
   /** The number of requests so far; null while one is pending. */
-  get asked(): number | null {
-    return this.client?.asked ?? null;
+  get settledRequests(): number | null {
+    return this.client?.settledRequests ?? null;
   }
 
   /** Starts the worker, so that it loads at the same time as the lab. */
@@ -77,31 +92,31 @@ export class RunController {
     this.leave();
     useLab.setState({ labId, lab, speed: lab.scenario.pace });
     if (start) {
-      const { runs, leavings } = this;
+      const { runs, leaveCount } = this;
       const opened = await this.open({ playing: false, ...start });
-      if (opened || this.runs > runs + 1 || this.leavings > leavings) return opened;
+      if (opened || this.runs > runs + 1 || this.leaveCount > leaveCount) return opened;
       useLab.setState({ failure: null });
     }
-    await this.open(startOf(lab, knobs));
+    await this.open(defaultStartOf(lab, knobs));
     return false;
   }
 
   /** Ends the run on screen, so that nothing of it is visible while another lab is loading. */
   leave(): void {
-    this.leavings++;
-    if (this.client?.watchdog?.isHeld) {
+    this.leaveCount++;
+    if (this.client?.watchdog?.isBlocked) {
       this.client.close();
       this.client = null;
     }
-    this.life.send({ type: 'pause' });
-    rememberLeaving(this.place());
+    this.playback.send({ type: 'pause' });
+    recordLeavingLab(this.resumePoint());
     this.stopOpening();
     this.opening = null;
-    if (this.run > 0) this.closeBeside(this.run);
+    if (this.run > 0) this.closeRun(this.run);
     this.run = 0;
-    this.breaks = [];
+    this.failureTimes = [];
     this.frames.clear();
-    const notices = useLab.getState().notices.filter(({ about }) => about === ABOUT_STORAGE);
+    const notices = useLab.getState().notices.filter(({ about }) => about === STORAGE_TOPIC);
     const fresh = { spec: null, trial: null, aside: null, notices, failure: null, missing: null };
     useLab.setState({ ...EMPTY_RUN, ...fresh });
   }
@@ -112,9 +127,9 @@ export class RunController {
     const wasPlaying = this.playing;
     this.stopOpening();
     this.opening = run;
-    this.life.send({ type: 'open' });
+    this.playback.send({ type: 'open' });
     if (spec.scenario.programs) {
-      const alarm = (await untilThere('The simulator', loadForPrograms)).alarmOf(spec.scenario);
+      const alarm = (await loadWithRetry('The simulator', loadForPrograms)).alarmOf(spec.scenario);
       if (this.opening !== run) return false;
       if (alarm !== null) {
         this.fail(alarm);
@@ -122,12 +137,12 @@ export class RunController {
       }
     }
     try {
-      const ask = { lab: useLab.getState().labId, spec, at };
-      const opened = await untilThere(
+      const params = { lab: useLab.getState().labId, spec, at };
+      const opened = await loadWithRetry(
         'The simulator',
-        () => (this.client ??= this.createClient()).request('open', run, ask),
+        () => (this.client ??= this.createClient()).request('open', run, params),
         // If another run is on screen, the page is not empty.
-        (error) => isMissing(error) && this.run === 0 && this.opening === run,
+        (error) => isMissingCode(error) && this.run === 0 && this.opening === run,
       );
       // Meanwhile the user has asked for another run.
       if (this.opening !== run) return false;
@@ -141,30 +156,30 @@ export class RunController {
       const position = at ?? EMPTY_RUN.position;
       const selection = keptSelection(opened.nodes);
       useLab.setState({ ...EMPTY_RUN, spec, opened, position, selection, log: spec.log });
-      if (before > 0) this.closeBeside(before);
-      this.life.send({ type: 'opened', playing });
+      if (before > 0) this.closeRun(before);
+      this.playback.send({ type: 'opened', playing });
       this.ticker.start();
       this.tick(0);
       return true;
     } catch (error) {
       if (this.opening === run) {
         this.opening = null;
-        this.life.send({ type: 'opened', playing: wasPlaying });
+        this.playback.send({ type: 'opened', playing: wasPlaying });
         this.ticker.start();
-        reportRefusal(error, name === null ? '' : `${name} was not opened: `, placed);
+        reportRejection(error, name === null ? '' : `${name} was not opened: `, placed);
       }
       return false;
     }
   }
 
   /** Like `open`, but undo returns to the previous run. `words` labels the undo step. */
-  async openInstead(words: string, start: RunStart, place = this.place()): Promise<boolean> {
+  async openUndoable(words: string, start: RunStart, place = this.resumePoint()): Promise<boolean> {
     if (!(await this.open(start))) return false;
-    if (place?.trial?.beside) this.closeBeside(place.trial.beside.run);
+    if (place?.trial?.beside) this.closeRun(place.trial.beside.run);
     // Older undo actions would no longer be correct in this run.
     const notices = useLab.getState().notices.filter(({ action }) => !action);
     useLab.setState({ trial: null, aside: null, notices });
-    if (place) remember({ words, log: place.spec.log, place });
+    if (place) recordUndoStep({ words, log: place.spec.log, place });
     return true;
   }
 
@@ -176,7 +191,7 @@ export class RunController {
   private createClient(): WorkerClient {
     const client = new WorkerClient({
       onFrame: (frame) => {
-        this.take(frame);
+        this.onFrame(frame);
       },
       onBroken: (problem) => {
         this.client = null;
@@ -190,16 +205,16 @@ export class RunController {
   }
 
   private fail(failure: string): void {
-    this.life.send({ type: 'fail' });
+    this.playback.send({ type: 'fail' });
     useLab.setState({ failure });
   }
 
   /** Replaces a worker that has failed or hangs. The new worker continues the run at its position. */
   private replaceWorker(problem: string): void {
     const nowMs = performance.now();
-    this.breaks = [...this.breaks.filter((ms) => nowMs - ms < 60_000), nowMs];
-    const place = this.place();
-    if (!place || this.breaks.length > BREAKS_ALLOWED) {
+    this.failureTimes = [...this.failureTimes.filter((ms) => nowMs - ms < 60_000), nowMs];
+    const place = this.resumePoint();
+    if (!place || this.failureTimes.length > MAX_FAILURES) {
       this.fail(
         `The simulation stopped (${problem.replace(/\.$/, '')}): open it again, or use another browser.`,
       );
@@ -214,25 +229,25 @@ export class RunController {
   }
 
   /** The position of the run on screen, from which it can be continued later. */
-  place(): RunPlace | null {
-    return placeOf(useLab.getState(), this.frames.latest);
+  resumePoint(): ResumePoint | null {
+    return resumePointOf(useLab.getState(), this.frames.latest);
   }
 
   play(): void {
-    this.life.send({ type: 'play' });
+    this.playback.send({ type: 'play' });
     this.ticker.start();
   }
 
   pause(): void {
     const wasPlaying = this.playing;
-    this.life.send({ type: 'pause' });
+    this.playback.send({ type: 'pause' });
     storePosition(this.frames.latest);
     // During playback some data are throttled, so fetch a frame in which all are current.
     if (wasPlaying) this.tick(0);
   }
 
   togglePlay(): void {
-    if (this.travelling) void this.look('stop', {});
+    if (this.isSeeking) void this.tryRequest('stop', {});
     else if (this.playing) this.pause();
     else this.play();
   }
@@ -247,15 +262,16 @@ export class RunController {
     if (this.run > 0) this.client?.tick(this.run, elapsedMs, speed, adaptive, this.alarm?.atUs);
   }
 
-  private take(frame: Frame): void {
-    if (this.pinnedRun.take(frame) || frame.run !== this.run || frame.generation < this.generation) return;
+  private onFrame(frame: Frame): void {
+    if (this.pinnedRun.acceptFrame(frame) || frame.run !== this.run || frame.generation < this.generation)
+      return;
     const jumped = frame.generation > this.generation;
     this.generation = frame.generation;
     this.frames.emit(frame);
     const nowMs = performance.now();
     const due = jumped || !this.playing || nowMs - this.storedAtMs > STORE_EVERY_MS;
     storeFrame(frame, due);
-    if (frame.stopped !== null && this.playing) this.life.send({ type: 'pause' });
+    if (frame.stopped !== null && this.playing) this.playback.send({ type: 'pause' });
     this.pinnedRun.follow(this.client, frame.position.us, due, this.playing ? useLab.getState().speed : 0);
     if (due) this.storedAtMs = nowMs;
     if (this.alarm && frame.position.us >= this.alarm.atUs) {
@@ -266,7 +282,7 @@ export class RunController {
   }
 
   /** Calls back when the playhead reaches a time; no tick jumps over it. A later call or another run cancels it. */
-  whenPast(atUs: number, action: () => void): void {
+  callAt(atUs: number, action: () => void): void {
     this.alarm = { atUs, action };
   }
 
@@ -275,34 +291,34 @@ export class RunController {
     const busy = this.seekTo !== null;
     this.seekTo = { us: Math.max(0, Math.round(us)), events };
     if (busy) return;
-    this.life.send({ type: 'seek' });
+    this.playback.send({ type: 'seek' });
     while (this.seekTo !== null) {
       const target: { us: number; events?: number } = this.seekTo;
-      await this.ask('seek', target);
+      await this.request('seek', target);
       if (this.seekTo === target) this.seekTo = null;
     }
-    this.life.send({ type: 'sought' });
+    this.playback.send({ type: 'sought' });
   }
 
   /** Fast-forwards to a time. The page stays responsive. */
   async runUntil(us: number): Promise<void> {
-    await this.travel('runUntil', { us }, false);
+    await this.requestSeek('runUntil', { us }, false);
   }
 
   /** Sends a request that moves the run to another time. With `resumes`, a playing run continues from there. */
-  async travel<T extends RequestType>(
+  async requestSeek<T extends RequestType>(
     type: T,
-    ask: Requests[T]['ask'],
-    goesOn = true,
-  ): Promise<Answer<T> | null> {
+    params: Requests[T]['ask'],
+    resumes = true,
+  ): Promise<ResponseOf<T> | null> {
     const wasPlaying = this.playing;
-    this.life.send({ type: 'seek' });
-    this.travelling = true;
-    const answer = await this.ask(type, ask);
-    this.travelling = false;
-    this.life.send({ type: 'sought' });
-    if (goesOn && wasPlaying) this.play();
-    return answer;
+    this.playback.send({ type: 'seek' });
+    this.isSeeking = true;
+    const response = await this.request(type, params);
+    this.isSeeking = false;
+    this.playback.send({ type: 'sought' });
+    if (resumes && wasPlaying) this.play();
+    return response;
   }
 
   /** Goes to the end of what has been simulated, and continues from there. */
@@ -312,21 +328,21 @@ export class RunController {
   }
 
   /** Adds an input at the playhead. In the past this starts a branch, and the old future is kept. */
-  async act(act: Act): Promise<void> {
-    if (this.comeBack) await this.comeBack();
+  async act(act: ActionRequest): Promise<void> {
+    if (this.leaveReplay) await this.leaveReplay();
     const from = this.frames.latest?.position;
-    const answer = await this.ask('act', act);
-    if (!answer) return;
-    this.noteInput(act, answer);
+    const response = await this.request('act', act);
+    if (!response) return;
+    this.noteInput(act, response);
     // The input takes effect a microsecond after the playhead, so a paused run would not show it.
-    if (from && this.life.value === 'paused') await this.ask('runUntil', { us: from.us + 1 });
+    if (from && this.playback.value === 'paused') await this.request('runUntil', { us: from.us + 1 });
     this.refresh();
   }
 
   /** Stores the log with a new input, and records an undo step. */
-  noteInput(act: Act, { log, before, forked }: Answer<'act'>): void {
+  noteInput(act: ActionRequest, { log, before, forked }: ResponseOf<'act'>): void {
     useLab.setState({ log });
-    remember({ words: inputWords(act), log: before });
+    recordUndoStep({ words: inputWords(act), log: before });
     if (!forked) return;
     notify('You changed the past. The previous future is kept as a branch.', 'calm', {
       title: 'Return to it',
@@ -340,51 +356,51 @@ export class RunController {
   }
 
   async switchBranch(branch: string): Promise<void> {
-    await this.travel('switchBranch', { branch }, false);
+    await this.requestSeek('switchBranch', { branch }, false);
   }
 
   /** Starts again from the beginning, with the current knobs and without the inputs. */
   async restart(knobs: RunSpec['knobs'] | null = null): Promise<void> {
-    const place = this.place();
+    const place = this.resumePoint();
     if (!place) return;
-    const spec = { ...place.spec, knobs: knobs ?? knobsNow(useLab.getState()), log: createLog() };
-    await this.openInstead('start over', { spec, playing: this.life.value !== 'paused' });
+    const spec = { ...place.spec, knobs: knobs ?? currentKnobs(useLab.getState()), log: createLog() };
+    await this.openUndoable('start over', { spec, playing: this.playback.value !== 'paused' });
   }
 
   /** Sends a request about the run on screen. A rejection is shown to the user, and the result is null. */
-  async ask<T extends RequestType>(
+  async request<T extends RequestType>(
     type: T,
-    ask: Requests[T]['ask'],
+    params: Requests[T]['ask'],
     run = this.run,
-  ): Promise<Answer<T> | null> {
+  ): Promise<ResponseOf<T> | null> {
     if (!this.client || run === 0) return null;
     try {
-      return await this.client.request(type, run, ask);
+      return await this.client.request(type, run, params);
     } catch (error) {
-      reportRefusal(error);
+      reportRejection(error);
       return null;
     }
   }
 
   /** Sends a request whose failure is not shown, such as a regular update of a panel. */
-  async look<T extends RequestType>(
+  async tryRequest<T extends RequestType>(
     type: T,
-    ask: Requests[T]['ask'],
+    params: Requests[T]['ask'],
     run = this.run,
-  ): Promise<Answer<T> | null> {
+  ): Promise<ResponseOf<T> | null> {
     if (!this.client || run === 0) return null;
-    return this.client.request(type, run, ask).catch(reportMissing);
+    return this.client.request(type, run, params).catch(reportMissingCode);
   }
 
   /** Opens a hidden run for comparison, and returns its id; null when it could not be opened. */
-  async openBeside(spec: RunSpec): Promise<RunId | null> {
+  async openHidden(spec: RunSpec): Promise<RunId | null> {
     const run = ++this.runs;
-    const opened = await this.ask('open', { lab: useLab.getState().labId, spec, at: null }, run);
+    const opened = await this.request('open', { lab: useLab.getState().labId, spec, at: null }, run);
     return opened ? run : null;
   }
 
-  closeBeside(run: RunId): void {
-    void this.look('close', {}, run);
+  closeRun(run: RunId): void {
+    void this.tryRequest('close', {}, run);
   }
 }
 

@@ -1,20 +1,23 @@
 /** Describes where the current run and a comparison run first differ, and decides when to search for that again. */
 import type { Divergence, DifferingEvents } from '../../../protocol/messages';
 import { formatMoment } from '../../../ui/format';
-import { useLab, type LabState, type Looked } from './store';
+import { useLab, type LabState, type DivergenceSearch } from './store';
 
 /** The search is repeated only when the run has advanced by more than this. */
-const LEAST_NEWS_US = 500_000;
+const MIN_PROGRESS_US = 500_000;
 
 /**
  * Tells whether to search again. As long as the difference has had no effect, the searches become less frequent while
  * the run continues.
  * @param fromUs the time up to which the two runs are identical
  */
-export function shouldCompareAgain({ divergence, lookedUs }: Looked, fromUs: number): boolean {
+export function shouldCompareAgain(
+  { divergence, searchedUs: lookedUs }: DivergenceSearch,
+  fromUs: number,
+): boolean {
   const { headUs, life } = useLab.getState();
   if (!divergence || divergence.effect || headUs <= lookedUs) return false;
-  return life === 'paused' || headUs - lookedUs > Math.max(LEAST_NEWS_US, lookedUs - fromUs);
+  return life === 'paused' || headUs - lookedUs > Math.max(MIN_PROGRESS_US, lookedUs - fromUs);
 }
 
 /** The time at which the current run diverges from the compared branch, or otherwise from the pinned run. */
@@ -24,28 +27,30 @@ export function divergenceUs({ overlay, baseline }: LabState): number | undefine
 }
 
 /** The first divergence of two runs in sentences. */
-export function divergenceWords({ first, effect }: Divergence, own: string, other: string): string[] {
-  if (!first) return [capital(`${own} and ${other} are the same as far as both have been run.`)];
+export function describeDivergence({ first, effect }: Divergence, own: string, other: string): string[] {
+  if (!first) return [capitalize(`${own} and ${other} are the same as far as both have been run.`)];
   const same = first.here === first.there;
   const lines = [
     same
       ? `They differ from ${formatMoment(first.atUs)} on: ${first.here ?? 'an event'}, with a different result in each.`
-      : `They differ from ${formatMoment(first.atUs)} on: ${both(first, own, other)}.`,
+      : `They differ from ${formatMoment(first.atUs)} on: ${describeBothRuns(first, own, other)}.`,
   ];
   if (!effect) lines.push('This has had no effect so far.');
   else if (effect.atUs !== first.atUs || effect.here !== first.here || effect.there !== first.there) {
-    lines.push(`The first consequence, at ${formatMoment(effect.atUs)}: ${both(effect, own, other)}.`);
+    lines.push(
+      `The first consequence, at ${formatMoment(effect.atUs)}: ${describeBothRuns(effect, own, other)}.`,
+    );
   }
   return lines;
 }
 
-function both({ here, there }: DifferingEvents, own: string, other: string): string {
+function describeBothRuns({ here, there }: DifferingEvents, own: string, other: string): string {
   return [
     ...(here === null ? [] : [`in ${own} ${here}`]),
     ...(there === null ? [] : [`in ${other} ${there}`]),
   ].join('; ');
 }
 
-function capital(sentence: string): string {
+function capitalize(sentence: string): string {
   return sentence.charAt(0).toUpperCase() + sentence.slice(1);
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createLog } from '../../../run/history/log';
 import type { Experiment } from '../../../scenario/types';
-import { animate, lab, openPage, withoutBrowser } from './testing/page';
+import { animate, lab, openPage, installFakeBrowser } from './testing/page';
 
 const experiment: Experiment = {
   id: 'front',
@@ -12,7 +12,7 @@ const experiment: Experiment = {
   beside: { title: 'with more workers', knobs: { 'back.workers': 5 } },
 };
 
-withoutBrowser();
+installFakeBrowser();
 
 describe('an experiment that is started while an older moment is on screen', () => {
   it('runs on the scenario of the lab, and leads back to that of the moment', async () => {
@@ -32,7 +32,7 @@ describe('an experiment that is started while an older moment is on screen', () 
     const { scenario, invariants } = released;
     const { seed } = scenario;
     const spec = { scenario, knobs: {}, seed, invariants, log: createLog() };
-    await done(controller.openInstead('open the link', { spec }));
+    await done(controller.openUndoable('open the link', { spec }));
     useLab.setState({ lab: labWith(own, scenario) });
     await done(startExperiment(own.experiments[0]));
     expect(state().spec?.scenario).toBe(own.scenario);
@@ -56,7 +56,7 @@ describe('an experiment that is started while an older moment is on screen', () 
 describe('an experiment whose worker breaks', () => {
   it('is taken up again with the run beside it, and reaches its verdict', async () => {
     const { state, worker, done } = await openPage();
-    const { followTrial, startExperiment } = await import('./experiments');
+    const { watchExperiment: followTrial, startExperiment } = await import('./experiments');
     const end = followTrial();
     await done(startExperiment(experiment));
     await animate(20);

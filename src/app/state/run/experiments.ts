@@ -6,7 +6,7 @@ import { experimentSetup } from '../../../scenario/experiment';
 import type { Experiment, Lab } from '../../../scenario/types';
 import { useShare } from '../share';
 import { controller } from './controller';
-import { notify, useLab, type LabState, type RunPlace, type Trial } from './store';
+import { notify, useLab, type LabState, type ResumePoint, type ExperimentState } from './store';
 
 const US_PER_S = 1_000_000;
 
@@ -19,7 +19,7 @@ function specFor(lab: Lab, experiment: Experiment, beside: boolean): RunSpec {
  * The lab in which to run an experiment. A link may have brought an older scenario of the lab, for which the experiment
  * was not made, so the current one is used. A scenario that the user has changed stays.
  */
-function labToTry(lab: Lab): Lab {
+function labForExperiment(lab: Lab): Lab {
   const { home } = useShare.getState();
   return home && releasedRevision(lab.scenario) !== null ? home.lab : lab;
 }
@@ -28,17 +28,17 @@ function labToTry(lab: Lab): Lab {
 export async function startExperiment(experiment: Experiment): Promise<void> {
   const { lab: shown, trial, aside } = useLab.getState();
   if (!shown) return;
-  const lab = labToTry(shown);
-  const place = trial ? aside : controller.place();
+  const lab = labForExperiment(shown);
+  const place = trial ? aside : controller.resumePoint();
   const words = `start “${experiment.title}”`;
-  if (!(await controller.openInstead(words, { spec: specFor(lab, experiment, false) }))) return;
+  if (!(await controller.openUndoable(words, { spec: specFor(lab, experiment, false) }))) return;
   useLab.setState({ lab });
   controller.setSpeed(experiment.pace ?? lab.scenario.pace);
-  await follow(lab, { experiment, verdict: null }, place);
+  await attachExperiment(lab, { experiment, verdict: null }, place);
 }
 
 /** Starts an experiment and shows a notice, for callers outside the story panel, which alone shows its progress. */
-export async function announced(experiment: Experiment): Promise<void> {
+export async function startExperimentWithNotice(experiment: Experiment): Promise<void> {
   await startExperiment(experiment);
   if (useLab.getState().trial?.experiment !== experiment) return;
   const text = `${experiment.title}: under way, with a verdict at ${experiment.untilSec} s.`;
@@ -49,51 +49,51 @@ export async function announced(experiment: Experiment): Promise<void> {
  * Completes an experiment after its run has been opened: it adds the run for comparison, and a verdict if there is
  * none yet.
  */
-async function follow(
+async function attachExperiment(
   lab: Lab,
-  { experiment, verdict }: Omit<Trial, 'beside'>,
-  aside: RunPlace | null,
+  { experiment, verdict }: Omit<ExperimentState, 'beside'>,
+  aside: ResumePoint | null,
 ): Promise<void> {
   useLab.setState({ aside, trial: { experiment, verdict, beside: null } });
   if (!verdict) awaitVerdict(experiment);
-  if (experiment.beside) await startBeside(lab, experiment, experiment.beside);
+  if (experiment.beside) await startComparisonRun(lab, experiment, experiment.beside);
 }
 
 /** Restores everything around a run that is on screen again, such as its experiment. */
-export async function takeUp({ lab, speed, trial, aside }: RunPlace): Promise<void> {
+export async function restoreContext({ lab, speed, trial, aside }: ResumePoint): Promise<void> {
   useLab.setState({ lab, trial: null, aside: null });
   controller.setSpeed(speed);
-  if (trial) await follow(lab, trial, aside);
+  if (trial) await attachExperiment(lab, trial, aside);
 }
 
-async function startBeside(
+async function startComparisonRun(
   lab: Lab,
   experiment: Experiment,
   beside: NonNullable<Experiment['beside']>,
 ): Promise<void> {
-  const run = await controller.openBeside(specFor(lab, experiment, true));
+  const run = await controller.openHidden(specFor(lab, experiment, true));
   if (run === null) return;
   useLab.setState((state) =>
     state.trial?.experiment === experiment
       ? { trial: { ...state.trial, beside: { run, title: beside.title } } }
       : {},
   );
-  await controller.look('runUntil', { us: experiment.untilSec * US_PER_S }, run);
+  await controller.tryRequest('runUntil', { us: experiment.untilSec * US_PER_S }, run);
 }
 
 function awaitVerdict(experiment: Experiment): void {
-  controller.whenPast(experiment.untilSec * US_PER_S, () => void judge(experiment));
+  controller.callAt(experiment.untilSec * US_PER_S, () => void judge(experiment));
 }
 
 /**
  * Reopens the comparison run when the worker is replaced, and discards a verdict when earlier inputs change.
  * @returns a function that unsubscribes
  */
-export function followTrial(): () => void {
+export function watchExperiment(): () => void {
   return useLab.subscribe((state, before) => {
     const { lab, trial, aside, workers } = state;
     // Only the worker has been replaced, and the run continues.
-    if (lab && trial && workers !== before.workers) void follow(lab, trial, aside);
+    if (lab && trial && workers !== before.workers) void attachExperiment(lab, trial, aside);
     else if (trial?.verdict && isPastChanged(state, before, trial.experiment)) {
       useLab.setState({ trial: { ...trial, verdict: null } });
       awaitVerdict(trial.experiment);
@@ -123,10 +123,10 @@ async function judge(experiment: Experiment): Promise<void> {
   const us = experiment.untilSec * US_PER_S;
   await controller.seek(us);
   const beside = trial.beside?.run ?? null;
-  if (beside !== null) await controller.look('runUntil', { us }, beside);
-  const judged = await controller.ask('judge', { lab: labId, experiment: experiment.id, beside });
+  if (beside !== null) await controller.tryRequest('runUntil', { us }, beside);
+  const judged = await controller.request('judge', { lab: labId, experiment: experiment.id, beside });
   if (!judged) return;
-  const verdict = isChanged(experiment) ? { ...judged, says: `${judged.says} ${CHANGED}` } : judged;
+  const verdict = isChanged(experiment) ? { ...judged, says: `${judged.says} ${CHANGED_WARNING}` } : judged;
   useLab.setState((state) =>
     state.trial?.experiment === experiment ? { trial: { ...state.trial, verdict } } : {},
   );
@@ -139,7 +139,7 @@ async function judge(experiment: Experiment): Promise<void> {
   );
 }
 
-const CHANGED = 'But you have changed this run, so it is no longer the run of the experiment.';
+const CHANGED_WARNING = 'But you have changed this run, so it is no longer the run of the experiment.';
 
 /** Tells whether the run of an experiment has inputs, up to its end, that do not belong to the experiment. */
 function isChanged(experiment: Experiment): boolean {
@@ -162,5 +162,5 @@ export async function leaveExperiment(): Promise<void> {
   const { trial, aside } = useLab.getState();
   if (!trial || !aside) return;
   const start = { spec: aside.spec, at: aside.position, playing: false };
-  if (await controller.openInstead(`leave “${trial.experiment.title}”`, start)) await takeUp(aside);
+  if (await controller.openUndoable(`leave “${trial.experiment.title}”`, start)) await restoreContext(aside);
 }

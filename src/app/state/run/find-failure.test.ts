@@ -16,7 +16,11 @@ async function openPage(cores = 3) {
   HostWorker.made = [];
   const { controller } = await import('./controller');
   const { useLab } = await import('./store');
-  const { findTrouble, stopSearch, useTrouble } = await import('./find-failure');
+  const {
+    findFailure: findTrouble,
+    stopSearch,
+    useFailureSearch: useTrouble,
+  } = await import('./find-failure');
   await controller.openLab('cache-patterns', lab);
   await controller.restart(BROKEN);
   controller.pause();
@@ -60,7 +64,7 @@ describe('Find a failure', { timeout: 60_000 }, () => {
     expect(searchers().map(({ ended }) => ended)).toEqual([true, true]);
     expect(trouble().stage).toBe('idle');
     expect(trouble().says?.before).not.toBeNull();
-    const { backToMyRun } = await import('./find-failure');
+    const { returnToPreviousRun: backToMyRun } = await import('./find-failure');
     void backToMyRun();
     await vi.waitFor(() => {
       expect(state().spec?.seed).toBe(before?.seed);

@@ -3,16 +3,16 @@
  * then shrunk and opened just before the outcome.
  */
 import { create } from 'zustand';
-import type { Hit, SearchPlan } from '../../../protocol/messages';
+import type { SearchHit, SearchPlan } from '../../../protocol/messages';
 import { createLog } from '../../../run/history/log';
-import { SeedBook, shardOf } from '../../../run/search/seeds';
+import { SeedScheduler, shardOf } from '../../../run/search/seeds';
 import { foundSentence, notFoundSentence, untilUsOf, type Outcome } from '../../../scenario/outcome';
-import { mostWorkers, WorkerPool, poolSize, threadOf } from './worker-pool';
+import { maxWorkers, WorkerPool, poolSize, jobRunnerOf } from './worker-pool';
 import { controller } from './controller';
-import { knobsNow, notify, useLab, type RunPlace } from './store';
+import { currentKnobs, notify, useLab, type ResumePoint } from './store';
 
 /** The outcome to search for, and the extent of the search. */
-export interface Wish {
+export interface FailureQuery {
   outcome: Outcome;
   /** The first seed, and the maximum number of seeds. */
   from: number;
@@ -21,16 +21,16 @@ export interface Wish {
   healed: boolean;
 }
 
-interface TroubleState {
+interface FailureSearchState {
   stage: 'idle' | 'searching' | 'shrinking';
   /** The number of runs so far, and the maximum. */
   runs: number;
   most: number;
-  says: Finding | null;
+  says: FailureSearchResult | null;
 }
 
 /** The result of the last search in a lab. */
-export interface Finding {
+export interface FailureSearchResult {
   labId: string;
   /** The id of the outcome, and the first seed that has not been tried. */
   outcome: string;
@@ -38,22 +38,27 @@ export interface Finding {
   /** The result in one line. */
   text: string;
   /** The previous run, until the user returns to it. */
-  before: RunPlace | null;
+  before: ResumePoint | null;
 }
 
-export const useTrouble = create<TroubleState>(() => ({ stage: 'idle', runs: 0, most: 0, says: null }));
+export const useFailureSearch = create<FailureSearchState>(() => ({
+  stage: 'idle',
+  runs: 0,
+  most: 0,
+  says: null,
+}));
 
 /** The playhead is put `BEFORE_US` before the outcome, and the run is simulated until `AFTER_US` after it. */
 const BEFORE_US = 1_000_000;
 const AFTER_US = 500_000;
 
-async function search(own: WorkerPool, plan: SearchPlan, book: SeedBook<Hit>): Promise<void> {
-  const threads = await own.open('search', plan);
+async function search(workers: WorkerPool, plan: SearchPlan, book: SeedScheduler<SearchHit>): Promise<void> {
+  const threads = await workers.open('search', plan);
   await Promise.all(
     threads.map((thread) =>
       book.workThrough(async (seeds) => {
         const searched = await thread(seeds);
-        useTrouble.setState({ runs: book.runs + searched.tried });
+        useFailureSearch.setState({ runs: book.runs + searched.tried });
         return searched;
       }),
     ),
@@ -66,77 +71,87 @@ let pool: WorkerPool | null = null;
 export function stopSearch(): void {
   pool?.end();
   pool = null;
-  useTrouble.setState({ stage: 'idle' });
+  useFailureSearch.setState({ stage: 'idle' });
 }
 
 /**
  * Searches for an outcome with the current knobs, and goes to one second before it.
  * @returns whether it was found and is on screen
  */
-export async function findTrouble({ outcome, from, runs, maxFaults, healed }: Wish): Promise<boolean> {
+export async function findFailure({
+  outcome,
+  from,
+  runs,
+  maxFaults,
+  healed,
+}: FailureQuery): Promise<boolean> {
   stopSearch();
   const state = useLab.getState();
   const { spec, labId } = state;
   if (!spec) return false;
   const { scenario } = spec;
   const untilUs = untilUsOf(outcome);
-  const plan: SearchPlan = { scenario, knobs: knobsNow(state), outcome, untilUs, maxFaults, healed };
-  const book = new SeedBook<Hit>(shardOf(from, from + runs - 1, 1, 1));
-  const own = new WorkerPool(Math.min(poolSize(), mostWorkers(scenario)), (problem) => {
+  const plan: SearchPlan = { scenario, knobs: currentKnobs(state), outcome, untilUs, maxFaults, healed };
+  const book = new SeedScheduler<SearchHit>(shardOf(from, from + runs - 1, 1, 1));
+  const workers = new WorkerPool(Math.min(poolSize(), maxWorkers(scenario)), (problem) => {
     notify(`The search stopped: ${problem}`, 'bad', undefined, 'search');
   });
-  pool = own;
-  useTrouble.setState({ stage: 'searching', runs: 0, most: runs, says: null });
+  pool = workers;
+  useFailureSearch.setState({ stage: 'searching', runs: 0, most: runs, says: null });
   const find = async (): Promise<boolean> => {
-    await search(own, plan, book);
+    await search(workers, plan, book);
     const finding = { labId, outcome: outcome.id, next: from + book.tried, before: null };
     if (!book.hit) {
-      say({ ...finding, text: notFoundSentence(outcome, book.tried) });
+      showResult({ ...finding, text: notFoundSentence(outcome, book.tried) });
       return false;
     }
-    useTrouble.setState({ stage: 'shrinking' });
-    const client = own.keepOne();
-    const hit = client ? await threadOf(client, 'shrink', plan)(book.hit) : book.hit;
+    useFailureSearch.setState({ stage: 'shrinking' });
+    const client = workers.keepOne();
+    const hit = client ? await jobRunnerOf(client, 'shrink', plan)(book.hit) : book.hit;
     const found = { ...finding, text: foundSentence(outcome, hit, book.tried) };
-    say(found);
-    return useLab.getState().labId === labId && (await goTo(plan, hit, found));
+    showResult(found);
+    return useLab.getState().labId === labId && (await openHit(plan, hit, found));
   };
   try {
-    const isShown = await own.run(find, (problem) => {
+    const isShown = await workers.run(find, (problem) => {
       notify(problem, 'bad');
     });
     return isShown ?? false;
   } finally {
-    if (pool === own) stopSearch();
+    if (pool === workers) stopSearch();
   }
 }
 
-function say(finding: Finding): void {
-  useTrouble.setState({ says: finding });
+function showResult(finding: FailureSearchResult): void {
+  useFailureSearch.setState({ says: finding });
 }
 
 /** Opens the run with the outcome, paused one second before it. Undo returns to the previous run. */
-async function goTo({ knobs }: SearchPlan, { seed, atUs, inputs }: Hit, finding: Finding): Promise<boolean> {
+async function openHit(
+  { knobs }: SearchPlan,
+  { seed, atUs, inputs }: SearchHit,
+  finding: FailureSearchResult,
+): Promise<boolean> {
   const { spec, trial, aside } = useLab.getState();
   if (!spec) return false;
-  const before = trial ? aside : controller.place();
-  const opened = await controller.openInstead('go to what was found', {
+  const before = trial ? aside : controller.resumePoint();
+  const opened = await controller.openUndoable('go to what was found', {
     spec: { ...spec, knobs, seed, log: createLog(inputs) },
     at: { branch: 'b0', us: atUs + AFTER_US, events: Number.MAX_SAFE_INTEGER },
     playing: false,
   });
   if (!opened) return false;
-  say({ ...finding, before });
+  showResult({ ...finding, before });
   await controller.seek(atUs - BEFORE_US);
   return true;
 }
 
 /** Returns to the run from which the last search started. */
-export async function backToMyRun(): Promise<void> {
-  const { says } = useTrouble.getState();
+export async function returnToPreviousRun(): Promise<void> {
+  const { says } = useFailureSearch.getState();
   if (!says?.before) return;
   const { spec, position, speed } = says.before;
-  say({ ...says, before: null });
+  showResult({ ...says, before: null });
   const start = { spec, at: position, playing: false };
-  if (await controller.openInstead('leave what was found', start)) controller.setSpeed(speed);
+  if (await controller.openUndoable('leave what was found', start)) controller.setSpeed(speed);
 }

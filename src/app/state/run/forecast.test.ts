@@ -2,16 +2,16 @@ import { describe, expect, it } from 'vitest';
 import type { NumberSpec } from '../../../protocol/messages';
 import { currentBranch } from '../../../run/history/log';
 import type { Setting } from './forecast';
-import { animate, openPage, settle, withoutBrowser } from './testing/page';
+import { animate, openPage, settle, installFakeBrowser } from './testing/page';
 
-withoutBrowser();
+installFakeBrowser();
 
 const TARGET = 'back.workers';
 
 async function openSetting(change: Partial<NumberSpec> = {}) {
   const page = await openPage();
   const hold = await import('./forecast');
-  const { knobInput, knobSpec, turnKnob } = await import('./knob-spec');
+  const { knobInput, knobSpec, setKnob: turnKnob } = await import('./knob-spec');
   await animate(10);
   const spec = { ...(knobSpec(page.state(), { target: TARGET }) as NumberSpec), ...change };
   const setting: Setting = {
@@ -69,7 +69,7 @@ describe('a held setting', () => {
     await page.done(page.controller.restart());
     page.releaseSetting('a');
     await settle();
-    expect([page.given(), page.held(), page.useDraft.getState().draft]).toEqual([[], null, null]);
+    expect([page.given(), page.held(), page.usePendingValue.getState().draft]).toEqual([[], null, null]);
   });
 
   it('has no forecast if it restarts the run', async () => {

@@ -3,8 +3,8 @@
  * Releasing the control applies the value, and Escape cancels.
  */
 import { create } from 'zustand';
-import type { Act, ParamSpec, ParamValue } from '../../../protocol/messages';
-import { isLed, useGuide } from '../guide';
+import type { ActionRequest, ParamSpec, ParamValue } from '../../../protocol/messages';
+import { isGuideLeading, useGuide } from '../guide';
 import { controller } from './controller';
 import { valueText } from '../../../ui/value-text';
 import { useLab } from './store';
@@ -17,21 +17,21 @@ export interface Setting<S extends ParamSpec = ParamSpec> {
   /** The problem with a value; null when it is valid. */
   problem: (value: ParamValue) => string | null;
   /** The input that `turn` adds to the run. Without one, as when the run restarts, there is no forecast. */
-  inputFor?: (value: ParamValue) => Act | null;
+  inputFor?: (value: ParamValue) => ActionRequest | null;
 }
 
-export interface Held {
+export interface ForecastPreview {
   /** The input that releasing the control would add; null for none. */
-  act: Act | null;
+  act: ActionRequest | null;
   /** For the chart: `forecast at 120 req/s`. */
   words: string;
   /** For the timeline: `Traffic 40 → 120 req/s: release to apply, Esc to cancel`. */
   change: string;
 }
 
-export const useForecast = create<{ held: Held | null }>(() => ({ held: null }));
+export const useForecast = create<{ held: ForecastPreview | null }>(() => ({ held: null }));
 
-interface Draft {
+interface PendingValue {
   /** The id of the control. */
   owner: string;
   setting: Setting;
@@ -41,23 +41,26 @@ interface Draft {
 }
 
 /** The value that a control shows in place of the run's. Only one control is held at a time. */
-export const useDraft = create<{ draft: Draft | null }>(() => ({ draft: null }));
+export const usePendingValue = create<{ draft: PendingValue | null }>(() => ({ draft: null }));
 
 /** A shorter press of a key or a switch is a tap, for which a forecast would only flicker. */
 export const TAP_MS = 200;
 
 let tapTimer: ReturnType<typeof setTimeout> | undefined;
 /** A hold has paused the run. */
-let resumes = false;
+let pausedByHold = false;
 /**
  * The last release that is being applied. Each waits for the one before, so that it is compared with the right value.
  */
 let applying: Promise<void> | null = null;
 
-function heldOf({ setting: { spec, value: from, problem, inputFor }, value }: Draft): Held | null {
+function previewOf({
+  setting: { spec, value: from, problem, inputFor },
+  value,
+}: PendingValue): ForecastPreview | null {
   const act = inputFor?.(value);
   // A guide hides the charts and may be asking for a prediction. A replay has moved the run to another time.
-  if (!act || isLed(useGuide.getState()) || controller.comeBack) return null;
+  if (!act || isGuideLeading(useGuide.getState()) || controller.leaveReplay) return null;
   const [before, after] = [valueText(spec, from), valueText(spec, value)];
   if (value === from || problem(value) !== null) {
     const change = value === from ? `${spec.title} stays ${before}` : `${spec.title} cannot be ${after}`;
@@ -75,29 +78,29 @@ function heldOf({ setting: { spec, value: from, problem, inputFor }, value }: Dr
 function showForecast(): void {
   clearTimeout(tapTimer);
   tapTimer = undefined;
-  const { draft } = useDraft.getState();
-  const held = draft?.isHeld ? heldOf(draft) : null;
+  const { draft } = usePendingValue.getState();
+  const held = draft?.isHeld ? previewOf(draft) : null;
   if (held && controller.playing) {
-    resumes = true;
+    pausedByHold = true;
     controller.pause();
   }
   useForecast.setState({ held });
 }
 
 function resume(): void {
-  if (!resumes || applying || useDraft.getState().draft) return;
-  resumes = false;
+  if (!pausedByHold || applying || usePendingValue.getState().draft) return;
+  pausedByHold = false;
   controller.play();
 }
 
-function heldBy(owner: string | undefined): Draft | null {
-  const { draft } = useDraft.getState();
+function heldBy(owner: string | undefined): PendingValue | null {
+  const { draft } = usePendingValue.getState();
   return draft?.isHeld && (owner ?? draft.owner) === draft.owner ? draft : null;
 }
 
 /** Holds a setting at a value. @param afterMs the forecast begins only when the hold has lasted this long */
 export function holdSetting(owner: string, setting: Setting, value: ParamValue, afterMs = 0): void {
-  useDraft.setState({ draft: { owner, setting, value, isHeld: true } });
+  usePendingValue.setState({ draft: { owner, setting, value, isHeld: true } });
   clearTimeout(tapTimer);
   if (afterMs > 0) tapTimer = setTimeout(showForecast, afterMs);
   else showForecast();
@@ -107,7 +110,7 @@ export function holdSetting(owner: string, setting: Setting, value: ParamValue, 
 export function moveSetting(owner: string, value: ParamValue): void {
   const draft = heldBy(owner);
   if (!draft || draft.value === value) return;
-  useDraft.setState({ draft: { ...draft, value } });
+  usePendingValue.setState({ draft: { ...draft, value } });
   if (tapTimer === undefined) showForecast();
 }
 
@@ -116,12 +119,12 @@ export function releaseSetting(owner: string): void {
   const held = heldBy(owner);
   if (!held) return;
   const draft = { ...held, isHeld: false };
-  useDraft.setState({ draft });
+  usePendingValue.setState({ draft });
   showForecast();
   const turn = async (): Promise<void> => draft.setting.turn(draft.value);
   const applied: Promise<void> = (applying ? applying.then(turn) : turn()).finally(() => {
     if (applying === applied) applying = null;
-    if (useDraft.getState().draft === draft) useDraft.setState({ draft: null });
+    if (usePendingValue.getState().draft === draft) usePendingValue.setState({ draft: null });
     resume();
   });
   applying = applied;
@@ -136,7 +139,7 @@ export function applySetting(owner: string, setting: Setting, value: ParamValue)
 /** Ends the hold of a control, or else of any, without an input. */
 export function cancelSetting(owner?: string): void {
   if (!heldBy(owner)) return;
-  useDraft.setState({ draft: null });
+  usePendingValue.setState({ draft: null });
   showForecast();
   resume();
 }
@@ -145,6 +148,6 @@ export function cancelSetting(owner?: string): void {
 useLab.subscribe(({ opened, life }, before) => {
   const hasMoved = life !== before.life && life !== 'paused';
   if (opened === before.opened && !hasMoved) return;
-  resumes = false;
+  pausedByHold = false;
   if (opened !== before.opened || useForecast.getState().held) cancelSetting();
 });

@@ -8,7 +8,7 @@ export class FrameBus {
   private readonly listeners = new Set<Listener>();
 
   /** Tells whether there are listeners. */
-  get watched(): boolean {
+  get hasListeners(): boolean {
     return this.listeners.size > 0;
   }
 

@@ -1,7 +1,7 @@
 /** The undo and redo stacks of a run: the input log before each change. `log-changes.ts` applies them. */
 import { create } from 'zustand';
 import type { InputLog } from '../../../protocol/messages';
-import type { RunPlace } from './store';
+import type { ResumePoint } from './store';
 
 /** A step for undo or redo. */
 export interface UndoStep {
@@ -10,7 +10,7 @@ export interface UndoStep {
   /** The log to return to. */
   log: InputLog;
   /** The run to which the log belongs, when another run was started in its place. */
-  place?: RunPlace;
+  place?: ResumePoint;
 }
 
 interface History {
@@ -30,7 +30,7 @@ export const useHistory = create<History>(() => EMPTY);
  * Pushes a change onto the undo stack.
  * @param join a name for the changed thing; quick changes with the same name are one step
  */
-export function remember(step: UndoStep, join = ''): void {
+export function recordUndoStep(step: UndoStep, join = ''): void {
   const nowMs = performance.now();
   useHistory.setState(({ past, joins }) => {
     const joined = join !== '' && joins?.name === join && nowMs - joins.atMs < JOIN_MS;
@@ -43,33 +43,33 @@ export function remember(step: UndoStep, join = ''): void {
 }
 
 /** Notes that the user leaves the lab. Undo in the next lab returns to this run. */
-export function rememberLeaving(place: RunPlace | null): void {
-  if (!place || journey) return;
+export function recordLeavingLab(place: ResumePoint | null): void {
+  if (!place || pendingNavigation) return;
   const last = useHistory.getState().past.at(-1);
   const touched = last && (last.place?.labId ?? place.labId) === place.labId;
-  if (touched) remember({ words: `leave ${place.lab.scenario.title}`, log: place.spec.log, place });
+  if (touched) recordUndoStep({ words: `leave ${place.lab.scenario.title}`, log: place.spec.log, place });
   else useHistory.setState({ future: [], joins: null });
 }
 
 /** An undo or redo that leads to a run of another lab, and waits until the page has navigated there. */
-interface Journey {
-  place: RunPlace;
+interface PendingNavigation {
+  place: ResumePoint;
   arrived: () => void;
 }
 
-let journey: Journey | null = null;
+let pendingNavigation: PendingNavigation | null = null;
 
-export function setOff(next: Journey): void {
-  journey = next;
+export function beginNavigation(next: PendingNavigation): void {
+  pendingNavigation = next;
 }
 
 /**
  * Clears the pending navigation. Called when a lab is being opened.
  * @returns the run to restore in this lab, if there is one
  */
-export function endJourney(labId: string): Journey | null {
-  const ended = journey;
-  journey = null;
+export function endNavigation(labId: string): PendingNavigation | null {
+  const ended = pendingNavigation;
+  pendingNavigation = null;
   return ended?.place.labId === labId ? ended : null;
 }
 

@@ -3,13 +3,13 @@ import { useEffect, useRef, useState } from 'react';
 import { SEEDS, type Challenge, type ChallengeVerdict } from '../../../challenges/types';
 import { Jury } from '../../../challenges/verdict';
 import type { Scenario } from '../../../scenario/types';
-import { threadOf, WorkerPool } from './worker-pool';
+import { jobRunnerOf, WorkerPool } from './worker-pool';
 
 /** It needs no error handler: the requests of a broken worker fail with the reason. */
-export const poolOfTwo = (): WorkerPool => new WorkerPool(2, () => undefined);
+export const createJudgingPool = (): WorkerPool => new WorkerPool(2, () => undefined);
 
 /** @param onSeed gets the verdict so far after each seed, and returns false to cancel */
-export async function judgeIn(
+export async function judgeDesign(
   { clients }: WorkerPool,
   challenge: Challenge,
   design: Scenario,
@@ -17,49 +17,53 @@ export async function judgeIn(
   onSeed: (verdict: ChallengeVerdict) => boolean = () => true,
 ): Promise<ChallengeVerdict> {
   const admitted = await Promise.any(
-    clients.map((client) => threadOf(client, 'admit', { challenge, scenario: design })(null)),
+    clients.map((client) => jobRunnerOf(client, 'admit', { challenge, scenario: design })(null)),
   ).catch((error: unknown) => {
     throw error instanceof AggregateError ? error.errors[0] : error;
   });
   const jury = new Jury(challenge, admitted, seeds);
-  const tell = (): void => {
+  const reportProgress = (): void => {
     if (!onSeed(jury.verdict())) jury.stop();
   };
   const plan = { challenge, scenario: admitted.scenario };
-  await Promise.all(clients.map((client) => jury.work(threadOf(client, 'trySeed', plan), tell)));
+  await Promise.all(clients.map((client) => jury.work(jobRunnerOf(client, 'trySeed', plan), reportProgress)));
   return jury.verdict();
 }
 
-export interface Judging {
+export interface JudgingState {
   verdict: ChallengeVerdict | null;
   isDone: boolean;
   failure: string | null;
 }
 
-const WAITING: Judging = { verdict: null, isDone: false, failure: null };
+const WAITING: JudgingState = { verdict: null, isDone: false, failure: null };
 /** Debounces edits, so that quick ones start no runs. */
-const BASELINE_MS = 150;
+const DEBOUNCE_MS = 150;
 
 /** The verdict on a design, updated as seeds finish. It starts again when an argument changes. */
-export function useVerdict(challenge: Challenge | null, design: Scenario | null, seeds: number): Judging {
+export function useVerdict(
+  challenge: Challenge | null,
+  design: Scenario | null,
+  seeds: number,
+): JudgingState {
   const pool = useRef<WorkerPool>(null);
   const [state, setState] = useState({ challenge, design, seeds, ...WAITING });
   useEffect(() => () => pool.current?.end(), []);
   useEffect(() => {
     if (!challenge || !design) return undefined;
     let isWanted = true;
-    const show = (change: Partial<Judging>): boolean => {
+    const show = (change: Partial<JudgingState>): boolean => {
       if (isWanted) setState({ challenge, design, seeds, ...WAITING, ...change });
       return isWanted;
     };
     const timer = setTimeout(() => {
-      if (!pool.current || pool.current.ended) pool.current = poolOfTwo();
-      judgeIn(pool.current, challenge, design, seeds, (verdict) => show({ verdict })).then(
+      if (!pool.current || pool.current.ended) pool.current = createJudgingPool();
+      judgeDesign(pool.current, challenge, design, seeds, (verdict) => show({ verdict })).then(
         (verdict) => show({ verdict, isDone: true }),
         (error: unknown) =>
           show({ isDone: true, failure: error instanceof Error ? error.message : String(error) }),
       );
-    }, BASELINE_MS);
+    }, DEBOUNCE_MS);
     return () => {
       isWanted = false;
       clearTimeout(timer);

@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { NumberSpec, Opened, ParamSpec } from '../../../protocol/messages';
+import type { NumberSpec, RunDescription, ParamSpec } from '../../../protocol/messages';
 import { createLog } from '../../../run/history/log';
 import type { Lab } from '../../../scenario/types';
 import { controller } from './controller';
 import { EMPTY_RUN, useLab, type LabState } from './store';
-import { knobAdvice, knobProblem, knobRelevant, knobSpec, LATENCY_KNOB, turnKnob } from './knob-spec';
+import { knobAdvice, knobProblem, isKnobRelevant, knobSpec, LATENCY_KNOB, setKnob } from './knob-spec';
 
 function number(change: Partial<NumberSpec> = {}): NumberSpec {
   const texts = { title: 'Workers', help: '', unit: '', low: '', high: '' };
@@ -40,7 +40,7 @@ const opened = {
     balancer: { strategy, ringSlots: number({ when: { param: 'strategy', is: ['ring'] } }) },
     service: { workers: number(), threads: number({ restarts: true }) },
   },
-} as unknown as Opened;
+} as unknown as RunDescription;
 
 function state(change: Partial<LabState> = {}): LabState {
   const spec = { scenario: lab.scenario, knobs: {}, seed: 1, invariants: [], log: createLog() };
@@ -89,7 +89,7 @@ describe('a knob means something', () => {
   const slots = opened.params.balancer.ringSlots;
 
   it('only while the knob it depends on stands as it must', () => {
-    expect(knobRelevant(state(), 'lb.ringSlots', slots)).toBe(false);
+    expect(isKnobRelevant(state(), 'lb.ringSlots', slots)).toBe(false);
     const ring = {
       scenario: lab.scenario,
       knobs: { 'lb.strategy': 'ring' },
@@ -97,11 +97,11 @@ describe('a knob means something', () => {
       invariants: [],
       log: createLog(),
     };
-    expect(knobRelevant(state({ spec: ring }), 'lb.ringSlots', slots)).toBe(true);
+    expect(isKnobRelevant(state({ spec: ring }), 'lb.ringSlots', slots)).toBe(true);
   });
 
   it('always, when it depends on none', () => {
-    expect(knobRelevant(state(), 'lb.strategy', strategy)).toBe(true);
+    expect(isKnobRelevant(state(), 'lb.strategy', strategy)).toBe(true);
   });
 });
 
@@ -119,7 +119,7 @@ describe('turning a knob', () => {
 
   it('is an input of the run', () => {
     state();
-    void turnKnob('servers.workers', number(), 9);
+    void setKnob('servers.workers', number(), 9);
     expect(act).toHaveBeenCalledWith({ action: 'set', target: 'servers.workers', args: [9] });
     expect(restart).not.toHaveBeenCalled();
   });
@@ -135,15 +135,15 @@ describe('turning a knob', () => {
       muted: false,
     };
     state({ log: createLog([set]) });
-    void turnKnob('servers.threads', restarts, 9);
+    void setKnob('servers.threads', restarts, 9);
     expect(restart).toHaveBeenCalledWith({ 'lb.strategy': 'ring', 'servers.threads': 9 });
     expect(act).not.toHaveBeenCalled();
   });
 
   it('to where it stands does nothing', () => {
     state();
-    void turnKnob('servers.workers', number(), 4);
-    void turnKnob('servers.threads', restarts, 4);
+    void setKnob('servers.workers', number(), 4);
+    void setKnob('servers.threads', restarts, 4);
     expect([act, restart].map(({ mock }) => mock.calls.length)).toEqual([0, 0]);
   });
 });
@@ -158,7 +158,7 @@ describe('a knob beside the others of its node', () => {
   const both = {
     ...opened,
     params: { ...opened.params, service: { timeout, deadline: number({ title: 'Deadline', unit: 'ms' }) } },
-  } as unknown as Opened;
+  } as unknown as RunDescription;
   const withValues = (values: Record<string, number>): LabState => {
     const nodes = [{ id: 's1', kind: 'service', at: [0, 0], params: values }];
     return state({ opened: both, lab: { ...lab, scenario: { nodes, links: [] } } as unknown as Lab });

@@ -1,10 +1,10 @@
 /** Looks up the parameter spec behind a knob (a setting of the lab), validates values, and applies changes. */
 import { adviceOn, combinationProblem, isRelevant, paramProblem } from '../../../kernel/params';
-import type { Act, NumberSpec, ParamSpec, ParamValue } from '../../../protocol/messages';
+import type { ActionRequest, NumberSpec, ParamSpec, ParamValue } from '../../../protocol/messages';
 import { OWN_LAB, type LabKnob } from '../../../scenario/types';
 import { controller } from './controller';
-import { startWith } from './baseline';
-import { knobsNow, knobValue, partsOf, useLab, type LabState } from './store';
+import { restartWithKnobs } from './baseline';
+import { currentKnobs, knobValue, splitTarget, useLab, type LabState } from './store';
 
 export const LATENCY_KNOB = 'links.latencyMs';
 
@@ -40,7 +40,7 @@ const LINK_SPECS = new Map([
 ]);
 
 /** The spec of the knob `<group>.present`, which sets the number of nodes in a group. */
-function presentSpec(state: LabState, group: string): NumberSpec | undefined {
+function groupSizeSpec(state: LabState, group: string): NumberSpec | undefined {
   const members = state.lab?.scenario.nodes.filter((node) => node.group === group) ?? [];
   if (members.length === 0) return undefined;
   return {
@@ -60,10 +60,10 @@ function presentSpec(state: LabState, group: string): NumberSpec | undefined {
 
 /** The specification of a knob; undefined when its node or parameter does not exist. */
 export function knobSpec(state: LabState, { target, title, range }: LabKnob): ParamSpec | undefined {
-  const [name, param] = partsOf(target);
+  const [name, param] = splitTarget(target);
   const found =
     LINK_SPECS.get(target) ??
-    (param === 'present' ? presentSpec(state, name) : paramSpec(state, name, param));
+    (param === 'present' ? groupSizeSpec(state, name) : paramSpec(state, name, param));
   if (!found) return undefined;
   const named = title === undefined ? found : { ...found, title };
   if (named.type !== 'number' || !range) return named;
@@ -76,8 +76,8 @@ function paramSpec(state: LabState, name: string, param: string): ParamSpec | un
 }
 
 /** The current values of the other knobs of the same node. */
-function valuesBeside(state: LabState, target: string): Record<string, ParamValue> {
-  const [name] = partsOf(target);
+function siblingValues(state: LabState, target: string): Record<string, ParamValue> {
+  const [name] = splitTarget(target);
   return new Proxy<Record<string, ParamValue>>(
     {},
     { get: (_, param) => (typeof param === 'string' ? knobValue(state, `${name}.${param}`) : undefined) },
@@ -95,14 +95,14 @@ export function knobProblem(
   value: ParamValue,
 ): string | null {
   const problem = paramProblem(spec.title, spec, value);
-  const [name, param] = partsOf(target);
+  const [name, param] = splitTarget(target);
   const kind = state.opened?.nodes.find((one) => one.id === name || one.group === name)?.kind;
   const specs = kind === undefined ? undefined : state.opened?.params[kind];
   if (problem !== null || specs === undefined || !Object.hasOwn(specs, param)) return problem;
-  const beside = valuesBeside(state, target);
+  const siblings = siblingValues(state, target);
   const together = Object.entries(specs).map(([one, { default: standard }]): [string, ParamValue] => [
     one,
-    beside[one] ?? standard,
+    siblings[one] ?? standard,
   ]);
   return combinationProblem(specs, { ...Object.fromEntries(together), [param]: value });
 }
@@ -110,16 +110,21 @@ export function knobProblem(
 /** Advice on the current value of a knob. It is one string, because store selectors compare results by identity. */
 export function knobAdvice(state: LabState, target: string, spec: ParamSpec): string {
   const value = knobValue(state, target);
-  return value === undefined ? '' : adviceOn(spec, value, valuesBeside(state, target)).join(' ');
+  return value === undefined ? '' : adviceOn(spec, value, siblingValues(state, target)).join(' ');
 }
 
 /** Tells whether a knob has an effect with the current values of the other knobs of its node. */
-export function knobRelevant(state: LabState, target: string, spec: ParamSpec): boolean {
-  return isRelevant(spec, valuesBeside(state, target));
+export function isKnobRelevant(state: LabState, target: string, spec: ParamSpec): boolean {
+  return isRelevant(spec, siblingValues(state, target));
 }
 
 /** The input that gives a knob a value; null with a pinned run, or for a parameter that cannot change during a run. */
-export function knobInput(state: LabState, target: string, spec: ParamSpec, value: ParamValue): Act | null {
+export function knobInput(
+  state: LabState,
+  target: string,
+  spec: ParamSpec,
+  value: ParamValue,
+): ActionRequest | null {
   return isPinned(state) || spec.restarts === true ? null : { action: 'set', target, args: [value] };
 }
 
@@ -128,19 +133,19 @@ function isPinned({ baseline, trial }: LabState): boolean {
 }
 
 /** Changes a knob: by an input to the running simulation where possible, and otherwise by restarting the run. */
-export async function turnKnob(target: string, spec: ParamSpec, value: ParamValue): Promise<void> {
+export async function setKnob(target: string, spec: ParamSpec, value: ParamValue): Promise<void> {
   const state = useLab.getState();
   if (knobValue(state, target) === value) return;
   const input = knobInput(state, target, spec, value);
   if (input) await controller.act(input);
-  else if (isPinned(state)) await startWith({ ...state.spec?.knobs, [target]: value }, [target]);
-  else await controller.restart({ ...knobsNow(state), [target]: value });
+  else if (isPinned(state)) await restartWithKnobs({ ...state.spec?.knobs, [target]: value }, [target]);
+  else await controller.restart({ ...currentKnobs(state), [target]: value });
 }
 
 /** Prefixes the title of a knob in a user-built system with its node's name, for places without section headings. */
-export function withPart(state: LabState, knob: LabKnob): LabKnob {
+export function withNodeInTitle(state: LabState, knob: LabKnob): LabKnob {
   const title = knobSpec(state, knob)?.title;
-  const [name] = partsOf(knob.target);
+  const [name] = splitTarget(knob.target);
   const isOwn = state.labId === OWN_LAB && knob.section === name;
   return isOwn && title !== undefined ? { ...knob, title: `${name}: ${title}` } : knob;
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { chain } from '../../../run/testing/sessions';
 import type { Experiment } from '../../../scenario/types';
-import { animate, lab, openPage, withoutBrowser } from './testing/page';
+import { animate, lab, openPage, installFakeBrowser } from './testing/page';
 
 const SECOND_US = 1_000_000;
 
@@ -13,7 +13,7 @@ const experiment: Experiment = {
   inputs: ['0s crash front'],
 };
 
-withoutBrowser();
+installFakeBrowser();
 
 describe('what was changed', () => {
   it('can be undone and done again: acts, knobs, clips, branches, and a new start', async () => {
@@ -124,7 +124,12 @@ describe('what was changed', () => {
 
   it('before a verdict takes it back, and there will be another; what is done after it does not', async () => {
     const { controller, state, done } = await openPage();
-    const { followTrial, leaveExperiment, skipToVerdict, startExperiment } = await import('./experiments');
+    const {
+      watchExperiment: followTrial,
+      leaveExperiment,
+      skipToVerdict,
+      startExperiment,
+    } = await import('./experiments');
     const { undo } = await import('./log-changes');
     const end = followTrial();
     const slowBack = () => done(controller.act({ action: 'slow', target: 'back', args: [2] }));
@@ -152,7 +157,7 @@ describe('what was changed', () => {
 
   it('in a lab that was left is the first thing to be undone in the next', async () => {
     const { controller, state, done } = await openPage();
-    const { rememberLeaving, useHistory } = await import('./history');
+    const { recordLeavingLab: rememberLeaving, useHistory } = await import('./history');
     const words = () => useHistory.getState().past.map((step) => step.words);
     await animate(10);
     await done(controller.openLab('second', lab));

@@ -2,12 +2,19 @@
 import { navigate } from 'wouter/use-hash-location';
 import type { LogEdit } from '../../../protocol/messages';
 import { controller } from './controller';
-import { takeUp } from './experiments';
-import { noteRedone, noteUndone, remember, setOff, useHistory, type UndoStep } from './history';
-import { ABOUT_STORAGE, notify, useLab, type Notice } from './store';
+import { restoreContext } from './experiments';
+import {
+  noteRedone,
+  noteUndone,
+  recordUndoStep,
+  beginNavigation,
+  useHistory,
+  type UndoStep,
+} from './history';
+import { STORAGE_TOPIC, notify, useLab, type Notice } from './store';
 
 /** Edits that do not change the run itself. */
-const WORDS_ONLY: ReadonlySet<LogEdit['kind']> = new Set<LogEdit['kind']>(['rename', 'bookmark', 'unmark']);
+const LABEL_EDITS: ReadonlySet<LogEdit['kind']> = new Set<LogEdit['kind']>(['rename', 'bookmark', 'unmark']);
 
 /**
  * Changes the input log. Everything after the change is simulated again, and the playhead stays where it is.
@@ -16,26 +23,26 @@ const WORDS_ONLY: ReadonlySet<LogEdit['kind']> = new Set<LogEdit['kind']>(['rena
  * @returns whether the change was possible
  */
 export async function changeLog(words: string, edit: LogEdit, join = ''): Promise<boolean> {
-  const answer = WORDS_ONLY.has(edit.kind)
-    ? await controller.ask('editLog', { edit })
-    : await controller.travel('editLog', { edit });
-  if (!answer) return false;
-  useLab.setState({ log: answer.log });
-  remember({ words, log: answer.before }, join);
+  const response = LABEL_EDITS.has(edit.kind)
+    ? await controller.request('editLog', { edit })
+    : await controller.requestSeek('editLog', { edit });
+  if (!response) return false;
+  useLab.setState({ log: response.log });
+  recordUndoStep({ words, log: response.before }, join);
   return true;
 }
 
 /** Undo and redo run one after the other, however fast the user requests them. */
-let turn: Promise<void> = Promise.resolve();
+let queue: Promise<void> = Promise.resolve();
 
 export function undo(): Promise<void> {
-  turn = turn.then(undoNow);
-  return turn;
+  queue = queue.then(undoNow);
+  return queue;
 }
 
 export function redo(): Promise<void> {
-  turn = turn.then(redoNow);
-  return turn;
+  queue = queue.then(redoNow);
+  return queue;
 }
 
 async function undoNow(): Promise<void> {
@@ -44,9 +51,9 @@ async function undoNow(): Promise<void> {
     notify('There is nothing to undo.');
     return;
   }
-  await take(step, (again) => {
+  await applyStep(step, (again) => {
     noteUndone(again);
-    tell(`Undone: ${step.words}.`, { title: 'Redo', run: () => void redo() });
+    replaceNotices(`Undone: ${step.words}.`, { title: 'Redo', run: () => void redo() });
   });
 }
 
@@ -56,40 +63,43 @@ async function redoNow(): Promise<void> {
     notify('There is nothing to redo.');
     return;
   }
-  await take(step, (back) => {
+  await applyStep(step, (back) => {
     noteRedone(back);
-    tell(`Redone: ${step.words}.`);
+    replaceNotices(`Redone: ${step.words}.`);
   });
 }
 
 /** Replaces older notices: an undo action that they offer would no longer be correct. */
-function tell(text: string, action?: Notice['action']): void {
+function replaceNotices(text: string, action?: Notice['action']): void {
   useLab.setState(({ notices }) => ({
-    notices: notices.filter(({ tone, about }) => tone === 'bad' || about === ABOUT_STORAGE),
+    notices: notices.filter(({ tone, about }) => tone === 'bad' || about === STORAGE_TOPIC),
   }));
   notify(text, 'calm', action);
 }
 
 /** Applies an undo or redo step. If that succeeds, `onApplied` gets the inverse step. */
-async function take({ words, log, place }: UndoStep, taken: (back: UndoStep) => void): Promise<void> {
-  const here = controller.place();
+async function applyStep(
+  { words, log, place }: UndoStep,
+  onApplied: (back: UndoStep) => void,
+): Promise<void> {
+  const here = controller.resumePoint();
   if (!here) return;
   if (!place) {
-    const answer = await controller.travel('setLog', { log });
-    if (!answer) return;
-    useLab.setState({ log: answer.log });
-    taken({ words, log: answer.before });
+    const response = await controller.requestSeek('setLog', { log });
+    if (!response) return;
+    useLab.setState({ log: response.log });
+    onApplied({ words, log: response.before });
     return;
   }
   const arrived = (): void => {
-    taken({ words, log: here.spec.log, place: here });
+    onApplied({ words, log: here.spec.log, place: here });
   };
   if (place.labId !== here.labId) {
-    setOff({ place, arrived });
+    beginNavigation({ place, arrived });
     navigate(`/${place.labId}`);
   } else if (await controller.open({ spec: place.spec, at: place.position, playing: false })) {
-    if (here.trial?.beside) controller.closeBeside(here.trial.beside.run);
-    await takeUp(place);
+    if (here.trial?.beside) controller.closeRun(here.trial.beside.run);
+    await restoreContext(place);
     arrived();
   }
 }

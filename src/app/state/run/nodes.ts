@@ -6,7 +6,7 @@ export function isSource(state: LabState, id: string): boolean {
 }
 
 /** Tells whether a node is part of the system now. A member of a group may join later. */
-export function isThere(state: LabState, id: string): boolean {
+export function isNodePresent(state: LabState, id: string): boolean {
   const node = state.opened?.nodes.find((one) => one.id === id);
   return node !== undefined && (state.summaries[id]?.life ?? (node.present ? 'up' : 'absent')) !== 'absent';
 }

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { animate, openPage, settle, withoutBrowser } from './testing/page';
+import { animate, openPage, settle, installFakeBrowser } from './testing/page';
 
-withoutBrowser();
+installFakeBrowser();
 
 it('a branch laid over the charts has a run of its own, which goes when it is no longer wanted', async () => {
   const { controller, state, worker, done } = await openPage();
-  const { compareWith, followOverlay } = await import('./overlay');
+  const { compareWith, watchOverlay: followOverlay } = await import('./overlay');
   const end = followOverlay();
   await animate(60);
   controller.pause();
@@ -23,7 +23,7 @@ it('a branch laid over the charts has a run of its own, which goes when it is no
     divergence: { first: { atUs: 500_001, here: 'you: back crash', there: null } },
   });
   const run = state().overlay?.run ?? 0;
-  const charts = await done(controller.ask('summary', {}, run));
+  const charts = await done(controller.request('summary', {}, run));
   expect(charts?.untilUs).toBe(960_000);
   await done(controller.switchBranch('b0'));
   await settle();

@@ -11,22 +11,22 @@ export async function compareWith(branch: string): Promise<void> {
   const other = log?.branches.find(({ id }) => id === branch);
   if (!spec || !log || !other) return;
   stopComparing();
-  const run = await controller.openBeside({ ...spec, log: { ...log, current: branch } });
+  const run = await controller.openHidden({ ...spec, log: { ...log, current: branch } });
   if (run === null) return;
-  const overlay: Overlay = { branch, title: other.title, run, divergence: null, lookedUs: 0 };
+  const overlay: Overlay = { branch, title: other.title, run, divergence: null, searchedUs: 0 };
   useLab.setState({ overlay });
-  void controller.look('runUntil', { us: other.headUs }, run);
-  await lookForDivergence(overlay);
+  void controller.tryRequest('runUntil', { us: other.headUs }, run);
+  await findDivergence(overlay);
 }
 
 export function stopComparing(): void {
   useLab.setState({ overlay: null });
 }
 
-async function lookForDivergence(before: Overlay): Promise<void> {
+async function findDivergence(before: Overlay): Promise<void> {
   const overlay = { ...before, lookedUs: useLab.getState().headUs };
   useLab.setState({ overlay });
-  const divergence: Divergence | null = await controller.look('diverge', { branch: overlay.branch });
+  const divergence: Divergence | null = await controller.tryRequest('diverge', { branch: overlay.branch });
   if (divergence && useLab.getState().overlay?.run === overlay.run) {
     useLab.setState({ overlay: { ...overlay, divergence } });
   }
@@ -45,16 +45,15 @@ function mayDivergeNow({ overlay, log }: LabState): boolean {
  * Updates the compared branch when the log changes.
  * @returns a function that unsubscribes
  */
-export function followOverlay(): () => void {
+export function watchOverlay(): () => void {
   return useLab.subscribe((state, before) => {
-    if (before.overlay && before.overlay.run !== state.overlay?.run)
-      controller.closeBeside(before.overlay.run);
-    if (state.overlay && state.log !== before.log) takeLogChange(state, before);
-    else if (state.overlay && mayDivergeNow(state)) void lookForDivergence(state.overlay);
+    if (before.overlay && before.overlay.run !== state.overlay?.run) controller.closeRun(before.overlay.run);
+    if (state.overlay && state.log !== before.log) onLogChange(state, before);
+    else if (state.overlay && mayDivergeNow(state)) void findDivergence(state.overlay);
   });
 }
 
-function takeLogChange({ overlay, log }: LabState, before: LabState): void {
+function onLogChange({ overlay, log }: LabState, before: LabState): void {
   if (!overlay || !log || !before.log) return;
   const current = log.current;
   if (current === overlay.branch) {
@@ -67,8 +66,7 @@ function takeLogChange({ overlay, log }: LabState, before: LabState): void {
   const other = inputsOf(log, overlay.branch);
   if (!other) stopComparing();
   else if (other !== inputsOf(before.log, overlay.branch)) void compareWith(overlay.branch);
-  else if (inputsOf(log, current) !== inputsOf(before.log, before.log.current))
-    void lookForDivergence(overlay);
+  else if (inputsOf(log, current) !== inputsOf(before.log, before.log.current)) void findDivergence(overlay);
 }
 
 /** The inputs of a branch in a form that can be compared. */

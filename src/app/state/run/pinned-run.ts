@@ -11,10 +11,10 @@ interface PinnedRunState {
   invariants: Frame['invariants'];
 }
 
-const NOTHING: PinnedRunState = { us: 0, summaries: {}, invariants: [] };
+const EMPTY: PinnedRunState = { us: 0, summaries: {}, invariants: [] };
 
 /** The node summaries and the invariant violations of the pinned run. */
-export const usePinnedRun = create<PinnedRunState>(() => NOTHING);
+export const usePinnedRun = create<PinnedRunState>(() => EMPTY);
 
 export class PinnedRun {
   readonly frames = new FrameBus();
@@ -24,7 +24,7 @@ export class PinnedRun {
   attach(run: RunId | null): void {
     this.run = run;
     this.frames.clear();
-    usePinnedRun.setState(NOTHING);
+    usePinnedRun.setState(EMPTY);
   }
 
   /**
@@ -33,11 +33,11 @@ export class PinnedRun {
    * @param speed simulated seconds for each real second; 0 while the run is paused
    */
   follow(client: WorkerClient | null, us: number, due: boolean, speed: number): void {
-    if (this.run !== null && (due || this.frames.watched)) client?.follow(this.run, us, speed);
+    if (this.run !== null && (due || this.frames.hasListeners)) client?.follow(this.run, us, speed);
   }
 
   /** @returns whether the frame belongs to the pinned run */
-  take(frame: Frame): boolean {
+  acceptFrame(frame: Frame): boolean {
     if (frame.run !== this.run) return false;
     this.frames.emit(frame);
     const { summaries, us } = usePinnedRun.getState();

@@ -3,13 +3,13 @@ import type { Frame, InputLog, Position, RunSpec } from '../../../protocol/messa
 import { changeBranch, createLog } from '../../../run/history/log';
 import { OPENS_AT_SEC } from '../../../scenario/lesson';
 import type { Lab } from '../../../scenario/types';
-import { goingOn } from './same-run';
-import { notify, useLab, type LabState, type RunPlace } from './store';
+import { markSameRun } from './same-run';
+import { notify, useLab, type LabState, type ResumePoint } from './store';
 
 /**
  * Adds the position in the file to a sentence about an error. The path leads to a part of the scenario or to a knob.
  */
-export type Placed = (sentence: string, path: readonly PropertyKey[]) => string;
+export type ErrorLocator = (sentence: string, path: readonly PropertyKey[]) => string;
 
 /** A run to be opened. */
 export interface RunStart {
@@ -18,7 +18,7 @@ export interface RunStart {
   playing?: boolean;
   /** The name of the link or file that the run comes from, for the error message when it cannot be opened. */
   name?: string | null;
-  placed?: Placed;
+  placed?: ErrorLocator;
 }
 
 /** The part of a frame that the store keeps. */
@@ -28,7 +28,7 @@ function positionOf(frame: Frame) {
 }
 
 /** The default run of a lab. It opens some seconds in, so that it has a past already. */
-export function startOf(
+export function defaultStartOf(
   { scenario, invariants, opensAtSec = OPENS_AT_SEC }: Lab,
   knobs: RunSpec['knobs'],
 ): RunStart {
@@ -73,10 +73,10 @@ export function storePosition(latest: Frame | null): void {
 }
 
 /** The current run with its present position. */
-export function placeOf(state: LabState, latest: Frame | null): RunPlace | null {
+export function resumePointOf(state: LabState, latest: Frame | null): ResumePoint | null {
   const { spec, log, speed, position, labId, lab, trial, aside } = state;
   if (!spec || !lab) return null;
-  const own = goingOn({ ...spec, log: withHead(log ?? spec.log, latest) }, spec);
+  const own = markSameRun({ ...spec, log: withHead(log ?? spec.log, latest) }, spec);
   return { labId, lab, trial, aside, speed, spec: own, position: latest?.position ?? position };
 }
 

@@ -23,7 +23,7 @@ declare global {
 
 /** @returns null while no run is open */
 export async function reportRun(): Promise<RunReport | null> {
-  const summary = await controller.look('summary', {});
+  const summary = await controller.tryRequest('summary', {});
   if (!summary) return null;
   const { seed, untilUs, events, traceHash, nodes } = summary;
   const modes = Object.entries(nodes).flatMap(([id, { mode }]) => (mode === '' ? [] : [[id, mode]]));

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { openPage, withoutBrowser } from './testing/page';
+import { openPage, installFakeBrowser } from './testing/page';
 
-withoutBrowser();
+installFakeBrowser();
 
 it('says where it has stopped, and why unless that was a time', async () => {
   const { controller, state, done } = await openPage();

@@ -1,5 +1,5 @@
 /** The *Run until* command: fast-forwards until a condition holds, and reports the result in a notice. */
-import type { Until } from '../../../protocol/messages';
+import type { StopCondition } from '../../../protocol/messages';
 import { formatMoment } from '../../../ui/format';
 import { controller } from './controller';
 import { dismissNotice, notify } from './store';
@@ -7,29 +7,29 @@ import { dismissNotice, notify } from './store';
 const US_PER_MIN = 60_000_000;
 /** The possible time limits for waiting, in simulated minutes. */
 export const LIMITS_MIN = [1, 10, 60] as const;
-export const USUAL_LIMIT_MIN = 10;
+export const DEFAULT_LIMIT_MIN = 10;
 /** After this time, the page shows that it is running, with a button to stop. */
-const TOLD_AFTER_MS = 500;
+const NOTICE_AFTER_MS = 500;
 
 /**
  * Runs until something happens, and reports it.
  * @param words the awaited event: `s1 gets a message`
  */
 export async function runUntil(
-  until: Until,
+  until: StopCondition,
   words: string,
-  limitMin: number = USUAL_LIMIT_MIN,
+  limitMin: number = DEFAULT_LIMIT_MIN,
 ): Promise<void> {
-  const told: number[] = [];
+  const noticeIds: number[] = [];
   const timer = setTimeout(() => {
-    const stop = { title: 'Stop', run: () => void controller.look('stop', {}) };
-    told.push(notify(`Running until ${words}…`, 'calm', stop));
-  }, TOLD_AFTER_MS);
-  const answer = await controller.travel('runTo', { until, withinUs: limitMin * US_PER_MIN }, false);
+    const stop = { title: 'Stop', run: () => void controller.tryRequest('stop', {}) };
+    noticeIds.push(notify(`Running until ${words}…`, 'calm', stop));
+  }, NOTICE_AFTER_MS);
+  const response = await controller.requestSeek('runTo', { until, withinUs: limitMin * US_PER_MIN }, false);
   clearTimeout(timer);
-  for (const id of told) dismissNotice(id);
-  if (!answer) return;
-  const { outcome, says, position } = answer;
+  for (const id of noticeIds) dismissNotice(id);
+  if (!response) return;
+  const { outcome, says, position } = response;
   if (outcome === 'there') {
     const what = until.kind === 'time' ? '' : `: ${says === '' ? words : says}`;
     notify(`Stopped at ${formatMoment(position.us)}${what}.`);

@@ -6,14 +6,14 @@ import type { RunSpec } from '../../../protocol/messages';
 const runs = new WeakMap<RunSpec, object>();
 
 /** The object that identifies the run of a spec. It is the same for all specs of this run. */
-export function runOf(spec: RunSpec): object {
+export function runIdentity(spec: RunSpec): object {
   const run = runs.get(spec) ?? {};
   runs.set(spec, run);
   return run;
 }
 
 /** Marks `spec` as a continuation of the run of `before`, and returns it. Any other new spec is another run. */
-export function goingOn(spec: RunSpec, before: RunSpec): RunSpec {
-  runs.set(spec, runOf(before));
+export function markSameRun(spec: RunSpec, before: RunSpec): RunSpec {
+  runs.set(spec, runIdentity(before));
   return spec;
 }

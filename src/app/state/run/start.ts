@@ -3,12 +3,12 @@
  * with which the moment was made, in the present version of the lab.
  */
 import type { Position, RunSpec } from '../../../protocol/messages';
-import { labMadeWith } from '../../../run/history/made-with';
+import { labAtRevision } from '../../../run/history/saved-moment';
 import type { Moment } from '../../../scenario/moment';
 import type { Lab } from '../../../scenario/types';
 
 /** The open lab as it ships, before a file or link has replaced its scenario. */
-export interface Home {
+export interface OriginalLab {
   id: string;
   lab: Lab;
   revision: string;
@@ -24,8 +24,8 @@ export interface MomentStart {
 }
 
 /** Loads the data that a moment of a lab needs to run. */
-export async function startOf(moment: Moment, home: Home): Promise<MomentStart> {
-  const made = await labMadeWith(moment, home.lab);
+export async function startOfMoment(moment: Moment, home: OriginalLab): Promise<MomentStart> {
+  const made = await labAtRevision(moment, home.lab);
   const lab = made ?? home.lab;
   const { knobs, seed, log, us, events } = moment;
   const { scenario, invariants } = lab;

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { loadLab } from '../../../labs/index';
 import { textOf } from '../../features/narration/hold';
-import { animate, openPage, withoutBrowser } from './testing/page';
+import { animate, openPage, installFakeBrowser } from './testing/page';
 
-withoutBrowser();
+installFakeBrowser();
 
 /** The page with the Raft lab, paused just after the crash of its leader. */
 async function crashedRaft() {

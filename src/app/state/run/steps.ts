@@ -1,12 +1,12 @@
 /** Single-steps the run on screen. The store keeps the current step until the run plays or jumps. */
-import type { Act, Position, StepSize, NarratedStep } from '../../../protocol/messages';
+import type { ActionRequest, Position, StepSize, NarratedStep } from '../../../protocol/messages';
 import { controller } from './controller';
 import { notify, useLab, type LabState, type CurrentStep } from './store';
 
 /** `step` is a step of the protocol where the run has one, and else one event. */
-export type Grain = 'step' | 'event' | 'meaningful';
+export type StepUnit = 'step' | 'event' | 'meaningful';
 
-const NOTHING_MORE: Readonly<Record<Grain, string>> = {
+const NOTHING_MORE: Readonly<Record<StepUnit, string>> = {
   step: 'From here on the protocol changes nothing. Break something, or press “.” for single events.',
   event: 'There are no more events.',
   meaningful: 'There is no meaningful event in the next ten minutes.',
@@ -16,13 +16,13 @@ const AT_START = 'This is the start.';
 const STEPS_KEPT = 200;
 
 /** Steps are queued, so that they do not overlap however fast a key is pressed. */
-let turn: Promise<void> = Promise.resolve();
+let queue: Promise<void> = Promise.resolve();
 let waiting = 0;
 
-function inTurn(move: () => Promise<void>): Promise<void> {
+function enqueue(move: () => Promise<void>): Promise<void> {
   waiting++;
-  const moved = turn.then(move).finally(() => waiting--);
-  turn = moved.catch(() => undefined);
+  const moved = queue.then(move).finally(() => waiting--);
+  queue = moved.catch(() => undefined);
   return moved;
 }
 
@@ -32,9 +32,9 @@ export function hasProtocol({ lab, opened }: LabState): boolean {
 }
 
 /** Pauses the run, and takes one step. */
-export function takeStep(grain: Grain, back = false): Promise<void> {
+export function takeStep(grain: StepUnit, back = false): Promise<void> {
   controller.pause();
-  return inTurn(async () => {
+  return enqueue(async () => {
     const state = useLab.getState();
     if (grain !== 'step') await stepByEvents(grain, back);
     else if (!hasProtocol(state)) await stepByEvents('event', back);
@@ -46,25 +46,25 @@ export function takeStep(grain: Grain, back = false): Promise<void> {
 /** Pauses the run at the step in which the system first notices what was done at a time. */
 export function stepThrough(afterUs: number): Promise<void> {
   controller.pause();
-  return inTurn(() => stepInProtocol({ afterUs }, 'The protocol takes no step after that.'));
+  return enqueue(() => stepInProtocol({ afterUs }, 'The protocol takes no step after that.'));
 }
 
 /** Shows the last step up to the playhead, and the next one. @param follows the case, such as `trip 42` */
 export function showStep(size: StepSize, follows: string | null): Promise<void> {
-  return inTurn(() => tell(size, follows));
+  return enqueue(() => describeStep(size, follows));
 }
 
 /** Pauses the run, and acts on a message in flight. While single-stepping, the resulting step is shown. */
-export function meddle(act: Act): Promise<void> {
+export function actOnMessage(act: ActionRequest): Promise<void> {
   controller.pause();
-  return inTurn(async () => {
+  return enqueue(async () => {
     const { step } = useLab.getState();
-    const answer = await controller.ask('meddle', {
+    const response = await controller.request('meddle', {
       act,
       step: step && { size: step.size, follows: step.follows },
     });
-    if (answer?.hasInput) controller.noteInput(act, answer);
-    if (answer?.narration) stand(answer.narration, answer.position, null);
+    if (response?.hasInput) controller.noteInput(act, response);
+    if (response?.narration) setCurrentStep(response.narration, response.position, null);
     useLab.setState({ selection: null });
   });
 }
@@ -72,36 +72,39 @@ export function meddle(act: Act): Promise<void> {
 async function stepByEvents(grain: 'event' | 'meaningful', back: boolean): Promise<void> {
   const { selection, step } = useLab.getState();
   const focus = selection?.kind === 'node' ? selection.id : null;
-  const answer = await controller.ask('step', { grain, back, focus });
-  if (answer?.moved) await tell('event', step?.follows ?? null);
-  else if (answer) notify(back ? AT_START : NOTHING_MORE[grain]);
+  const response = await controller.request('step', { grain, back, focus });
+  if (response?.moved) await describeStep('event', step?.follows ?? null);
+  else if (response) notify(back ? AT_START : NOTHING_MORE[grain]);
 }
 
-async function stepInProtocol(to: 'next' | 'previous' | { afterUs: number }, none: string): Promise<void> {
+async function stepInProtocol(
+  to: 'next' | 'previous' | { afterUs: number },
+  noStepText: string,
+): Promise<void> {
   const { step } = useLab.getState();
-  const answer = await controller.ask('protocolStep', { to, follows: step?.follows ?? null });
-  if (answer?.narration) stand(answer.narration, answer.position, to === 'next' ? step : null);
-  else if (answer) notify(none);
+  const response = await controller.request('protocolStep', { to, follows: step?.follows ?? null });
+  if (response?.narration) setCurrentStep(response.narration, response.position, to === 'next' ? step : null);
+  else if (response) notify(noStepText);
 }
 
 async function returnTo(step: CurrentStep): Promise<void> {
-  const answer = await controller.ask('seek', { us: step.at.us, events: step.at.events });
-  if (answer) stand(step, answer.position, step.before);
+  const response = await controller.request('seek', { us: step.at.us, events: step.at.events });
+  if (response) setCurrentStep(step, response.position, step.before);
 }
 
-async function tell(size: StepSize, follows: string | null): Promise<void> {
-  const narration = await controller.ask('narrateStep', { size, follows });
+async function describeStep(size: StepSize, follows: string | null): Promise<void> {
+  const narration = await controller.request('narrateStep', { size, follows });
   const at = controller.frames.latest?.position;
-  if (narration && at) stand(narration, at, null);
+  if (narration && at) setCurrentStep(narration, at, null);
 }
 
-function stand(narration: NarratedStep, at: Position, before: CurrentStep | null): void {
+function setCurrentStep(narration: NarratedStep, at: Position, before: CurrentStep | null): void {
   if (useLab.getState().life === 'paused')
-    useLab.setState({ step: { ...narration, at, before: cut(before) } });
+    useLab.setState({ step: { ...narration, at, before: truncateSteps(before) } });
 }
 
-function cut(step: CurrentStep | null, kept = STEPS_KEPT): CurrentStep | null {
-  return step && kept > 0 ? { ...step, before: cut(step.before, kept - 1) } : null;
+function truncateSteps(step: CurrentStep | null, kept = STEPS_KEPT): CurrentStep | null {
+  return step && kept > 0 ? { ...step, before: truncateSteps(step.before, kept - 1) } : null;
 }
 
 // An action between two steps is an event too, and may change the next step.

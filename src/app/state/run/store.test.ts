@@ -1,9 +1,9 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { InputLog, Opened } from '../../../protocol/messages';
+import type { InputLog, RunDescription } from '../../../protocol/messages';
 import { createLog } from '../../../run/history/log';
 import { parseInput } from '../../../scenario/read-input';
 import type { Lab } from '../../../scenario/types';
-import { dismissNotice, EMPTY_RUN, knobsNow, knobValue, notify, useLab, type LabState } from './store';
+import { dismissNotice, EMPTY_RUN, currentKnobs, knobValue, notify, useLab, type LabState } from './store';
 
 const SECOND_US = 1_000_000;
 
@@ -27,7 +27,7 @@ const lab = {
 const opened = {
   nodes: [{ id: 's1', kind: 'service', group: 'servers' }],
   params: { service: { workers: { default: 1 }, queueLimit: { default: 50 } } },
-} as unknown as Opened;
+} as unknown as RunDescription;
 
 function logOf(...words: string[]): InputLog {
   return createLog(
@@ -120,18 +120,18 @@ describe('the knobs of a new start', () => {
       { log, ...withKnobs({ 'servers.present': 3, 'lb.strategy': 'roundRobin' }) },
       3 * SECOND_US,
     );
-    expect(knobsNow(now)).toEqual({ 'servers.present': 3, 'lb.strategy': 'ring', 'servers.workers': 9 });
+    expect(currentKnobs(now)).toEqual({ 'servers.present': 3, 'lb.strategy': 'ring', 'servers.workers': 9 });
   });
 
   it('are none when nothing was turned, or was turned back', () => {
-    expect(knobsNow(state())).toEqual({});
+    expect(currentKnobs(state())).toEqual({});
     const log = logOf('1s set lb.strategy ring', '2s set lb.strategy random');
-    expect(knobsNow(state({ log }, 3 * SECOND_US))).toEqual({});
+    expect(currentKnobs(state({ log }, 3 * SECOND_US))).toEqual({});
   });
 
   it('leave out what is set only later', () => {
     const log = logOf('5s set lb.strategy ring');
-    expect(knobsNow(state({ log }, SECOND_US))).toEqual({});
+    expect(currentKnobs(state({ log }, SECOND_US))).toEqual({});
   });
 });
 

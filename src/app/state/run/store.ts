@@ -2,11 +2,11 @@
 import { create } from 'zustand';
 import type {
   Clip,
-  Detail,
+  MessageDetailLevel,
   Frame,
   InputLog,
   Mark,
-  Opened,
+  RunDescription,
   ParamValue,
   Position,
   RunId,
@@ -17,7 +17,7 @@ import type {
   Divergence,
 } from '../../../protocol/messages';
 import type { Experiment, Lab } from '../../../scenario/types';
-import type { Life } from './life';
+import type { PlaybackState } from './playback';
 
 /** The selection on the canvas. */
 export type Selection =
@@ -36,7 +36,7 @@ export interface Notice {
 }
 
 /** An experiment (a prepared run that checks a prediction), in progress or finished. */
-export interface Trial {
+export interface ExperimentState {
   experiment: Experiment;
   /** The verdict; null while the experiment is in progress. */
   verdict: { held: boolean; says: string } | null;
@@ -45,7 +45,7 @@ export interface Trial {
 }
 
 /** Another branch that the charts show beside the current one. */
-export interface Overlay extends Looked {
+export interface Overlay extends DivergenceSearch {
   branch: string;
   title: string;
   /** The id of the run of this branch. This run is not shown itself. */
@@ -53,7 +53,7 @@ export interface Overlay extends Looked {
 }
 
 /** The pinned run, with which the current run is compared. */
-export interface Baseline extends Looked {
+export interface Baseline extends DivergenceSearch {
   run: RunId;
   title: string;
   spec: RunSpec;
@@ -62,12 +62,12 @@ export interface Baseline extends Looked {
 }
 
 /** All that is needed to reopen a run later at the same position. */
-export interface RunPlace {
+export interface ResumePoint {
   labId: string;
   lab: Lab;
   /** The experiment to which the run belongs, and the run that was put aside for it. */
-  trial: Trial | null;
-  aside: RunPlace | null;
+  trial: ExperimentState | null;
+  aside: ResumePoint | null;
   spec: RunSpec;
   position: Position;
   speed: number;
@@ -84,7 +84,7 @@ export interface LabState {
   labId: string;
   lab: Lab | null;
   /** The playback state of the run. */
-  life: Life;
+  life: PlaybackState;
   /** The final error, in one sentence. */
   failure: string | null;
   /** The missing code without which the page shows nothing. Loading can be tried again. */
@@ -94,7 +94,7 @@ export interface LabState {
   /** The specification of the current run. Runs beside it have other ids. */
   spec: RunSpec | null;
   /** The run's nodes, links and parameter specs, as the worker reported them when it opened the run. */
-  opened: Opened | null;
+  opened: RunDescription | null;
   speed: number;
   /** The speed adapts: the run is slow while much happens, and fast while little happens. */
   adaptive: boolean;
@@ -102,7 +102,7 @@ export interface LabState {
   /** The latest time that has been simulated on this branch. */
   headUs: number;
   realSpeed: number;
-  detail: Detail;
+  detail: MessageDetailLevel;
   summaries: Readonly<Record<string, SummaryView>>;
   marks: readonly Mark[];
   /** The inputs as intervals on the timeline. */
@@ -118,21 +118,21 @@ export interface LabState {
   narration: Narration | null;
   selection: Selection | null;
   notices: readonly Notice[];
-  trial: Trial | null;
+  trial: ExperimentState | null;
   overlay: Overlay | null;
   baseline: Baseline | null;
   /** How often the worker has been replaced. Each replacement also ends the comparison runs. */
   workers: number;
   /** The run that was put aside for an experiment. */
-  aside: RunPlace | null;
+  aside: ResumePoint | null;
 }
 
-export const NOWHERE: Position = { branch: 'b0', us: 0, events: 0 };
+export const START_POSITION: Position = { branch: 'b0', us: 0, events: 0 };
 
 /** The part of the state that belongs to one run. */
 export const EMPTY_RUN = {
   opened: null,
-  position: NOWHERE,
+  position: START_POSITION,
   headUs: 0,
   realSpeed: 0,
   detail: 'single',
@@ -168,7 +168,7 @@ export const useLab = create<LabState>(() => ({
 }));
 
 let notices = 0;
-const NOTICES_KEPT = 3;
+const MAX_NOTICES = 3;
 
 /**
  * Shows a notice. It replaces an older notice about the same topic.
@@ -184,13 +184,13 @@ export function notify(
   const id = ++notices;
   useLab.setState((state) => {
     const others = state.notices.filter((notice) => notice.about !== about);
-    return { notices: [...others, { id, text, tone, about, action }].slice(-NOTICES_KEPT) };
+    return { notices: [...others, { id, text, tone, about, action }].slice(-MAX_NOTICES) };
   });
   return id;
 }
 
 /** The topic of the notice that storage has failed. It is shown only once, so nothing else may remove it. */
-export const ABOUT_STORAGE = 'storage';
+export const STORAGE_TOPIC = 'storage';
 
 export function dismissNotice(id: number): void {
   useLab.setState((state) => ({ notices: state.notices.filter((notice) => notice.id !== id) }));
@@ -201,7 +201,7 @@ export function select(selection: Selection | null): void {
 }
 
 /** Splits a knob's target, such as `lb.strategy`, into the node or group and the parameter. */
-export function partsOf(target: string): [name: string, param: string] {
+export function splitTarget(target: string): [name: string, param: string] {
   const dot = target.lastIndexOf('.');
   return [target.slice(0, dot), target.slice(dot + 1)];
 }
@@ -211,8 +211,8 @@ function membersOf({ lab }: LabState, name: string): Lab['scenario']['nodes'] {
 }
 
 /** All targets that mean the same knob. A knob of a group is also the knob of its first member. */
-export function sameKnob(state: LabState, target: string): ReadonlySet<string> {
-  const [name, param] = partsOf(target);
+export function knobAliases(state: LabState, target: string): ReadonlySet<string> {
+  const [name, param] = splitTarget(target);
   const first = membersOf(state, name)[0];
   return new Set([target, ...(first ? [`${first.id}.${param}`, `${first.group ?? first.id}.${param}`] : [])]);
 }
@@ -222,10 +222,10 @@ export function sameKnob(state: LabState, target: string): ReadonlySet<string> {
  * else from the scenario.
  */
 export function knobValue(state: LabState, target: string): ParamValue | undefined {
-  const [name, param] = partsOf(target);
+  const [name, param] = splitTarget(target);
   const members = membersOf(state, name);
   const first = members[0];
-  const targets = sameKnob(state, target);
+  const targets = knobAliases(state, target);
   const inputs = state.log?.branches.find((branch) => branch.id === state.log?.current)?.inputs ?? [];
   const set = inputs.findLast(
     (input) =>
@@ -251,20 +251,20 @@ export function knobValue(state: LabState, target: string): ParamValue | undefin
 }
 
 /** The knobs for a restart: those with which the run began, and those that have been changed since. */
-export function knobsNow(state: LabState): RunSpec['knobs'] {
+export function currentKnobs(state: LabState): RunSpec['knobs'] {
   const start = { ...state, log: null };
-  const turned = (state.lab?.knobs ?? []).flatMap(({ target }): [string, ParamValue][] => {
+  const changed = (state.lab?.knobs ?? []).flatMap(({ target }): [string, ParamValue][] => {
     const value = knobValue(state, target);
     return value === undefined || value === knobValue(start, target) ? [] : [[target, value]];
   });
-  return { ...state.spec?.knobs, ...Object.fromEntries(turned) };
+  return { ...state.spec?.knobs, ...Object.fromEntries(changed) };
 }
 
 /**
  * The run for comparison, with dashed lines in the charts. It belongs to an experiment, to another branch, or is the
  * pinned run.
  */
-export function besideOf({ trial, overlay, baseline }: LabState): Trial['beside'] {
+export function comparisonRunOf({ trial, overlay, baseline }: LabState): ExperimentState['beside'] {
   return trial?.beside ?? overlay ?? (trial ? null : baseline);
 }
 
@@ -272,9 +272,9 @@ export function besideOf({ trial, overlay, baseline }: LabState): Trial['beside'
 export const NONE: readonly never[] = [];
 
 /** The state of the search for the first difference between two runs. */
-export interface Looked {
+export interface DivergenceSearch {
   /** Null while the search is in progress. */
   divergence: Divergence | null;
   /** The end of the current run at the time of the search. */
-  lookedUs: number;
+  searchedUs: number;
 }

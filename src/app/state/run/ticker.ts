@@ -3,7 +3,7 @@
 /** The next tick waits for the frame of the previous one, but no longer than this. */
 const TICK_LOST_MS = 400;
 
-export interface Ticked {
+export interface Tickable {
   readonly playing: boolean;
   /** Tells whether a tick has been sent that no frame has answered yet. */
   readonly ticking: boolean;
@@ -11,11 +11,11 @@ export interface Ticked {
 }
 
 export class Ticker {
-  private readonly run: Ticked;
+  private readonly run: Tickable;
   private lastMs = 0;
   private animation = 0;
 
-  constructor(run: Ticked) {
+  constructor(run: Tickable) {
     this.run = run;
   }
 

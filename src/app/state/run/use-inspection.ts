@@ -4,7 +4,7 @@ import type { NodeDetails } from '../../../protocol/messages';
 import { controller } from './controller';
 import { useLab } from './store';
 
-const EVERY_MS = 220;
+const POLL_MS = 220;
 
 /** The inner state of a node, updated while the run continues. */
 export function useInspection(id: string | null): NodeDetails | null {
@@ -16,13 +16,13 @@ export function useInspection(id: string | null): NodeDetails | null {
     if (id === null) return;
     let ended = false;
     let timer: ReturnType<typeof setTimeout> | undefined;
-    const look = async (): Promise<void> => {
-      const found = await controller.look('inspect', { node: id });
+    const poll = async (): Promise<void> => {
+      const found = await controller.tryRequest('inspect', { node: id });
       if (ended) return;
       setDetails(found);
-      if (running) timer = setTimeout(() => void look(), EVERY_MS);
+      if (running) timer = setTimeout(() => void poll(), POLL_MS);
     };
-    void look();
+    void poll();
     return () => {
       ended = true;
       clearTimeout(timer);

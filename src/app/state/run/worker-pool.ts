@@ -1,14 +1,18 @@
 /** A pool of Web Workers for background jobs that simulate many runs. The run on screen keeps its own worker. */
-import type { JobAsk, JobKind, Jobs } from '../../../protocol/messages';
+import type { JobRequest, JobKind, Jobs } from '../../../protocol/messages';
 import type { Scenario } from '../../../scenario/types';
 import { forPrograms } from '../programs/load';
 import { RequestProblem, WorkerClient } from './client';
 
-type Thread<K extends JobKind> = (job: Jobs[K]['job']) => Promise<Jobs[K]['result']>;
+type JobRunner<K extends JobKind> = (job: Jobs[K]['job']) => Promise<Jobs[K]['result']>;
 
 /** Returns a function that runs the jobs of a plan on this worker. */
-export function threadOf<K extends JobKind>(client: WorkerClient, kind: K, plan: Jobs[K]['plan']): Thread<K> {
-  return (job) => client.request('job', 0, { kind, plan, job } as JobAsk) as Promise<Jobs[K]['result']>;
+export function jobRunnerOf<K extends JobKind>(
+  client: WorkerClient,
+  kind: K,
+  plan: Jobs[K]['plan'],
+): JobRunner<K> {
+  return (job) => client.request('job', 0, { kind, plan, job } as JobRequest) as Promise<Jobs[K]['result']>;
 }
 
 export class WorkerPool {
@@ -26,19 +30,19 @@ export class WorkerPool {
   }
 
   /** Prepares all workers for the jobs of a plan. */
-  async open<K extends JobKind>(kind: K, plan: Jobs[K]['plan']): Promise<Thread<K>[]> {
-    await Promise.all(this.clients.map((client) => client.request('job', 0, { kind, plan } as JobAsk)));
-    return this.clients.map((client) => threadOf(client, kind, plan));
+  async open<K extends JobKind>(kind: K, plan: Jobs[K]['plan']): Promise<JobRunner<K>[]> {
+    await Promise.all(this.clients.map((client) => client.request('job', 0, { kind, plan } as JobRequest)));
+    return this.clients.map((client) => jobRunnerOf(client, kind, plan));
   }
 
   /** Does the work, then ends the workers. @returns null when it was cancelled or rejected, or a worker has failed */
-  async run<T>(work: () => Promise<T>, onRefused: (problem: string) => void): Promise<T | null> {
+  async run<T>(work: () => Promise<T>, onRejected: (problem: string) => void): Promise<T | null> {
     try {
       return await work();
     } catch (error) {
       // Requests of cancelled work fail, and this error is expected.
       if (!(error instanceof RequestProblem)) throw error;
-      if (!this.ended) onRefused(error.message);
+      if (!this.ended) onRejected(error.message);
       return null;
     } finally {
       this.end();
@@ -59,8 +63,7 @@ export class WorkerPool {
 }
 
 /** The most workers that the browser's memory allows for a scenario. Only user code sets a limit. */
-export const mostWorkers = (scenario?: Scenario): number =>
-  forPrograms.fittingWorkers?.(scenario) ?? Infinity;
+export const maxWorkers = (scenario?: Scenario): number => forPrograms.fittingWorkers?.(scenario) ?? Infinity;
 
 /** One worker for each core, except one core for the page itself. */
 export function poolSize(): number {

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { writeMoment } from '../../../scenario/write-moment';
 import { moments, smallMoment } from '../../../scenario/testing/moments';
-import { keptOf, workOf, type Kept } from './drafts';
-import { keptFrom, readDraft } from './read-draft';
+import { toStoredDraft, workFingerprint, type StoredDraft } from './drafts';
+import { parseStoredDraft, readDraft } from './read-draft';
 
 const NOW_MS = 1_800_000_000_000;
 const about = { id: 'mine', changed: true };
@@ -54,7 +54,7 @@ const RELEASED = {
   },
 };
 
-function problemOf(kept: Kept): string {
+function problemOf(kept: StoredDraft): string {
   const draft = readDraft(kept);
   if (draft.ok) throw new Error('It was read.');
   return draft.problem;
@@ -64,18 +64,18 @@ describe('a draft', () => {
   it('comes back as it was kept, with what tells whether somebody has gone on with it', () => {
     fc.assert(
       fc.property(moments, fc.nat(), (moment, savedAtMs) => {
-        const kept = keptOf(writeMoment(moment), about, savedAtMs, [3, 5]);
+        const kept = toStoredDraft(writeMoment(moment), about, savedAtMs, [3, 5]);
         expect(readDraft(kept)).toEqual({ ok: true, value: { moment, savedAtMs } });
-        expect(keptFrom(kept.text, moment.lab, NOW_MS)).toEqual({ kept, known: [3, 5] });
+        expect(parseStoredDraft(kept.text, moment.lab, NOW_MS)).toEqual({ kept, known: [3, 5] });
       }),
     );
   });
 
   it('of the first pages is read, and has the same id each time', () => {
-    const { kept, known } = keptFrom(released(), 'load-balancing', NOW_MS);
+    const { kept, known } = parseStoredDraft(released(), 'load-balancing', NOW_MS);
     expect(kept).toMatchObject({ savedAtMs: 1797976345261, changed: 1, version: 1 });
     expect(known).toEqual([]);
-    expect(keptFrom(released(), 'load-balancing', NOW_MS + 1).kept).toEqual(kept);
+    expect(parseStoredDraft(released(), 'load-balancing', NOW_MS + 1).kept).toEqual(kept);
     const draft = readDraft(kept);
     expect(draft).toMatchObject({
       ok: true,
@@ -84,7 +84,7 @@ describe('a draft', () => {
   });
 
   it('can be read by the first pages: they look for two fields, and pass over the rest', () => {
-    const { text } = keptOf(writeMoment(smallMoment), about, 7, []);
+    const { text } = toStoredDraft(writeMoment(smallMoment), about, 7, []);
     const written = JSON.parse(text) as typeof RELEASED;
     expect(written.savedAtMs).toBe(7);
     expect(Object.keys(written.moment).sort()).toEqual(Object.keys(RELEASED.moment).sort());
@@ -104,14 +104,14 @@ describe('a text that makes no sense', () => {
     ['a draft of a newer page', JSON.stringify({ ...RELEASED, $version: 2 })],
     ['a moment of a newer page', released({ ...RELEASED.moment, version: 2 })],
   ])('for it holds %s is kept as it is, with a reason', (_, text) => {
-    const { kept } = keptFrom(text, 'load-balancing', NOW_MS);
+    const { kept } = parseStoredDraft(text, 'load-balancing', NOW_MS);
     expect(kept.text).toBe(text);
     expect(problemOf(kept)).toMatch(/^\S.*\.$/);
   });
 
   it('as a draft never goes by itself, for it has no version to be counted under', () => {
     for (const text of ['{', released({})]) {
-      const { kept } = keptFrom(text, 'load-balancing', NOW_MS);
+      const { kept } = parseStoredDraft(text, 'load-balancing', NOW_MS);
       expect(kept).not.toHaveProperty('version');
     }
   });
@@ -119,7 +119,7 @@ describe('a text that makes no sense', () => {
   it('may be anything', () => {
     fc.assert(
       fc.property(fc.oneof(fc.string(), fc.json()), (text) => {
-        const { kept } = keptFrom(text, 'load-balancing', NOW_MS);
+        const { kept } = parseStoredDraft(text, 'load-balancing', NOW_MS);
         expect(kept.text).toBe(text);
         expect(readDraft(kept).ok).toBe(false);
       }),
@@ -130,7 +130,7 @@ describe('a text that makes no sense', () => {
 describe('what was done to a run', () => {
   it('is the same wherever it stands', () => {
     const elsewhere = { ...smallMoment, us: 1, events: 1, selection: null, speed: 3, hash: null, views: [] };
-    expect(workOf(elsewhere)).toBe(workOf(smallMoment));
+    expect(workFingerprint(elsewhere)).toBe(workFingerprint(smallMoment));
   });
 
   it('is another with any other scenario, knob, seed, input, branch or bookmark', () => {
@@ -144,6 +144,6 @@ describe('what was done to a run', () => {
       { ...smallMoment, log: { ...log, branches: [{ ...trunk, title: 'mine' }, fork] } },
       { ...smallMoment, log: { ...log, branches: [trunk, { ...fork, inputs: [] }] } },
     ];
-    expect(new Set([smallMoment, ...others].map(workOf)).size).toBe(others.length + 1);
+    expect(new Set([smallMoment, ...others].map(workFingerprint)).size).toBe(others.length + 1);
   });
 });

@@ -2,7 +2,7 @@
 import { revisionName } from '../../../labs/index';
 import type { Moment, WrittenMoment } from '../../../scenario/moment';
 import { writeMoment } from '../../../scenario/write-moment';
-import { formText, type Form } from './storage';
+import { serializeVersioned, type StorageFormat } from './storage';
 
 export interface Draft {
   /** The run, as its setup and inputs, and a position in it. */
@@ -12,7 +12,7 @@ export interface Draft {
 }
 
 /** A draft as it is stored. */
-export interface Kept {
+export interface StoredDraft {
   id: string;
   lab: string;
   savedAtMs: number;
@@ -26,9 +26,9 @@ export interface Kept {
 }
 
 /** The earliest releases wrote only `savedAtMs` and `moment`, and still read them. */
-export const DRAFT_FORM: Form = { subject: 'draft', version: 1, migrations: { 0: (old) => old } };
+export const DRAFT_FORMAT: StorageFormat = { subject: 'draft', version: 1, migrations: { 0: (old) => old } };
 
-export function freshId(): string {
+export function randomId(): string {
   return crypto.getRandomValues(new Uint32Array(2)).join('-');
 }
 
@@ -36,24 +36,24 @@ export function freshId(): string {
  * The draft of a run, ready to be stored.
  * @param known the times at which this page stored it before. They show whether another tab has stored it since
  */
-export function keptOf(
+export function toStoredDraft(
   moment: WrittenMoment,
   { id, changed }: { id: string; changed: boolean },
   savedAtMs: number,
   known: readonly number[],
-): Kept {
+): StoredDraft {
   const about = { id, lab: moment.lab, savedAtMs, changed: changed ? 1 : 0 } as const;
-  const text = formText({ ...about, known, moment }, DRAFT_FORM);
-  return { ...about, version: DRAFT_FORM.version, text };
+  const text = serializeVersioned({ ...about, known, moment }, DRAFT_FORMAT);
+  return { ...about, version: DRAFT_FORMAT.version, text };
 }
 
 /** A text that changes whenever the user's work in a run does. It ignores the playhead and the selection. */
-export function workOf(moment: Moment): string {
-  return workIn(writeMoment(moment));
+export function workFingerprint(moment: Moment): string {
+  return writtenWorkFingerprint(writeMoment(moment));
 }
 
 /** The same as `workFingerprint`, for a moment in its serialised form. */
-export function workIn(moment: WrittenMoment): string {
+export function writtenWorkFingerprint(moment: WrittenMoment): string {
   const { revision, scenario, knobs, seed, inputs, branches, bookmarks } = moment;
   const done = branches.map(({ headUs: _, ...branch }) => branch);
   return JSON.stringify([revisionName(revision), scenario, knobs, seed, inputs, done, bookmarks]);

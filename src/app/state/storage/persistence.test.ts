@@ -20,7 +20,7 @@ async function visit(storage: object | undefined, hash = '#/build', top = 'page'
 
 it('asks when work is stored, and once, also when no answer comes', async () => {
   const persist = vi.fn(never);
-  const { askToKeep } = await visit({ persist });
+  const { requestPersistence: askToKeep } = await visit({ persist });
   expect(persist).not.toHaveBeenCalled();
   askToKeep();
   askToKeep();
@@ -32,13 +32,13 @@ it.each([
   ['#/build', 'another page'],
 ])('does not ask at %s within %s', async (hash, top) => {
   const persist = vi.fn(never);
-  (await visit({ persist }, hash, top)).askToKeep();
+  (await visit({ persist }, hash, top)).requestPersistence();
   expect(persist).not.toHaveBeenCalled();
 });
 
 it.each([undefined, {}, { persist: () => Promise.reject(new TypeError('blocked')) }])(
   'goes on in a browser that cannot be asked: %#',
   async (storage) => {
-    expect((await visit(storage)).askToKeep).not.toThrow();
+    expect((await visit(storage)).requestPersistence).not.toThrow();
   },
 );

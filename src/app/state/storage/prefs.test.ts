@@ -128,7 +128,7 @@ describe('preferences', () => {
 describe('the theme', () => {
   it('is the system’s until the user chooses, and follows the system while the page is open', async () => {
     const { root, turn } = browser(null, true);
-    const { followTheme, themeInForce } = await import('./prefs');
+    const { syncTheme: followTheme, currentTheme: themeInForce } = await import('./prefs');
     followTheme();
     expect([themeInForce(), root.dataset.theme]).toEqual(['light', 'light']);
     turn(false);
@@ -137,7 +137,7 @@ describe('the theme', () => {
 
   it('turned once stays so, whatever the system does', async () => {
     const { root, turn } = browser(null, true);
-    const { followTheme, toggleTheme } = await import('./prefs');
+    const { syncTheme: followTheme, toggleTheme } = await import('./prefs');
     followTheme();
     toggleTheme();
     expect(root.dataset.theme).toBe('dark');

@@ -1,6 +1,6 @@
 /** The user's preferences, stored in this browser. */
 import { create } from 'zustand';
-import { fieldsOf, recall, remember, type Form } from './storage';
+import { fieldsOf, loadFields, saveFields, type StorageFormat } from './storage';
 import { moreChartsFrom, toolsFrom, type ToolId } from '../tools';
 
 export type Theme = 'dark' | 'light';
@@ -30,13 +30,13 @@ const DEFAULTS: Prefs = {
   views: {},
 };
 
-const NAME = 'faultline.prefs';
+const STORAGE_KEY = 'faultline.prefs';
 /** The earliest releases wrote the same fields without this version number. */
-const FORM: Form = { subject: 'preferences', version: 1, migrations: { 0: (old) => old } };
+const FORMAT: StorageFormat = { subject: 'preferences', version: 1, migrations: { 0: (old) => old } };
 
 /** The valid part of the stored preferences. */
 function storedPrefs(): Prefs {
-  const from: Partial<Record<string, unknown>> = fieldsOf(recall(NAME, FORM).state);
+  const from: Partial<Record<string, unknown>> = fieldsOf(loadFields(STORAGE_KEY, FORMAT).state);
   const flag = (name: 'singleKeys' | 'timeTools'): boolean =>
     typeof from[name] === 'boolean' ? from[name] : DEFAULTS[name];
   return {
@@ -59,29 +59,29 @@ usePrefs.subscribe((prefs, before) => {
   const changed = Object.entries(prefs).filter(([name, value]) => value !== before[name as keyof Prefs]);
   if (changed.length === 0) return;
   // Changes by another tab are kept.
-  const state = { ...fieldsOf(recall(NAME, FORM).state), ...Object.fromEntries(changed) };
+  const state = { ...fieldsOf(loadFields(STORAGE_KEY, FORMAT).state), ...Object.fromEntries(changed) };
   // The earliest releases accept only their own version number, 0.
-  remember(NAME, FORM, { state, version: 0 });
+  saveFields(STORAGE_KEY, FORMAT, { state, version: 0 });
 });
 
 const LIGHT = '(prefers-color-scheme: light)';
 
-let imposed: Theme | null = null;
+let themeOverride: Theme | null = null;
 
 /** Sets the theme of this visit, and leaves the preference as it is. */
-export function imposeTheme(theme: Theme): void {
-  imposed = document.documentElement.dataset.theme = theme;
+export function overrideTheme(theme: Theme): void {
+  themeOverride = document.documentElement.dataset.theme = theme;
 }
 
 /** The theme in force. */
-export function themeInForce(): Theme {
-  return imposed ?? usePrefs.getState().theme ?? (matchMedia(LIGHT).matches ? 'light' : 'dark');
+export function currentTheme(): Theme {
+  return themeOverride ?? usePrefs.getState().theme ?? (matchMedia(LIGHT).matches ? 'light' : 'dark');
 }
 
 /** Keeps the document's theme in step with the preference and the system. */
-export function followTheme(): void {
+export function syncTheme(): void {
   const apply = (): void => {
-    document.documentElement.dataset.theme = themeInForce();
+    document.documentElement.dataset.theme = currentTheme();
   };
   apply();
   usePrefs.subscribe(apply);
@@ -89,7 +89,7 @@ export function followTheme(): void {
 }
 
 export function toggleTheme(): void {
-  usePrefs.setState({ theme: themeInForce() === 'dark' ? 'light' : 'dark' });
+  usePrefs.setState({ theme: currentTheme() === 'dark' ? 'light' : 'dark' });
 }
 
 /** Opens a tool. Others close, except those that are pinned. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { Form } from './storage';
+import type { StorageFormat } from './storage';
 
 /** The storage of a browser, which may refuse to write. */
 function browser(refusal: Error | null = null) {
@@ -27,7 +27,7 @@ async function page() {
 }
 
 /** The second version renames the field of the colour. The third version writes the colour in capitals. */
-const FORM: Form = {
+const FORM: StorageFormat = {
   subject: 'taste',
   version: 3,
   migrations: {
@@ -48,7 +48,7 @@ afterEach(() => {
 describe('what is kept', () => {
   it('comes back, with the version that it was written in beside it', async () => {
     const kept = browser();
-    const { recall, remember, said } = await page();
+    const { loadFields: recall, saveFields: remember, said } = await page();
     fc.assert(
       fc.property(fc.dictionary(fc.stringMatching(/^[a-z]+$/), fc.jsonValue()), (fields) => {
         remember('taste', FORM, fields);
@@ -66,7 +66,7 @@ describe('what is kept', () => {
     ['{"$version":3,"colour":"RED","size":1}', 'of this version'],
   ])('by an older page is read: %s, %s', async (text) => {
     browser().set('taste', text);
-    const { recall } = await page();
+    const { loadFields: recall } = await page();
     expect(recall('taste', FORM)).toEqual({ colour: 'RED', size: 1 });
   });
 
@@ -74,7 +74,7 @@ describe('what is kept', () => {
     const newer = '{"$version":4,"hue":0}';
     const kept = browser();
     kept.set('taste', newer);
-    const { recall, remember, said } = await page();
+    const { loadFields: recall, saveFields: remember, said } = await page();
     expect(recall('taste', FORM)).toEqual({});
     for (const size of [1, 2]) {
       remember('taste', FORM, { size });
@@ -92,7 +92,7 @@ describe('what is kept', () => {
     'as %s holds nothing of use, and is written anew',
     async (text) => {
       browser().set('taste', text);
-      const { recall, remember, said } = await page();
+      const { loadFields: recall, saveFields: remember, said } = await page();
       expect(Object.keys(recall('taste', FORM)).filter((name) => name !== 'colour')).toEqual([]);
       remember('taste', FORM, { size: 1 });
       expect(recall('taste', FORM)).toEqual({ size: 1 });
@@ -104,7 +104,15 @@ describe('what is kept', () => {
 describe('storage that keeps nothing', () => {
   it('because it is full is told of once, and the page goes on with what it has', async () => {
     const kept = browser(new DOMException('No room.', 'QuotaExceededError'));
-    const { keepText, namesFrom, readText, recall, remember, removeText, said } = await page();
+    const {
+      writeText: keepText,
+      keysWithPrefix: namesFrom,
+      readText,
+      loadFields: recall,
+      saveFields: remember,
+      removeText,
+      said,
+    } = await page();
     remember('taste', FORM, { size: 1 });
     remember('taste', FORM, { size: 2 });
     expect(recall('taste', FORM)).toEqual({ size: 2 });
@@ -124,7 +132,7 @@ describe('storage that keeps nothing', () => {
         throw new DOMException('Access is denied for this document.', 'SecurityError');
       },
     });
-    const { namesFrom, recall, remember, said } = await page();
+    const { keysWithPrefix: namesFrom, loadFields: recall, saveFields: remember, said } = await page();
     expect(recall('taste', FORM)).toEqual({});
     remember('taste', FORM, { size: 1 });
     remember('other', FORM, { size: 2 });

@@ -5,10 +5,10 @@
  */
 import type { Checked } from '../../../patterns/reading/checked';
 import { migrate, type Migrations } from '../../../scenario/migrate';
-import { ABOUT_STORAGE, notify } from '../run/store';
+import { STORAGE_TOPIC, notify } from '../run/store';
 
 /** The format of data that is stored as JSON. */
-export interface Form {
+export interface StorageFormat {
   /** What the data is called in error messages: `layout`. */
   subject: string;
   version: number;
@@ -18,12 +18,12 @@ export interface Form {
 export type Fields = Readonly<Record<string, unknown>>;
 
 /** The reason why data could not be stored. */
-export type Refusal = 'blocked' | 'full' | 'newer';
+export type StorageFailure = 'blocked' | 'full' | 'newer';
 
 /** The name of the field that holds the version. The earliest releases wrote no such field and ignore it. */
 const VERSION = '$version';
 
-const SENTENCES: Readonly<Record<Refusal, string>> = {
+const SENTENCES: Readonly<Record<StorageFailure, string>> = {
   blocked:
     'This browser does not allow the page to store data. Your changes are lost when you leave, unless you save them as a file.',
   full: 'The browser’s storage is full. New changes are lost when you leave, unless you save them as a file.',
@@ -33,7 +33,7 @@ const SENTENCES: Readonly<Record<Refusal, string>> = {
 
 /** Texts that could not be stored. They last as long as the page is open. */
 const unstored = new Map<string, string>();
-const told = new Set<Refusal>();
+const reported = new Set<StorageFailure>();
 
 /** The text under a name; null when there is none. */
 export function readText(name: string): string | null {
@@ -57,14 +57,14 @@ function storedText(name: string): string | null {
  * Stores a text.
  * @returns the reason why it could not be stored, or null
  */
-export function keepText(name: string, text: string): Refusal | null {
+export function writeText(name: string, text: string): StorageFailure | null {
   try {
     localStorage.setItem(name, text);
     unstored.delete(name);
     return null;
   } catch (error) {
     unstored.set(name, text);
-    return refusalOf(error);
+    return storageFailureOf(error);
   }
 }
 
@@ -72,7 +72,7 @@ export function keepText(name: string, text: string): Refusal | null {
  * Stores all texts or none, and dispatches `storage` events in this tab, as the browser does in other tabs.
  * @returns the reason why they could not be stored, or null
  */
-export function keepAll(texts: ReadonlyMap<string, string>): Refusal | null {
+export function writeAll(texts: ReadonlyMap<string, string>): StorageFailure | null {
   const written: { key: string; oldValue: string | null; newValue: string }[] = [];
   try {
     for (const [key, newValue] of texts) {
@@ -86,7 +86,7 @@ export function keepAll(texts: ReadonlyMap<string, string>): Refusal | null {
       if (oldValue === null) localStorage.removeItem(key);
       else localStorage.setItem(key, oldValue);
     }
-    return refusalOf(error);
+    return storageFailureOf(error);
   }
   for (const { key } of written) unstored.delete(key);
   for (const change of written) window.dispatchEvent(new StorageEvent('storage', change));
@@ -97,9 +97,9 @@ export function keepAll(texts: ReadonlyMap<string, string>): Refusal | null {
  * Calls back when another tab, or restoring a backup, changes a key with this prefix.
  * @returns a function that unsubscribes
  */
-export function followStored(start: string, changed: (event: StorageEvent) => void): () => void {
+export function watchStorage(prefix: string, changed: (event: StorageEvent) => void): () => void {
   const listen = (event: StorageEvent): void => {
-    if (event.key?.startsWith(start)) changed(event);
+    if (event.key?.startsWith(prefix)) changed(event);
   };
   window.addEventListener('storage', listen);
   return () => {
@@ -108,7 +108,7 @@ export function followStored(start: string, changed: (event: StorageEvent) => vo
 }
 
 /** The reason why a browser refused to store data. */
-export function refusalOf(error: unknown): Refusal {
+export function storageFailureOf(error: unknown): StorageFailure {
   return error instanceof DOMException && /quota/i.test(error.name) ? 'full' : 'blocked';
 }
 
@@ -122,24 +122,24 @@ export function removeText(name: string): void {
 }
 
 /** All keys with this prefix. */
-export function namesFrom(start: string): string[] {
+export function keysWithPrefix(prefix: string): string[] {
   const names = new Set(unstored.keys());
   try {
     for (let i = 0; i < localStorage.length; i++) names.add(localStorage.key(i) ?? '');
   } catch {
     // Storage cannot be read, so only the names in `unstored` remain.
   }
-  return [...names].filter((name) => name.startsWith(start));
+  return [...names].filter((name) => name.startsWith(prefix));
 }
 
 /**
  * Tells the user that a change could not be stored. The message appears only once, because the reason applies to all
  * later changes too.
  */
-export function reportNotKept(why: Refusal | null): void {
-  if (why === null || told.has(why)) return;
-  told.add(why);
-  notify(SENTENCES[why], 'warn', undefined, ABOUT_STORAGE);
+export function reportStorageFailure(why: StorageFailure | null): void {
+  if (why === null || reported.has(why)) return;
+  reported.add(why);
+  notify(SENTENCES[why], 'warn', undefined, STORAGE_TOPIC);
 }
 
 /** The fields of a value. A value that is no object has none. */
@@ -148,7 +148,10 @@ export function fieldsOf(value: unknown): Fields {
 }
 
 /** Parses a stored text and migrates it to the current version of its format. */
-export function readForm(text: string, { subject, version, migrations }: Form): Checked<Fields> {
+export function parseVersioned(
+  text: string,
+  { subject, version, migrations }: StorageFormat,
+): Checked<Fields> {
   try {
     const { [VERSION]: written = 0, ...fields } = fieldsOf(JSON.parse(text));
     const current = migrate(fields, written, version, migrations, subject);
@@ -159,28 +162,28 @@ export function readForm(text: string, { subject, version, migrations }: Form): 
 }
 
 /** The text to store for these fields, in the current version of their format. */
-export function formText(fields: Fields, { version }: Form): string {
+export function serializeVersioned(fields: Fields, { version }: StorageFormat): string {
   return JSON.stringify({ ...fields, [VERSION]: version });
 }
 
 /** The fields stored under a name. Invalid data give no fields. */
-export function recall(name: string, form: Form): Fields {
+export function loadFields(name: string, format: StorageFormat): Fields {
   const text = readText(name);
-  const read = text === null ? null : readForm(text, form);
+  const read = text === null ? null : parseVersioned(text, format);
   return read?.ok ? read.value : {};
 }
 
 /** Stores what the user has changed. Data that a newer version of the page has written are not overwritten. */
-export function remember(name: string, form: Form, fields: Fields): void {
-  const text = formText(fields, form);
-  if (isNewer(storedText(name), form)) {
+export function saveFields(name: string, format: StorageFormat, fields: Fields): void {
+  const text = serializeVersioned(fields, format);
+  if (isNewer(storedText(name), format)) {
     unstored.set(name, text);
-    reportNotKept('newer');
-  } else reportNotKept(keepText(name, text));
+    reportStorageFailure('newer');
+  } else reportStorageFailure(writeText(name, text));
 }
 
 /** Tells whether a text was written in a newer version of a format than this page knows. */
-export function isNewer(text: string | null, { version }: Form): boolean {
+export function isNewer(text: string | null, { version }: StorageFormat): boolean {
   try {
     return Number(fieldsOf(JSON.parse(text ?? 'null'))[VERSION]) > version;
   } catch {

@@ -3,11 +3,19 @@
  */
 import { checkScenario } from '../../../scenario/schema';
 import { emptyScenario, type Scenario } from '../../../scenario/types';
-import { freshId } from './drafts';
-import { fieldsOf, namesFrom, readText, recall, remember, removeText, type Form } from './storage';
+import { randomId } from './drafts';
+import {
+  fieldsOf,
+  keysWithPrefix,
+  readText,
+  loadFields,
+  saveFields,
+  removeText,
+  type StorageFormat,
+} from './storage';
 
-const NAME = 'faultline.system.';
-const FORM: Form = { subject: 'system', version: 1, migrations: {} };
+const KEY_PREFIX = 'faultline.system.';
+const FORMAT: StorageFormat = { subject: 'system', version: 1, migrations: {} };
 
 export interface OwnSystem {
   id: string;
@@ -18,27 +26,27 @@ export interface OwnSystem {
   savedAtMs?: number;
 }
 
-const keptIds = (): string[] => namesFrom(NAME).map((name) => name.slice(NAME.length));
+const savedIds = (): string[] => keysWithPrefix(KEY_PREFIX).map((name) => name.slice(KEY_PREFIX.length));
 
 /** All systems that can be read, the newest first. */
-export function keptSystems(): OwnSystem[] {
-  const all = keptIds().flatMap((id) => keptSystem(id) ?? []);
+export function savedSystems(): OwnSystem[] {
+  const all = savedIds().flatMap((id) => loadSystem(id) ?? []);
   return all.sort((a, b) => (b.savedAtMs ?? 0) - (a.savedAtMs ?? 0));
 }
 
 /** The texts of the entries that are damaged, or were written by a newer version. They are not deleted. */
-export function unreadSystems(): string[] {
-  return keptIds().flatMap((id) => (keptSystem(id) ? [] : (readText(NAME + id) ?? [])));
+export function unreadableSystems(): string[] {
+  return savedIds().flatMap((id) => (loadSystem(id) ? [] : (readText(KEY_PREFIX + id) ?? [])));
 }
 
-export function keptSystem(id: string): OwnSystem | null {
-  const { scenario: stored, stamp, savedAtMs } = recall(NAME + id, FORM);
-  const scenario = scenarioIn(stored);
+export function loadSystem(id: string): OwnSystem | null {
+  const { scenario: stored, stamp, savedAtMs } = loadFields(KEY_PREFIX + id, FORMAT);
+  const scenario = parseStoredScenario(stored);
   if (!scenario || typeof stamp !== 'string' || typeof savedAtMs !== 'number') return null;
   return { id, scenario, stamp, savedAtMs };
 }
 
-export function scenarioIn(stored: unknown): Scenario | null {
+export function parseStoredScenario(stored: unknown): Scenario | null {
   const { nodes, title } = fieldsOf(stored);
   if (Array.isArray(nodes) && nodes.length === 0 && typeof title === 'string') return emptyScenario(title);
   const checked = checkScenario(stored);
@@ -46,20 +54,25 @@ export function scenarioIn(stored: unknown): Scenario | null {
 }
 
 /** The saved system with exactly this content. */
-export function keptLike(scenario: Scenario): OwnSystem | undefined {
-  const text = JSON.stringify(scenarioIn(scenario));
-  return keptSystems().find((one) => JSON.stringify(one.scenario) === text);
+export function findSavedCopy(scenario: Scenario): OwnSystem | undefined {
+  const text = JSON.stringify(parseStoredScenario(scenario));
+  return savedSystems().find((one) => JSON.stringify(one.scenario) === text);
 }
 
 /** Saves a system. If another tab has changed it meanwhile, that version stays, and this one gets a new id. */
-export function keepSystem(system: OwnSystem): OwnSystem {
-  const name = NAME + system.id;
-  const isTaken = readText(name) !== null && recall(name, FORM).stamp !== system.stamp;
-  const kept = { ...system, id: isTaken ? freshId() : system.id, stamp: freshId(), savedAtMs: Date.now() };
-  remember(NAME + kept.id, FORM, kept);
-  return kept;
+export function saveSystem(system: OwnSystem): OwnSystem {
+  const name = KEY_PREFIX + system.id;
+  const hasConflict = readText(name) !== null && loadFields(name, FORMAT).stamp !== system.stamp;
+  const saved = {
+    ...system,
+    id: hasConflict ? randomId() : system.id,
+    stamp: randomId(),
+    savedAtMs: Date.now(),
+  };
+  saveFields(KEY_PREFIX + saved.id, FORMAT, saved);
+  return saved;
 }
 
 export function removeSystem(id: string): void {
-  removeText(NAME + id);
+  removeText(KEY_PREFIX + id);
 }

@@ -1,6 +1,6 @@
 /** Entry point of *Why?*: explains an event with a replay of a request, or with its causal chain. */
-import type { WhyAsk } from '../../../protocol/messages';
-import { withCode } from '../loading/on-demand';
+import type { WhyQuery } from '../../../protocol/messages';
+import { loadAndRun } from '../loading/on-demand';
 import { useLab } from '../run/store';
 import { showChain, useWhy } from './store';
 
@@ -9,16 +9,16 @@ import { showChain, useWhy } from './store';
  * @param about null for the latest failed or slow request
  * @param isPaused opens the replay paused at its end, with all captions
  */
-export async function askWhy(about: WhyAsk | null, isPaused = false): Promise<void> {
+export async function askWhy(about: WhyQuery | null, isPaused = false): Promise<void> {
   const { step, position } = useLab.getState();
   // While single-stepping, the question is about the current step.
   if (step || !useWhy.getState().canReplay)
     return showChain(about ?? { about: 'event', event: position.events });
   const load = () => import('./player');
-  await withCode(
+  await loadAndRun(
     'The replay',
     load,
-    ({ begin }) => begin(about, isPaused),
+    ({ startReplay: begin }) => begin(about, isPaused),
     'The request could not be replayed.',
   );
 }

@@ -5,7 +5,7 @@ import type { Replay } from '../../../protocol/messages';
 export const HOLD_MS = 2_000;
 const MOVES_MS = 5_000;
 /** With more departures and arrivals between two captions, time passes evenly. */
-const MOST_TURNS = 8;
+const MAX_WAYPOINTS = 8;
 
 /** The real time from a caption to the next one. */
 export function moveMs({ captions }: Replay, from: number): number {
@@ -17,14 +17,14 @@ export function moveMs({ captions }: Replay, from: number): number {
  * The simulated time at a fraction of the way from a caption to the next one. A 5 ms network hop gets as much real time
  * as a wait of a second, because otherwise nobody would see it.
  */
-export function timeAt({ captions, legs }: Replay, from: number, share: number): number {
+export function timeAt({ captions, legs }: Replay, from: number, fraction: number): number {
   const fromUs = captions[from]?.atUs ?? 0;
   const toUs = captions[from + 1]?.atUs ?? fromUs;
-  const turns = [...new Set(legs.flatMap((leg) => [leg.fromUs, leg.toUs]))].filter(
+  const waypoints = [...new Set(legs.flatMap((leg) => [leg.fromUs, leg.toUs]))].filter(
     (us) => us > fromUs && us < toUs,
   );
-  const knots = [fromUs, ...(turns.length > MOST_TURNS ? [] : turns.sort((a, b) => a - b)), toUs];
-  const place = Math.min(1, share) * (knots.length - 1);
-  const [a = toUs, b = toUs] = knots.slice(Math.floor(place));
-  return Math.round(a + (b - a) * (place % 1));
+  const knots = [fromUs, ...(waypoints.length > MAX_WAYPOINTS ? [] : waypoints.sort((a, b) => a - b)), toUs];
+  const position = Math.min(1, fraction) * (knots.length - 1);
+  const [a = toUs, b = toUs] = knots.slice(Math.floor(position));
+  return Math.round(a + (b - a) * (position % 1));
 }

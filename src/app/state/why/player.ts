@@ -3,133 +3,134 @@
  * the position from which the user started it.
  */
 import { create } from 'zustand';
-import type { Position, Replay, ReplayAsk, WhyAsk } from '../../../protocol/messages';
-import { numberAt } from '../lesson/line';
-import { isOnScreen } from '../resilience/on-screen';
-import { useOpenedRun } from '../resilience/opened';
+import type { Position, Replay, ReplayQuery, WhyQuery } from '../../../protocol/messages';
+import { numberAt } from '../lesson/narration';
+import { isReportRunOnScreen } from '../resilience/on-screen';
+import { useReportRun } from '../resilience/opened';
 import { controller } from '../run/controller';
 import { notify, select, useLab, type Selection } from '../run/store';
-import { lessonStepOn, useLesson } from '../lesson/store';
+import { currentLessonStep, useLesson } from '../lesson/store';
 import { lessonStepsOf, countedOf } from '../../../scenario/lesson';
-import { leaveWhy, showChain, useWhy } from './store';
+import { closeChain, showChain, useWhy } from './store';
 import { HOLD_MS, moveMs, timeAt } from './pace';
 
 /** The state of the page before the replay, which is restored afterwards. */
-interface Left {
+interface ReplayOrigin {
   position: Position;
   wasPlaying: boolean;
   selection: Selection | null;
-  impact: ReplayAsk['impact'];
+  impact: ReplayQuery['impact'];
   /** The run was opened from a resilience report. */
   isOfReport: boolean;
 }
 
 interface PlayerState {
   /** Where to return to; null while no replay is open. */
-  left: Left | null;
+  origin: ReplayOrigin | null;
   /** The current caption. */
   index: number;
   atUs: number;
   isPlaying: boolean;
   /** The diagram has space for the captions. Otherwise the panel shows them. */
-  isOnPicture: boolean;
+  isOnDiagram: boolean;
 }
 
 export const usePlayer = create<PlayerState>(() => ({
-  left: null,
+  origin: null,
   index: 0,
   atUs: 0,
   isPlaying: false,
-  isOnPicture: false,
+  isOnDiagram: false,
 }));
 
 /** The run, and so the node cards, follow at this interval. The request itself moves with every animation frame. */
 const SEEK_EVERY_MS = 100;
 
-let shown: number[] = [];
+let replayedRequests: number[] = [];
 let animation = 0;
-let isAsking = false;
+let isRequesting = false;
 /** The real time since the current caption has appeared. */
 let sinceMs = 0;
 let stopWatching = (): void => undefined;
 
-export async function begin(about: WhyAsk | null, isPaused: boolean): Promise<void> {
-  if (isAsking) return;
-  isAsking = true;
-  const left = usePlayer.getState().left ?? (await leave());
+export async function startReplay(about: WhyQuery | null, isPaused: boolean): Promise<void> {
+  if (isRequesting) return;
+  isRequesting = true;
+  const origin = usePlayer.getState().origin ?? (await pauseForReplay());
   const { opened } = useLab.getState();
-  const { position, impact, isOfReport } = left;
-  const replay = await controller.ask('replay', { about, untilUs: position.us, impact, isOfReport });
-  isAsking = false;
+  const { position, impact, isOfReport } = origin;
+  const replay = await controller.request('replay', { about, untilUs: position.us, impact, isOfReport });
+  isRequesting = false;
   if (useLab.getState().opened !== opened) return;
   if (!replay) {
-    if (left.wasPlaying && !usePlayer.getState().left) controller.play();
+    if (origin.wasPlaying && !usePlayer.getState().origin) controller.play();
     if (about) await showChain(about);
     else notify('No request was harmed. Break something first.');
     return;
   }
-  if (!usePlayer.getState().left) {
-    shown = [];
-    usePlayer.setState({ left });
+  if (!usePlayer.getState().origin) {
+    replayedRequests = [];
+    usePlayer.setState({ origin });
     select(null);
-    controller.comeBack = () => back();
-    stopWatching = watch();
+    controller.leaveReplay = () => leaveReplay();
+    stopWatching = watchRun();
   }
-  show(replay);
-  if (isPaused) goTo(replay.captions.length - 1);
+  showReplay(replay);
+  if (isPaused) goToCaption(replay.captions.length - 1);
 }
 
 /** Pauses the run, and records its exact position. */
-async function leave(): Promise<Left> {
-  leaveWhy();
+async function pauseForReplay(): Promise<ReplayOrigin> {
+  closeChain();
   const wasPlaying = controller.playing;
   controller.pause();
   // The response arrives after the frames of all pending ticks.
-  await controller.look('stop', {});
+  await controller.tryRequest('stop', {});
   const { selection, position } = useLab.getState();
   const at = controller.frames.latest?.position ?? position;
-  const isOfReport = useOpenedRun.getState().opened?.from === 'report' && isOnScreen(useLab.getState());
+  const isOfReport =
+    useReportRun.getState().opened?.from === 'report' && isReportRunOnScreen(useLab.getState());
   return { position: at, wasPlaying, selection, impact: impactAt(at.us), isOfReport };
 }
 
 /** The impact of the lesson step on screen. */
-function impactAt(us: number): ReplayAsk['impact'] {
-  const [staged, { lesson }] = [lessonStepOn(useLab.getState()), useLesson.getState()];
+function impactAt(us: number): ReplayQuery['impact'] {
+  const [staged, { lesson }] = [currentLessonStep(useLab.getState()), useLesson.getState()];
   const lessonStep = staged && lesson && lessonStepsOf(lesson)[staged.index];
   const counted = lessonStep && countedOf(lesson, lessonStep.id, lessonStep.now.figure);
   if (!counted) return undefined;
   return { metric: counted.metric, says: counted.says, total: numberAt(staged, staged.now, 'total', us) };
 }
 
-function show(replay: Replay): void {
-  if (replay.request) shown.push(replay.request.number);
+function showReplay(replay: Replay): void {
+  if (replay.request) replayedRequests.push(replay.request.number);
   useWhy.setState({ replay, request: replay.request?.number ?? null });
-  goTo(0);
+  goToCaption(0);
   setPlaying(true);
 }
 
 /** Replays another request of the same period. @param wantsSuccess picks a healthy request, not a failed or slow one */
-export async function another(isAnswered: boolean): Promise<void> {
-  const { left } = usePlayer.getState();
-  if (!left) return;
-  const replay = await controller.ask('replay', {
+export async function replayAnother(wantsSuccess: boolean): Promise<void> {
+  const { origin } = usePlayer.getState();
+  if (!origin) return;
+  const replay = await controller.request('replay', {
     about: null,
-    untilUs: left.position.us,
-    isAnswered,
-    not: shown,
-    impact: left.impact,
-    isOfReport: left.isOfReport,
+    untilUs: origin.position.us,
+    isAnswered: wantsSuccess,
+    not: replayedRequests,
+    impact: origin.impact,
+    isOfReport: origin.isOfReport,
   });
-  if (usePlayer.getState().left !== left) return;
-  if (replay) show(replay);
+  if (usePlayer.getState().origin !== origin) return;
+  if (replay) showReplay(replay);
   else
     notify(
-      `No other request was ${isAnswered ? 'answered in its usual time' : 'harmed'} in the last seconds.`,
+      `No other request was ${wantsSuccess ? 'answered in its usual time' : 'harmed'} in the last seconds.`,
     );
 }
 
 /** Goes to a caption, and stays there. */
-export function goTo(index: number): void {
+export function goToCaption(index: number): void {
   const caption = useWhy.getState().replay?.captions[index];
   if (!caption) return;
   setPlaying(false);
@@ -140,7 +141,7 @@ function arriveAt(index: number): void {
   const { atUs = 0, event } = useWhy.getState().replay?.captions[index] ?? {};
   sinceMs = 0;
   usePlayer.setState({ index, atUs });
-  void controller.ask('seek', { us: atUs, events: event });
+  void controller.request('seek', { us: atUs, events: event });
 }
 
 export function setPlaying(isPlaying: boolean): void {
@@ -150,8 +151,8 @@ export function setPlaying(isPlaying: boolean): void {
   if (!isPlaying || !replay) return;
   const last = replay.captions.length - 1;
   if (usePlayer.getState().index === last) arriveAt(0);
-  const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches;
-  let [beforeMs, soughtMs, isSeeking] = [performance.now(), 0, false];
+  const reducesMotion = matchMedia('(prefers-reduced-motion: reduce)').matches;
+  let [beforeMs, lastSeekMs, isSeeking] = [performance.now(), 0, false];
   const frame = (): void => {
     const nowMs = performance.now();
     // A page that was asleep skips no caption.
@@ -160,12 +161,12 @@ export function setPlaying(isPlaying: boolean): void {
     const { index } = usePlayer.getState();
     const [movedMs, lastsMs] = [sinceMs - HOLD_MS, moveMs(replay, index)];
     if (movedMs >= lastsMs) arriveAt(index + 1);
-    else if (movedMs > 0 && !isStill) {
+    else if (movedMs > 0 && !reducesMotion) {
       const atUs = timeAt(replay, index, movedMs / lastsMs);
       usePlayer.setState({ atUs });
-      if (!isSeeking && nowMs - soughtMs > SEEK_EVERY_MS) {
-        [soughtMs, isSeeking] = [nowMs, true];
-        void controller.ask('seek', { us: atUs }).then(() => (isSeeking = false));
+      if (!isSeeking && nowMs - lastSeekMs > SEEK_EVERY_MS) {
+        [lastSeekMs, isSeeking] = [nowMs, true];
+        void controller.request('seek', { us: atUs }).then(() => (isSeeking = false));
       }
     }
     if (usePlayer.getState().index < last) animation = requestAnimationFrame(frame);
@@ -175,42 +176,42 @@ export function setPlaying(isPlaying: boolean): void {
 }
 
 /** Ends the replay without moving the run. @returns where it had started */
-function end(): Left | null {
-  const { left } = usePlayer.getState();
+function endReplay(): ReplayOrigin | null {
+  const { origin } = usePlayer.getState();
   setPlaying(false);
   stopWatching();
-  controller.comeBack = null;
-  usePlayer.setState({ left: null });
+  controller.leaveReplay = null;
+  usePlayer.setState({ origin: null });
   useWhy.setState({ replay: null, request: null });
-  return left;
+  return origin;
 }
 
 /** Ends the replay and returns to where it started. A run that was playing resumes. */
-export async function back(plays = false): Promise<void> {
-  const left = end();
-  if (!left) return;
-  await controller.seek(left.position.us, left.position.events);
-  select(left.selection);
-  if (left.wasPlaying || plays) controller.play();
+export async function leaveReplay(resumes = false): Promise<void> {
+  const origin = endReplay();
+  if (!origin) return;
+  await controller.seek(origin.position.us, origin.position.events);
+  select(origin.selection);
+  if (origin.wasPlaying || resumes) controller.play();
 }
 
 /** Ends the replay, and shows the causal chain of the request's last event. */
 export async function showDetails(): Promise<void> {
   // After a jump the trace on screen may lack the request, but any event can be read again.
   const event = useWhy.getState().replay?.captions.findLast((caption) => caption.event !== undefined)?.event;
-  await showChain({ about: 'event', event: event ?? usePlayer.getState().left?.position.events ?? 0 });
+  await showChain({ about: 'event', event: event ?? usePlayer.getState().origin?.position.events ?? 0 });
 }
 
 /** Whatever else moves or changes the run ends the replay. */
-function watch(): () => void {
+function watchRun(): () => void {
   return useLab.subscribe((state, before) => {
-    const isOther = state.opened !== before.opened || state.position.branch !== before.position.branch;
-    if (isOther || state.life === 'seeking' || state.life === 'loading') end();
-    else if (state.life === 'running') void back(true);
+    const isOtherRun = state.opened !== before.opened || state.position.branch !== before.position.branch;
+    if (isOtherRun || state.life === 'seeking' || state.life === 'loading') endReplay();
+    else if (state.life === 'running') void leaveReplay(true);
     else if (state.log !== before.log) {
       // Other inputs lead to another number of events.
-      const left = end();
-      if (left) void controller.seek(left.position.us);
+      const origin = endReplay();
+      if (origin) void controller.seek(origin.position.us);
     }
   });
 }

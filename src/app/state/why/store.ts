@@ -2,19 +2,19 @@
  * State of the *Why?* feature, which explains an event: by replaying one request, or by highlighting its causal chain.
  */
 import { create } from 'zustand';
-import type { Replay, Why, WhyAsk } from '../../../protocol/messages';
+import type { Replay, CausalChain, WhyQuery } from '../../../protocol/messages';
 import { usePrefs } from '../storage/prefs';
 import { controller } from '../run/controller';
 import { notify, useLab } from '../run/store';
-import { showPanel, useSheet, WIDE, type SheetId } from '../sheet';
-import { litBy, type Lit } from './lit';
+import { showPanel, useSheet, WIDE_SCREEN, type SheetId } from '../sheet';
+import { highlightsOf, type ChainHighlights } from './highlights';
 
 interface WhyState {
-  chain: Why | null;
+  chain: CausalChain | null;
   /** The elements to highlight for the chain. */
-  lit: Lit | null;
+  lit: ChainHighlights | null;
   /** Opening the chain paused the run, so closing it resumes the run. */
-  waits: boolean;
+  resumesOnClose: boolean;
   replay: Replay | null;
   /** The number of the request that is replayed, so that views can highlight it. */
   request: number | null;
@@ -25,30 +25,30 @@ interface WhyState {
 export const useWhy = create<WhyState>(() => ({
   chain: null,
   lit: null,
-  waits: false,
+  resumesOnClose: false,
   replay: null,
   request: null,
   canReplay: false,
 }));
 
 /** Loads the causes. The run pauses, so that the highlighted elements do not change. */
-export async function showChain(ask: WhyAsk): Promise<void> {
-  if (controller.comeBack) await controller.comeBack();
-  const waits = useLab.getState().life === 'running' || useWhy.getState().waits;
+export async function showChain(query: WhyQuery): Promise<void> {
+  if (controller.leaveReplay) await controller.leaveReplay();
+  const resumesOnClose = useLab.getState().life === 'running' || useWhy.getState().resumesOnClose;
   if (useLab.getState().life === 'running') controller.pause();
-  const chain = await controller.ask('why', ask);
+  const chain = await controller.request('why', query);
   if (chain === null || chain.steps.length === 0) {
     notify('The cause of this event is unknown.');
-    if (waits) controller.play();
+    if (resumesOnClose) controller.play();
     return;
   }
-  useWhy.setState({ chain, lit: litBy(chain, useLab.getState().opened?.links ?? []), waits });
-  showPanel(panelForIt());
+  useWhy.setState({ chain, lit: highlightsOf(chain, useLab.getState().opened?.links ?? []), resumesOnClose });
+  showPanel(panelForChain());
 }
 
 /** The panel in which to show the chain: the one that is open already, at the side or as a sheet. */
-function panelForIt(): SheetId {
-  if (matchMedia(WIDE).matches) return usePrefs.getState().tools.at(-1) ?? 'more';
+function panelForChain(): SheetId {
+  if (matchMedia(WIDE_SCREEN).matches) return usePrefs.getState().tools.at(-1) ?? 'more';
   const { open } = useSheet.getState();
   return open === null || open === 'labs' || open === 'charts' ? 'more' : open;
 }
@@ -57,22 +57,22 @@ function panelForIt(): SheetId {
  * Closes the chain, and resumes the run if the chain paused it.
  * @returns whether a chain was open
  */
-export function leaveWhy(): boolean {
-  const { chain, waits } = useWhy.getState();
+export function closeChain(): boolean {
+  const { chain, resumesOnClose } = useWhy.getState();
   if (chain === null) return false;
-  useWhy.setState({ chain: null, lit: null, waits: false });
-  if (waits && useLab.getState().life === 'paused') controller.play();
+  useWhy.setState({ chain: null, lit: null, resumesOnClose: false });
+  if (resumesOnClose && useLab.getState().life === 'paused') controller.play();
   return true;
 }
 
 // A chain from another run or another branch does not apply to this one.
 useLab.subscribe((state, before) => {
   // A user who seeks to another time wants to stay there.
-  if (state.life === 'seeking') useWhy.setState({ waits: false });
-  const isOther = state.opened !== before.opened || state.position.branch !== before.position.branch;
+  if (state.life === 'seeking') useWhy.setState({ resumesOnClose: false });
+  const isOtherRun = state.opened !== before.opened || state.position.branch !== before.position.branch;
   // Everything outside the chain is dimmed, which would hide a playing run.
-  const goesOn = state.life === 'running' && before.life !== 'running';
+  const hasResumed = state.life === 'running' && before.life !== 'running';
   // A user who acts while the chain is open wants to see the effect.
-  const acts = state.log !== before.log && useWhy.getState().waits;
-  if (isOther || goesOn || acts) leaveWhy();
+  const hasActed = state.log !== before.log && useWhy.getState().resumesOnClose;
+  if (isOtherRun || hasResumed || hasActed) closeChain();
 });

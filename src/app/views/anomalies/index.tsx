@@ -4,7 +4,7 @@ import type { Anomalies, AnomalyView } from '../../../nodes/consistency/view';
 import type { OperationView } from '../../../protocol/messages';
 import { controller } from '../../state/run/controller';
 import { NONE, useLab } from '../../state/run/store';
-import { useLook } from '../../state/run/use-look';
+import { useWorkerQuery } from '../../state/run/use-worker-query';
 import { useGivers, usePictures } from '../cluster/use-pictures';
 import { Empty, Loading } from '../frame';
 import { Details } from '../operation-timeline/details';
@@ -39,7 +39,7 @@ export function View() {
   const stretch = (shown && chosen) ?? { widthUs: firstWidthUs(pace) / CLOSER, fromUs: null };
   const window = windowOf(stretch, us);
   const glances = usePictures<Anomalies>('anomalies', null, clients);
-  const answer = useLook('operations', clients.length > 0 ? { ...window, key: null } : null);
+  const answer = useWorkerQuery('operations', clients.length > 0 ? { ...window, key: null } : null);
   const { operations } = useMemory(answer);
   if (opened && clients.length === 0) return <Nothing />;
   const picture = glances?.at(0)?.picture;

@@ -5,7 +5,7 @@
 import { useRef, type MouseEvent } from 'react';
 import type { Board, BoardLook } from '../../../nodes/serving/view';
 import { useSize } from '../../../ui/use-size';
-import { openClips } from '../../state/run/open-clips';
+import { activeClips } from '../../state/run/active-faults';
 import { NONE, select, useLab } from '../../state/run/store';
 import { usePictures } from '../cluster/use-pictures';
 import { useInvariantView } from '../cluster/use-invariant-view';
@@ -52,7 +52,7 @@ function Drawn({ all, of }: { all: Table; of: string | null }) {
   const size = useSize(stage);
   const isStepping = useLab(({ step }) => step !== null);
   const sides = useLab(
-    (state) => openClips(state).find(({ input }) => input.action === 'partition')?.input.target,
+    (state) => activeClips(state).find(({ input }) => input.action === 'partition')?.input.target,
   );
   const side =
     sides

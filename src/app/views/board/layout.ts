@@ -1,6 +1,6 @@
 /** The content of a board, and the places of its parts. Pure. */
 import type { Board, BoardFrame, BoardRow } from '../../../nodes/serving/view';
-import type { Glance } from '../../../protocol/messages';
+import type { NodeSnapshot } from '../../../protocol/messages';
 
 export interface Table {
   frame: BoardFrame;
@@ -11,7 +11,9 @@ export interface Table {
 const DOWN = '\u0000';
 
 /** Joins the rows of all nodes; null when no node gives a frame. */
-export function tableOf(glances: readonly Pick<Glance<Board>, 'id' | 'up' | 'picture'>[]): Table | null {
+export function tableOf(
+  glances: readonly Pick<NodeSnapshot<Board>, 'id' | 'up' | 'picture'>[],
+): Table | null {
   const frame = glances.find(({ picture }) => picture?.frame)?.picture?.frame;
   if (!frame) return null;
   const { columns, looks } = frame;

@@ -4,7 +4,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { widthOf } from '../../../ui/text-width';
 import type { BoardRow } from '../../../nodes/serving/view';
 import { openActionMenu } from '../../diagram/canvas/open-menu';
-import { downWord } from '../../state/down-words';
+import { downLabel } from '../../state/down-words';
 import { useLab } from '../../state/run/store';
 import { epochColour } from '../../../ui/epochs';
 import { useNodeButton } from '../ring/use-node-button';
@@ -103,7 +103,7 @@ const Name = memo(function Name({
   const fault = useLab(({ summaries }) => (summaries[id]?.life === 'down' ? 'down' : faultOn(summaries[id])));
   const chip = useLab(({ summaries }) => summaries[id]?.chip);
   const leads = useLab(({ summaries }) => summaries[id]?.leads === true);
-  const gone = useLab(({ summaries }) => downWord(summaries[id]));
+  const gone = useLab(({ summaries }) => downLabel(summaries[id]));
   const role = (fault === 'down' && isRoomy ? gone : fault) || (chip?.text.split(' · ')[0] ?? '');
   // A narrow column has room only for what sets its node apart.
   const isSaid = hasRole && (isRoomy || fault !== '' || chip?.tone !== 'calm');

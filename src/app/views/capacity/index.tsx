@@ -4,7 +4,7 @@ import { US_PER_S } from '../../../kernel/time';
 import type { Capacity } from '../../../scenario/capacity';
 import { Button } from '../../../ui/button';
 import { useLab } from '../../state/run/store';
-import { useLook } from '../../state/run/use-look';
+import { useWorkerQuery } from '../../state/run/use-worker-query';
 import { Empty } from '../frame';
 import styles from './capacity.module.css';
 import { askAt, compute, formulaOf, MEASURED_SEC, measuredOf, write, type Values } from './paper';
@@ -22,7 +22,7 @@ function Paper({ capacity }: { capacity: Capacity }) {
   const [resets, setResets] = useState(0);
   const sec = useLab((state) => Math.floor(state.position.us / US_PER_S));
   const ask = askAt(capacity, sec);
-  const charts = useLook('charts', ask, 1000);
+  const charts = useWorkerQuery('charts', ask, 1000);
   const values = compute(capacity, typed);
   const scale = values[capacity.scale] ?? NaN;
   return (

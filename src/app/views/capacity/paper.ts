@@ -1,5 +1,5 @@
 /** The arithmetic of a capacity page, and what the run has measured of it. */
-import type { Answer, Requests } from '../../../protocol/messages';
+import type { ResponseOf, Requests } from '../../../protocol/messages';
 import { US_PER_S } from '../../../kernel/time';
 import { typedNumber } from '../../../scenario/typed';
 import type { Capacity, CapacityRow } from '../../../scenario/capacity';
@@ -83,7 +83,10 @@ export function askAt(capacity: Capacity, sec: number): Requests['charts']['ask'
 }
 
 /** The mean that the run has measured for a row, before it is scaled up; null for none. */
-export function measuredOf({ id, measured }: CapacityRow, charts: Answer<'charts'> | null): number | null {
+export function measuredOf(
+  { id, measured }: CapacityRow,
+  charts: ResponseOf<'charts'> | null,
+): number | null {
   const points = charts?.find((chart) => chart.id === id)?.lines[0]?.points ?? [];
   const values = Array.from(points).filter((value, index) => index % 2 === 1 && Number.isFinite(value));
   if (values.length === 0) return null;

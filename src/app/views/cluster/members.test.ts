@@ -1,14 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import type { MemberPicture, Membership } from '../../../nodes/serving/view';
-import type { Glance, OpenedNode } from '../../../protocol/messages';
+import type { NodeSnapshot, NodeDescription } from '../../../protocol/messages';
 import { epochToken } from '../../../ui/epochs';
 import { largestGroup, memberOf, sayLeaders, sayVotes } from './members';
 import { glance as glanceOf } from './testing/glance';
 
-const glance = (id: string, mode: string | null, picture: MemberPicture | null = null): Glance<Membership> =>
+const glance = (
+  id: string,
+  mode: string | null,
+  picture: MemberPicture | null = null,
+): NodeSnapshot<Membership> =>
   glanceOf<Membership>(id, picture, { mode: mode === null ? null : { id: mode, title: mode, sinceUs: 0 } });
 
-const node = (id: string, group = ''): OpenedNode => ({
+const node = (id: string, group = ''): NodeDescription => ({
   id,
   kind: 'server',
   title: 'Server',

@@ -1,6 +1,6 @@
 /** Nodes that form a cluster. Pure. */
 import type { Membership, MemberVote } from '../../../nodes/serving/view';
-import type { ClusterWords, Glance, OpenedNode } from '../../../protocol/messages';
+import type { ClusterLabels, NodeSnapshot, NodeDescription } from '../../../protocol/messages';
 import { counted } from '../../../scenario/wording';
 
 /** A node of a cluster at the current time. */
@@ -19,8 +19,8 @@ export interface Member {
 }
 
 export function memberOf(
-  { id, mode, picture }: Glance<Membership>,
-  roles: ClusterWords['roles'] = {},
+  { id, mode, picture }: NodeSnapshot<Membership>,
+  roles: ClusterLabels['roles'] = {},
 ): Member {
   return {
     id,
@@ -32,14 +32,14 @@ export function memberOf(
 }
 
 /** The name of the group in which a node is shown. A node without a group has no name here. */
-export function groupOf({ id, group }: OpenedNode): string {
+export function groupOf({ id, group }: NodeDescription): string {
   return group === '' ? id : group;
 }
 
 /**
  * The largest group of nodes with states, and the first of several. It is empty when no group has two nodes or more.
  */
-export function largestGroup(nodes: readonly OpenedNode[], glances: readonly Glance[]): string {
+export function largestGroup(nodes: readonly NodeDescription[], glances: readonly NodeSnapshot[]): string {
   const modal = new Set(glances.filter(({ mode }) => mode !== null).map(({ id }) => id));
   const counts = new Map<string, number>();
   for (const node of nodes) {

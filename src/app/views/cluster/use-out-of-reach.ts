@@ -1,5 +1,5 @@
 import { useShallow } from 'zustand/react/shallow';
-import { openClips } from '../../state/run/open-clips';
+import { activeClips } from '../../state/run/active-faults';
 import { useLab } from '../../state/run/store';
 import { outOfReach } from './reach';
 
@@ -9,7 +9,7 @@ export function useOutOfReach(from: string | null): readonly string[] {
     useShallow((state) =>
       outOfReach(
         Object.values(state.summaries),
-        openClips(state).map(({ input }) => input),
+        activeClips(state).map(({ input }) => input),
         from,
       ),
     ),

@@ -1,24 +1,24 @@
 /** Hooks with which a view polls nodes for the data that it draws (their *pictures*). */
 import { useMemo } from 'react';
-import type { Glance, NodeView } from '../../../protocol/messages';
+import type { NodeSnapshot, NodeView } from '../../../protocol/messages';
 import { NONE, useLab } from '../../state/run/store';
-import { useLook } from '../../state/run/use-look';
+import { useWorkerQuery } from '../../state/run/use-worker-query';
 
 /**
  * The data `V` from the nodes for a view, updated regularly. The type comes from a `view.ts`. The result is null
  * before the first answer, and when there is nothing to ask.
  * @param nodes the nodes to ask; null for all nodes with such data
- * @param everyMs as in `useLook`
+ * @param everyMs as in `useWorkerQuery`
  */
 export function usePictures<V extends NodeView>(
   name: V['name'],
   ask: V['ask'],
   nodes: readonly string[] | null = null,
   everyMs?: number,
-): readonly Glance<V>[] | null {
+): readonly NodeSnapshot<V>[] | null {
   const wanted = nodes?.length === 0 ? null : { nodes, of: { name, ask } };
   // The nodes return data of exactly the type `V` under this name.
-  return useLook('glances', wanted, everyMs) as readonly Glance<V>[] | null;
+  return useWorkerQuery('glances', wanted, everyMs) as readonly NodeSnapshot<V>[] | null;
 }
 
 /** Ids of the nodes that give a picture, or one part of it, whether they are present or not. */

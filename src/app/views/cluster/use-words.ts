@@ -1,8 +1,8 @@
-import type { ClusterWords } from '../../../protocol/messages';
+import type { ClusterLabels } from '../../../protocol/messages';
 import { useLab } from '../../state/run/store';
 
 /** Kinds that declare no words are spoken of as the servers of Raft. */
-const RAFT_WORDS: ClusterWords = {
+const RAFT_WORDS: ClusterLabels = {
   epoch: 'term',
   leader: 'leader',
   roles: {},
@@ -13,6 +13,6 @@ const RAFT_WORDS: ClusterWords = {
 };
 
 /** The words for the cluster of a node. */
-export function useWords(id: string | undefined): ClusterWords {
+export function useWords(id: string | undefined): ClusterLabels {
   return useLab(({ opened }) => opened?.nodes.find((node) => node.id === id)?.cluster ?? RAFT_WORDS);
 }

@@ -1,18 +1,18 @@
 /** The figures of the run on screen and of the pinned one, side by side. */
-import type { Opened, RunSummary, Signals } from '../../../protocol/messages';
-import { figureOf, figuresOf, type Figure } from '../../../run/sweep/figures';
-import type { Spread } from '../../../run/sweep/statistics';
+import type { RunDescription, RunSummary, Signals } from '../../../protocol/messages';
+import { figureValue, figuresOf, type SweepFigure } from '../../../run/sweep/figures';
+import type { SampleStatistics } from '../../../run/sweep/statistics';
 import type { SignalFigure } from '../../../scenario/signal-figures';
 import type { ChartSpec } from '../../../scenario/types';
 import { unitOfFigure } from '../../charts/units';
 import { formatReading } from '../../charts/ticks';
 
 /** The direction in which a figure improves. */
-type Better = Opened['metrics'][number]['better'];
+type Better = RunDescription['metrics'][number]['better'];
 
 /** One figure of both runs. */
 export interface Row {
-  figure: Figure;
+  figure: SweepFigure;
   /** The index among all figures. */
   index: number;
   unit: string;
@@ -33,20 +33,20 @@ export interface Measured extends RunSummary {
 export function rowsOf(
   signals: readonly SignalFigure[],
   charts: readonly ChartSpec[],
-  metrics: readonly Opened['metrics'][number][],
+  metrics: readonly RunDescription['metrics'][number][],
   here: Measured,
   there: Measured | null,
 ): Row[] {
   const goods = new Map(metrics.map(({ name, better }) => [name, better]));
-  const betterOf = (figure: Figure): Better =>
+  const betterOf = (figure: SweepFigure): Better =>
     'signal' in figure ? figure.better : (goods.get([figure.series.metric].flat()[0] ?? '') ?? 'neither');
   return [...signals, ...figuresOf(charts)].map((figure, index) => ({
     figure,
     index,
     ...unitOfFigure(figure, charts),
     better: betterOf(figure),
-    here: figureOf(figure, here, here.signals),
-    there: there ? figureOf(figure, there, there.signals) : NaN,
+    here: figureValue(figure, here, here.signals),
+    there: there ? figureValue(figure, there, there.signals) : NaN,
   }));
 }
 
@@ -92,7 +92,7 @@ function signed(value: number, unit: string): string {
 
 /** The evidence of many seeds for a change: whether it differs from chance, and its direction. */
 export function evidenceOf(
-  { mean, margin, count }: Spread,
+  { mean, margin, count }: SampleStatistics,
   { better, factor, unit }: Row,
 ): Change & { evidence: string } {
   if (count < 2) return { words: '–', verdict: null, evidence: 'too few seeds' };

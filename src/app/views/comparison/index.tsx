@@ -14,7 +14,7 @@ import { openTwin, pin } from './open';
 import { formatSince } from '../../../ui/format';
 import { goToDivergence, shareInputs, swapWithBaseline, unpinBaseline } from '../../state/run/baseline';
 import { controller } from '../../state/run/controller';
-import { divergenceUs, divergenceWords } from '../../state/run/divergence';
+import { divergenceUs, describeDivergence } from '../../state/run/divergence';
 import { NONE, useLab } from '../../state/run/store';
 import styles from './comparison.module.css';
 import { ManySeedsBar } from './many-seeds-bar';
@@ -117,7 +117,7 @@ function DivergenceLine() {
   if (!divergence) return <p className={styles.note}>Looking for the first difference…</p>;
   return (
     <div className={styles.divergence}>
-      {divergenceWords(divergence, 'this run', 'the baseline').map((line) => (
+      {describeDivergence(divergence, 'this run', 'the baseline').map((line) => (
         <p key={line}>{line}</p>
       ))}
       {us !== undefined && (
@@ -133,8 +133,8 @@ const EVERY_MS = 700;
 
 async function measured(run?: RunId): Promise<Measured | null> {
   const [summary, signals] = await Promise.all([
-    controller.look('summary', {}, run),
-    controller.look('signals', { scope: shownSignals().scope, per: 'run' }, run),
+    controller.tryRequest('summary', {}, run),
+    controller.tryRequest('signals', { scope: shownSignals().scope, per: 'run' }, run),
   ]);
   return summary && { ...summary, signals: signals?.[0] };
 }

@@ -3,7 +3,7 @@ import type { ParamValue } from '../../../protocol/messages';
 import { currentBranch } from '../../../run/history/log';
 import { formatNumber } from '../../../ui/format';
 import { knobSpec } from '../../state/run/knob-spec';
-import { isTurn } from '../../state/run/baseline';
+import { isKnobChange } from '../../state/run/baseline';
 import { knobValue, type LabState } from '../../state/run/store';
 
 /** A knob with its values in both runs, in words. */
@@ -21,7 +21,7 @@ export function knobDifferences(state: LabState): KnobDifference[] {
   const pinned = { ...state, spec: baseline.spec, log: baseline.spec.log };
   const turned = [log ?? spec.log, baseline.spec.log].flatMap((one) =>
     currentBranch(one)
-      .inputs.filter(isTurn)
+      .inputs.filter(isKnobChange)
       .map(({ target }) => target),
   );
   const targets = new Set([...Object.keys(spec.knobs), ...Object.keys(baseline.spec.knobs), ...turned]);

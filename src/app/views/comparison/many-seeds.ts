@@ -1,28 +1,28 @@
 /** Repeats the current run and the pinned run with many seeds, and computes the spread of their figures and lines. */
 import { create } from 'zustand';
-import type { ChartData, ChartStretch, Opened, SweptRun } from '../../../protocol/messages';
+import type { ChartData, ChartRange, RunDescription, SweptRun } from '../../../protocol/messages';
 import { currentBranch } from '../../../run/history/log';
-import { spreadOf, type Spread } from '../../../run/sweep/statistics';
+import { sampleStatistics, type SampleStatistics } from '../../../run/sweep/statistics';
 import { askForSteps, likelySteps } from '../../charts/model/ranges';
 import type { SpreadBand } from '../../charts/model/lab-chart';
 import { shownSignals } from '../../charts/live/signal-figures';
 import { useChartView, useSpreads } from '../../charts/live/view';
-import { makeManyRuns, stopManyRuns, valuesOf, type Job } from '../../state/run/many-runs';
+import { runSweeps, cancelSweeps, valuesOf, type SweepJob } from '../../state/run/sweeps';
 import { NONE, useLab, type LabState } from '../../state/run/store';
 import { planOf } from './plan';
 
 /** The results of many seeds. Figures are in the order of `rowsOf`. */
 export interface ManySeeds {
   /** The run from which the results come. They do not apply to any other run. */
-  of: Opened | null;
+  of: RunDescription | null;
   inputs: unknown;
   seeds: number;
   untilUs: number;
   /** The spread of each figure in the current run, and in the pinned run if there is one. */
-  here: readonly Spread[];
-  there: readonly Spread[];
+  here: readonly SampleStatistics[];
+  there: readonly SampleStatistics[];
   /** The difference between the pinned run and the current run, computed for each seed. */
-  change: readonly Spread[];
+  change: readonly SampleStatistics[];
 }
 
 interface ManySeedsState {
@@ -49,7 +49,7 @@ export async function runManySeeds(seeds: number): Promise<void> {
   const runs = { here: new Samples(seeds), there: new Samples(seeds) };
   const most = seeds * (baseline ? 2 : 1);
   let done = 0;
-  const job = (samples: Samples, of: typeof spec, wanted: readonly ChartStretch[]): Job => ({
+  const job = (samples: Samples, of: typeof spec, wanted: readonly ChartRange[]): SweepJob => ({
     plan: { ...planOf(of, [], [1, seeds], headUs), scope },
     charts,
     lines: wanted,
@@ -59,7 +59,7 @@ export async function runManySeeds(seeds: number): Promise<void> {
     },
   });
   useManySeeds.setState({ progress: { done, most }, manySeeds: null });
-  const made = await makeManyRuns([
+  const made = await runSweeps([
     job(
       runs.here,
       { ...spec, log },
@@ -87,7 +87,7 @@ export async function runManySeeds(seeds: number): Promise<void> {
 
 /** Cancels the runs. */
 export function stopManySeeds(): void {
-  stopManyRuns();
+  cancelSweeps();
   useManySeeds.setState({ progress: null });
 }
 
@@ -107,16 +107,18 @@ class Samples {
     return this.runs.filter((run) => run !== null);
   }
 
-  spreads(): Spread[] {
+  spreads(): SampleStatistics[] {
     const [first] = this.made;
-    return (first?.figures ?? []).map((_, i) => spreadOf(this.made.map(({ figures }) => figures[i] ?? NaN)));
+    return (first?.figures ?? []).map((_, i) =>
+      sampleStatistics(this.made.map(({ figures }) => figures[i] ?? NaN)),
+    );
   }
 
   /** The changes for each seed, so that effects that both runs have in common cancel out. */
-  changesFrom(other: Samples): Spread[] {
+  changesFrom(other: Samples): SampleStatistics[] {
     const [first] = this.made;
     return (first?.figures ?? []).map((_, i) =>
-      spreadOf(
+      sampleStatistics(
         this.runs.map((run, seed) => (run?.figures[i] ?? NaN) - (other.runs[seed]?.figures[i] ?? NaN)),
       ),
     );
@@ -143,7 +145,7 @@ function bandsOf(runs: readonly ChartData[]): SpreadBand[] {
     label,
     points: Array.from({ length: points.length / 2 }, (_, i) => {
       const values = runs.map((run) => run.lines[line]?.points[2 * i + 1] ?? NaN);
-      const { p5, p95 } = spreadOf(values);
+      const { p5, p95 } = sampleStatistics(values);
       return [points[2 * i] ?? 0, p5, p95] as const;
     }),
   }));

@@ -2,7 +2,7 @@ import { counted } from '../../../scenario/wording';
 import { classes } from '../../../ui/classes';
 import { formatReading } from '../../charts/ticks';
 import { changeOf, evidenceOf, type Change, type Row } from './differences';
-import type { Spread } from '../../../run/sweep/statistics';
+import type { SampleStatistics } from '../../../run/sweep/statistics';
 import type { ManySeeds } from './many-seeds';
 import { NONE } from '../../state/run/store';
 import styles from './comparison.module.css';
@@ -97,7 +97,13 @@ function FigureRow({
 }
 
 /** The result of many seeds for a figure: its mean, and the range that holds nine of ten values. */
-function SpreadLines({ spread, read }: { spread: Spread | undefined; read: (value: number) => string }) {
+function SpreadLines({
+  spread,
+  read,
+}: {
+  spread: SampleStatistics | undefined;
+  read: (value: number) => string;
+}) {
   if (!spread || spread.count === 0) return null;
   return (
     <>

@@ -1,6 +1,6 @@
 /** The words of the view for events, states and subscribers. Pure. */
 import type { EventStream, FoldedState, EventView } from '../../../nodes/events/view';
-import type { Glance } from '../../../protocol/messages';
+import type { NodeSnapshot } from '../../../protocol/messages';
 import { formatMoment } from '../../../ui/format';
 
 /** A reader of the stream, and the last version that it has read. */
@@ -10,7 +10,7 @@ export interface Reader {
 }
 
 /** The nodes that report their position in a stream: projections, and services that hold the account in memory. */
-export function readersOf(glances: readonly Glance<EventStream>[], stream: string): Reader[] {
+export function readersOf(glances: readonly NodeSnapshot<EventStream>[], stream: string): Reader[] {
   return glances.flatMap(({ id, picture }) => {
     if (picture?.role !== 'reader' || !Object.hasOwn(picture.versions, stream)) return [];
     const { [stream]: version = 0 } = picture.versions;

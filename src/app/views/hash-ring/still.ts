@@ -5,7 +5,7 @@ import { disc, line, ORIGIN, outline, text, type Ink, type Mark } from '../../di
 import { broken } from '../../diagram/widgets/type';
 import { arcLegs } from '../../diagram/still/marks-pen';
 import { keyMarks, sentenceMarks, through, type Key, type ViewStill } from '../../diagram/still/part';
-import { openClips } from '../../state/run/open-clips';
+import { activeClips } from '../../state/run/active-faults';
 import { outOfReach } from '../cluster/reach';
 import { angleOf, arcsOf, INNER, keyPlaces, OUTER, placeAt, type Place } from './geometry';
 import { movedFrom, ownerOf, sayFormula, sayScheme, spotOf, type Spot } from './picture';
@@ -96,7 +96,7 @@ export const hashRingStill: ViewStill = (sight, width) => {
   const [router] = sight.pictures<HashRing>('hash-ring', null);
   if (!router?.picture) return null;
   const { picture } = router;
-  const faults = openClips(sight).map(({ input }) => input);
+  const faults = activeClips(sight).map(({ input }) => input);
   const spot = spotOf(picture, outOfReach(sight.summaries, faults, router.id));
   const [scale, isOff] = [width / 2 / REACH, !picture.points && spot.tone !== 'bad'];
   // The discs of few points stand inside the ring.

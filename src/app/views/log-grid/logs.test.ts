@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { LetterView } from '../../../protocol/messages';
+import type { MessageLabel } from '../../../protocol/messages';
 import { linesOf, spelledOut, talliesOf } from './answers';
 import { leaderOf, namedBy, sayLog, shownLog, type NodeLog } from './logs';
 import { measure } from './measure';
@@ -88,7 +88,7 @@ it('the verdict names two committed entries at one place, and too few servers', 
 
 it('a letter names an entry of its sender by index and term, or by zxid', () => {
   const logs = [log('s1', [1, 2]), log('s2', [1])];
-  const named = (...fields: LetterView['fields']) =>
+  const named = (...fields: MessageLabel['fields']) =>
     namedBy({ title: '', from: 's1', to: 's2', link: 0, number: 0, fields }, logs);
   expect(named(['term', 3], ['lastIndex', 2], ['lastTerm', 2])).toEqual({
     id: 's1',

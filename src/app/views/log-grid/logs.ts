@@ -1,12 +1,12 @@
 /** The replicated logs of a cluster as the widget *log* draws them. Pure. */
 import type { LogEntry, LogPicture, ReplicatedLog, EntryView, LogView } from '../../../nodes/serving/view';
-import type { Glance, LetterView } from '../../../protocol/messages';
+import type { NodeSnapshot, MessageLabel } from '../../../protocol/messages';
 import { counted } from '../../../scenario/wording';
 
 /** A node's copy of the log. */
 export type NodeLog = LogPicture & { id: string; isUp: boolean };
 
-type Glances = readonly Glance<ReplicatedLog>[];
+type Glances = readonly NodeSnapshot<ReplicatedLog>[];
 
 /** The logs that the nodes report, with the entries of further parts of them. */
 export function logsOf(glances: Glances, parts: readonly (Glances | null)[] = []): NodeLog[] {
@@ -121,9 +121,9 @@ export interface Named {
 }
 
 /** Fields name an entry of the sender by its index and term, as `prevIndex` and `prevTerm` do, or by its zxid. */
-export function namedBy({ from, to, fields }: LetterView, logs: readonly NodeLog[]): Named | null {
+export function namedBy({ from, to, fields }: MessageLabel, logs: readonly NodeLog[]): Named | null {
   const ends = [from, to].flatMap((id) => logs.find((log) => log.id === id) ?? []);
-  const lineOf = ([name, value]: LetterView['fields'][number]): string => `${name} ${value}`;
+  const lineOf = ([name, value]: MessageLabel['fields'][number]): string => `${name} ${value}`;
   const index = fields.find(([name]) => name.endsWith('Index'));
   if (index && ends.at(0)?.id === from) {
     const lines = fields.filter(([name]) => name === index[0] || name === index[0].replace('Index', 'Term'));

@@ -1,5 +1,5 @@
 import type { ElectionPicture } from '../../../nodes/serving/view';
-import { downWord } from '../../state/down-words';
+import { downLabel } from '../../state/down-words';
 import { useLab } from '../../state/run/store';
 import { useWords } from '../cluster/use-words';
 import styles from './log-grid.module.css';
@@ -20,7 +20,7 @@ interface TailProps {
 /** The words behind a log: the vote of its server, or else its role and how much it has committed. */
 export function Tail({ log, election, sizes, hasVotes, hasGaps }: TailProps) {
   const { id, isUp, epoch, commitIndex, lastIndex, followers } = log;
-  const down = useLab(({ summaries }) => downWord(summaries[id]));
+  const down = useLab(({ summaries }) => downLabel(summaries[id]));
   const word = useWords(id).epoch;
   const voter = election?.voters.find((one) => one.id === id);
   if (voter && isUp && !hasVotes && voter.instead?.says !== 'no member') {

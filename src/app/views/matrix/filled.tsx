@@ -3,11 +3,11 @@ import { useId } from 'react';
 import type { Lab, LabMatrix } from '../../../scenario/types';
 import { parseInput } from '../../../scenario/read-input';
 import { Switch } from '../../../ui/switch';
-import { knobSpec, turnKnob } from '../../state/run/knob-spec';
+import { knobSpec, setKnob } from '../../state/run/knob-spec';
 import { controller } from '../../state/run/controller';
 import { offerToPlay } from '../../state/run/offer-to-play';
 import { knobValue, useLab, type LabState } from '../../state/run/store';
-import { useLook } from '../../state/run/use-look';
+import { useWorkerQuery } from '../../state/run/use-worker-query';
 import styles from './matrix.module.css';
 import { countsChart, pictureOf } from './plan';
 import { Table } from './table';
@@ -49,7 +49,7 @@ function ColumnSwitch({ column: { title, knob, value } }: { column: LabMatrix['c
     // Off is the value of the scenario.
     const to = on ? value : knobValue({ ...useLab.getState(), log: null, spec: null }, knob);
     const known = spec();
-    if (known && to !== undefined) void turnKnob(knob, known, to);
+    if (known && to !== undefined) void setKnob(knob, known, to);
   };
   return (
     <span className={styles.control} title={spec()?.help}>
@@ -78,7 +78,7 @@ function OwnCell({ row, words }: { row: LabMatrix['rows'][number]; words: LabMat
   const isOld = useLab((state) => givenUs !== null && (lastTimeOf(state, 'set') ?? 0) > givenUs);
   const fromUs = isOld ? null : givenUs;
   const specs = [countsChart([row.good, row.bad])];
-  const charts = useLook(
+  const charts = useWorkerQuery(
     'charts',
     fromUs === null ? null : { specs, fromUs, toUs: NEVER_US, stepUs: NEVER_US },
   );

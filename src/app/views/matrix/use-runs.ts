@@ -1,14 +1,14 @@
 import type { RunSpec } from '../../../protocol/messages';
 import type { Lab, LabMatrix } from '../../../scenario/types';
-import { work, type Job } from '../../state/run/many-runs';
-import { knobsNow, useLab } from '../../state/run/store';
+import { runSweep, type SweepJob } from '../../state/run/sweeps';
+import { currentKnobs, useLab } from '../../state/run/store';
 import { chartsOf, plansOf, sharedKnobs } from './plan';
 import { useMade, type Made, type Maker } from './use-made';
 
 /** The numbers of the columns of a matrix, from the left, for the knobs and the seed of the run on screen. */
 export function useRuns(lab: Lab, matrix: LabMatrix): Made {
   const settings = useLab((state) =>
-    JSON.stringify([sharedKnobs(matrix, knobsNow(state)), state.spec?.seed ?? 1]),
+    JSON.stringify([sharedKnobs(matrix, currentKnobs(state)), state.spec?.seed ?? 1]),
   );
   return useMade(lab, settings, makeColumns);
 }
@@ -16,9 +16,9 @@ export function useRuns(lab: Lab, matrix: LabMatrix): Made {
 const makeColumns: Maker<Lab> = async (pool, lab, settings, add) => {
   const { matrix } = lab;
   if (!matrix) return;
-  const take: Job['take'] = ({ figures }) => {
+  const take: SweepJob['take'] = ({ figures }) => {
     add(figures);
   };
   for (const plan of plansOf(lab, matrix, ...(JSON.parse(settings) as [RunSpec['knobs'], number])))
-    await work(pool, { plan, charts: chartsOf(matrix), lines: [], take });
+    await runSweep(pool, { plan, charts: chartsOf(matrix), lines: [], take });
 };

@@ -8,7 +8,7 @@ import { Button, IconButton } from '../../../ui/button';
 import { formatMoment } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
-import { useLook } from '../../state/run/use-look';
+import { useWorkerQuery } from '../../state/run/use-worker-query';
 import { Empty, Loading } from '../frame';
 import { firstWidthUs, windowOf, zoomed, type Chosen } from '../role-timeline/window';
 import { Details } from './details';
@@ -32,7 +32,7 @@ export function View() {
   const [request, setRequest] = useState(0);
   const chosen = view?.labId === labId ? view.chosen : { widthUs: firstWidthUs(pace) / CLOSER, fromUs: null };
   const window = windowOf(chosen, us);
-  const answer = useLook('operations', opened ? { ...window, key } : null);
+  const answer = useWorkerQuery('operations', opened ? { ...window, key } : null);
   const { operations, broken } = useMemory(answer);
   const choose = (next: Chosen): void => {
     setView({ labId, chosen: next });

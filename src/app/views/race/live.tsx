@@ -3,7 +3,7 @@ import type { ChartData } from '../../../protocol/messages';
 import type { ChartSpec } from '../../../scenario/types';
 import { formatSince } from '../../../ui/format';
 import { useLab } from '../../state/run/store';
-import { useLook } from '../../state/run/use-look';
+import { useWorkerQuery } from '../../state/run/use-worker-query';
 import { KeyList } from '../frame';
 import { Lines, type Line } from './lines';
 import styles from './race.module.css';
@@ -70,7 +70,7 @@ function LiveLines({ live: { node, race }, lit, onPoint }: LiveLinesProps) {
       stat: 'mean',
     })),
   };
-  const data = useLook('charts', { specs: [spec], fromUs, toUs, stepUs: STRETCH_US });
+  const data = useWorkerQuery('charts', { specs: [spec], fromUs, toUs, stepUs: STRETCH_US });
   return (
     <Lines
       lines={linesOf(race.rows, data?.[0])}

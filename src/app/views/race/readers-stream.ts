@@ -2,7 +2,7 @@
 import type { DrawnStream } from '../../../nodes/caching/view';
 import type { ParamValue } from '../../../protocol/messages';
 import { controller } from '../../state/run/controller';
-import { knobsNow, useLab } from '../../state/run/store';
+import { currentKnobs, useLab } from '../../state/run/store';
 
 /**
  * A stream of keys with the same distribution as the requests of the first source that has an order of keys;
@@ -10,7 +10,7 @@ import { knobsNow, useLab } from '../../state/run/store';
  */
 export async function readersStream(count: number): Promise<DrawnStream | null> {
   const state = useLab.getState();
-  const scenario = await controller.look('scenario', { knobs: knobsNow(state) });
+  const scenario = await controller.tryRequest('scenario', { knobs: currentKnobs(state) });
   const source = scenario?.nodes.find(({ kind }) => state.opened?.params[kind]?.keyOrder);
   const specs = source && state.opened?.params[source.kind];
   if (!specs || !scenario) return null;

@@ -1,6 +1,6 @@
 /** The words of the race view, and the data that it takes from its source. Pure. */
 import type { KeyColumns, Race, RaceRow, RacePicture } from '../../../nodes/caching/view';
-import type { Glance } from '../../../protocol/messages';
+import type { NodeSnapshot } from '../../../protocol/messages';
 import { counted } from '../../../scenario/wording';
 import { formatNumber } from '../../../ui/format';
 
@@ -11,7 +11,7 @@ export interface LiveRace {
 }
 
 /** The first node that shows a race; null when none does. */
-export function raceOf(glances: readonly Glance<Race>[]): LiveRace | null {
+export function raceOf(glances: readonly NodeSnapshot<Race>[]): LiveRace | null {
   for (const { id, picture } of glances) if (picture !== null) return { node: id, race: picture };
   return null;
 }

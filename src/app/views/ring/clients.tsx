@@ -2,7 +2,7 @@ import { memo, type CSSProperties, type ReactNode } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { GlyphMark } from '../../../ui/glyph';
 import type { Box } from '../../diagram/canvas/geometry';
-import { downWord } from '../../state/down-words';
+import { downLabel } from '../../state/down-words';
 import { select, useLab } from '../../state/run/store';
 import { useClashes } from '../cluster/use-clashes';
 import styles from './ring.module.css';
@@ -91,7 +91,7 @@ function Client({
   children: ReactNode;
 }) {
   const fault = useLab(({ summaries }) =>
-    summaries[id]?.life === 'down' ? downWord(summaries[id]) : faultOn(summaries[id]),
+    summaries[id]?.life === 'down' ? downLabel(summaries[id]) : faultOn(summaries[id]),
   );
   return (
     <button type="button" style={style} {...useNodeButton(id)} data-fault={fault !== '' || undefined}>

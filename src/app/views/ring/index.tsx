@@ -1,16 +1,16 @@
 /** A view of a cluster on a circle: the role, term, timers and votes of each node, and the messages between them. */
 import { useMemo, useRef, useState, type CSSProperties, type MouseEvent, type RefObject } from 'react';
 import type { Membership, OwnServer } from '../../../nodes/serving/view';
-import type { Glance, OpenedNode } from '../../../protocol/messages';
+import type { NodeSnapshot, NodeDescription } from '../../../protocol/messages';
 import { nearestMessage, placeOfMenu, pointIn } from '../../diagram/canvas/hit';
 import { NextLetter } from '../../diagram/canvas/letter';
 import { chooseMessage } from '../../diagram/canvas/letter/choose';
 import { openActionMenu } from '../../diagram/canvas/open-menu';
 import { useLongPress } from '../../diagram/canvas/use-long-press';
 import { useSize } from '../../../ui/use-size';
-import { lessonStepOn, isHealthy } from '../../state/lesson/store';
-import { isThere } from '../../state/run/nodes';
-import { openClips } from '../../state/run/open-clips';
+import { currentLessonStep, isHealthy } from '../../state/lesson/store';
+import { isNodePresent } from '../../state/run/nodes';
+import { activeClips } from '../../state/run/active-faults';
 import { NONE, select, useLab } from '../../state/run/store';
 import { epochColour, epochToken } from '../../../ui/epochs';
 import { groupOf, largestGroup, memberOf, sayLeaders, type Member } from '../cluster/members';
@@ -43,7 +43,7 @@ const REACH_PX = 14;
 export function View() {
   const opened = useLab((state) => state.opened);
   const there = useLab((state) =>
-    (state.opened?.nodes ?? []).flatMap(({ id }) => (isThere(state, id) ? [id] : [])).join(' '),
+    (state.opened?.nodes ?? []).flatMap(({ id }) => (isNodePresent(state, id) ? [id] : [])).join(' '),
   );
   const nodes = useMemo(() => (there === '' ? [] : there.split(' ')), [there]);
   const glances = usePictures<Membership>('membership', null, nodes, OFTEN_MS);
@@ -65,14 +65,17 @@ function Nothing() {
 }
 
 /** The group on the ring. It stays when all of its nodes crash. */
-function useGroup(nodes: readonly OpenedNode[], glances: readonly Glance[] | null): string {
-  const [known, setKnown] = useState<{ of: readonly OpenedNode[]; group: string }>({ of: NONE, group: '' });
+function useGroup(nodes: readonly NodeDescription[], glances: readonly NodeSnapshot[] | null): string {
+  const [known, setKnown] = useState<{ of: readonly NodeDescription[]; group: string }>({
+    of: NONE,
+    group: '',
+  });
   const found = largestGroup(nodes, glances ?? NONE);
   if (found !== '' && (known.group !== found || known.of !== nodes)) setKnown({ of: nodes, group: found });
   return known.of === nodes ? known.group : found;
 }
 
-function Ring({ glances }: { glances: readonly Glance<Membership>[] }) {
+function Ring({ glances }: { glances: readonly NodeSnapshot<Membership>[] }) {
   const stage = useRef<HTMLDivElement>(null);
   const size = useSize(stage);
   const { roles, epoch, leader } = useWords(glances.at(0)?.id);
@@ -81,11 +84,11 @@ function Ring({ glances }: { glances: readonly Glance<Membership>[] }) {
   const us = useLab((state) => (state.life === 'running' ? 0 : state.position.us));
   // Steps need the link for their letters.
   const isReordered = useLab(
-    (state) => state.step === null && openClips(state).some(({ input }) => input.action === 'reorder'),
+    (state) => state.step === null && activeClips(state).some(({ input }) => input.action === 'reorder'),
   );
   // Under other faults the middle of a link belongs to their labels.
   const isTold = useLab(
-    (state) => paused && state.step === null && (lessonStepOn(state) !== null || isHealthy(state)),
+    (state) => paused && state.step === null && (currentLessonStep(state) !== null || isHealthy(state)),
   );
   const overtaken = useClashes().find(({ skipped }) => isReordered && skipped);
   const { layout, picture } = usePicture(

@@ -5,7 +5,7 @@ import { Drawing } from '../../diagram/detail/drawing';
 import { arrowMarks } from '../../diagram/widgets/arrows';
 import { around, group, ORIGIN } from '../../diagram/widgets/marks';
 import { itemMarks, itemWidth } from '../../diagram/widgets/signs';
-import { openClips } from '../../state/run/open-clips';
+import { activeClips } from '../../state/run/active-faults';
 import { useLab } from '../../state/run/store';
 import { epochColour } from '../../../ui/epochs';
 import { useClashes, type NodeClash } from '../cluster/use-clashes';
@@ -104,7 +104,7 @@ export function Copies({ stage: { centres, nodeR, apart } }: { stage: Stage }) {
 /** Says what the arc around a server is. It makes way for the line of a partition. */
 export function ArcNote({ id, box: { x, y, width } }: { id: string | undefined; box: Box }) {
   const { title, text } = useWords(id).arc;
-  const isSplit = useLab((state) => openClips(state).some(({ input }) => input.action === 'partition'));
+  const isSplit = useLab((state) => activeClips(state).some(({ input }) => input.action === 'partition'));
   if (isSplit) return null;
   return (
     <p className={styles.note} style={{ left: x, top: y, width }} title={text}>

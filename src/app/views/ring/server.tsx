@@ -6,7 +6,7 @@ import { useLab } from '../../state/run/store';
 import { epochColour } from '../../../ui/epochs';
 import { sayVotes, type Member } from '../cluster/members';
 import { useWords } from '../cluster/use-words';
-import { downWord } from '../../state/down-words';
+import { downLabel } from '../../state/down-words';
 import { faultOn } from './words';
 import { voteDots } from './layout';
 import { useNodeButton } from './use-node-button';
@@ -50,7 +50,7 @@ export const Server = memo(function Server({
     height: 2 * nodeR,
     '--term': epochColour(epoch ?? 0),
   };
-  const role = down ? downWord(summary) : (mode?.title.toLowerCase() ?? 'not running');
+  const role = down ? downLabel(summary) : (mode?.title.toLowerCase() ?? 'not running');
   const hasDots = member.votes.length > 0 && !down;
   const hasTerm = epoch !== null && !down && (hasDots ? nodeR >= LARGE && !hasLogs : nodeR >= ROOMY);
   return (

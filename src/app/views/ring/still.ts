@@ -1,18 +1,18 @@
 /** The ring in a still picture: each server with its role and term, and the links that still work. Pure. */
 import type { Clash, Membership } from '../../../nodes/serving/view';
-import type { Glance, SummaryView } from '../../../protocol/messages';
+import type { NodeSnapshot, SummaryView } from '../../../protocol/messages';
 import type { Point } from '../../diagram/canvas/geometry';
 import { around, disc, text, type Mark } from '../../diagram/widgets/marks';
 import { cross } from '../../diagram/widgets/signs';
 import { fitted } from '../../diagram/widgets/type';
 import { bodyMarks } from '../../diagram/still/condition';
 import { splitOf, through, type Sight, type ViewStill } from '../../diagram/still/part';
-import { downWord } from '../../state/down-words';
+import { downLabel } from '../../state/down-words';
 import { epochInk } from '../../../ui/epochs';
 import { chord, layoutRing } from './layout';
 import { faultOn, sayClients } from './words';
 
-interface Server extends Glance<Membership> {
+interface Server extends NodeSnapshot<Membership> {
   summary: SummaryView;
   centre: Point;
 }
@@ -26,7 +26,7 @@ export function epochWord({ opened }: Sight): string {
 }
 
 function roleOf({ summary, mode }: Server): string {
-  return summary.life === 'down' ? downWord(summary) : faultOn(summary) || (mode?.title.toLowerCase() ?? '');
+  return summary.life === 'down' ? downLabel(summary) : faultOn(summary) || (mode?.title.toLowerCase() ?? '');
 }
 
 function serverMarks(server: Server, radius: number, word: string): Mark[] {

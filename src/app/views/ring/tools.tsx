@@ -4,7 +4,7 @@ import { ActionButtons } from '../../diagram/canvas/action-buttons';
 import { useBarPlace } from '../../diagram/canvas/bar-place';
 import { PartitionTool, PartitionVeils } from '../../diagram/canvas/partition';
 import { useLab } from '../../state/run/store';
-import { THUMB } from '../../state/sheet';
+import { TOUCH_SCREEN } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
 import { TOPOLOGY } from '../../state/view-choice';
 import { useShownViews } from '../use-shown-views';
@@ -32,7 +32,7 @@ function Bar({ stage }: { stage: Stage }) {
   const node = useLab(({ selection }) => (selection?.kind === 'node' ? selection : null));
   // While one steps, the middle of the ring belongs to the letter.
   const isStepping = useLab(({ step }) => step !== null);
-  const place = useMedia(THUMB) || isStepping ? null : node && barAt(stage, node.id);
+  const place = useMedia(TOUCH_SCREEN) || isStepping ? null : node && barAt(stage, node.id);
   const isAtThing = place !== null;
   useEffect(() => {
     useBarPlace.setState({ isAtThing });

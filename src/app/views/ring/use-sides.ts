@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { openClips } from '../../state/run/open-clips';
+import { activeClips } from '../../state/run/active-faults';
 import { useLab } from '../../state/run/store';
 import { outOfReach } from '../cluster/reach';
 import type { Sides } from './scene';
@@ -7,7 +7,7 @@ import type { Sides } from './scene';
 /** The servers that each client can reach, while the network is split between the clients; else null. */
 export function useSides(servers: readonly string[]): Sides | null {
   const text = useLab((state) => {
-    const faults = openClips(state).flatMap(({ input }) => (input.action === 'partition' ? [input] : []));
+    const faults = activeClips(state).flatMap(({ input }) => (input.action === 'partition' ? [input] : []));
     if (faults.length === 0) return '';
     const nodes = servers.map((id) => ({ id, life: 'up', paused: false, isolated: false }) as const);
     const clients = state.opened?.nodes.filter(({ isSource }) => isSource) ?? [];

@@ -3,7 +3,7 @@ import { Minus, Plus } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { Button, IconButton } from '../../../ui/button';
 import { NONE, useLab } from '../../state/run/store';
-import { useLook } from '../../state/run/use-look';
+import { useWorkerQuery } from '../../state/run/use-worker-query';
 import { Elections } from './election-list';
 import { electionsOf } from './elections';
 import { Key } from './key';
@@ -93,7 +93,7 @@ function useLanes(): Lane[] | null {
   const opened = useLab((state) => state.opened);
   const marks = useLab((state) => state.marks);
   const nodes = useMemo(() => opened?.nodes.map(({ id }) => id) ?? NONE, [opened]);
-  const glances = useLook('glances', nodes.length > 0 ? { nodes, of: null } : null);
+  const glances = useWorkerQuery('glances', nodes.length > 0 ? { nodes, of: null } : null);
   // The states are joined to a text, so that the lanes are computed again only when a state has changed.
   const modes = glances && JSON.stringify(glances.map(({ mode }) => mode?.id ?? ''));
   return useMemo(() => {

@@ -1,7 +1,7 @@
 import { openActionMenu } from '../../diagram/canvas/open-menu';
 import { useIsPointed } from '../../state/pointed';
 import { select, useLab, type LabState } from '../../state/run/store';
-import { downWord } from '../../state/down-words';
+import { downLabel } from '../../state/down-words';
 import styles from './rows.module.css';
 
 /** The name of a node in a view. Like its card, it shows a fault, and a click brings the actions. */
@@ -33,7 +33,7 @@ export function NodeName({ id }: { id: string }) {
 function faultOf({ summaries }: LabState, id: string): string {
   const summary = summaries[id];
   if (!summary) return '';
-  if (summary.life === 'down') return downWord(summary);
+  if (summary.life === 'down') return downLabel(summary);
   if (summary.paused) return 'paused';
   if (summary.isolated) return 'cut off';
   return summary.slow > 1 ? 'slow' : '';

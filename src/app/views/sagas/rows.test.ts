@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ParticipantPicture, Sagas, HoldingView, SagaView, StepView } from '../../../nodes/saga/view';
-import type { Glance } from '../../../protocol/messages';
+import type { NodeSnapshot } from '../../../protocol/messages';
 import { glance } from '../cluster/testing/glance';
 import { momentOf, nextColumn, sagasOf, sayRow, shownRows, type SagaRow } from './rows';
 
@@ -24,7 +24,7 @@ function part(
   service: string,
   holdings: readonly HoldingView[],
   more: Partial<ParticipantPicture> = {},
-): Glance<Sagas> {
+): NodeSnapshot<Sagas> {
   const picture = {
     role: 'participant',
     plan,

@@ -7,7 +7,7 @@ import type {
   SagaView,
   StepView,
 } from '../../../nodes/saga/view';
-import type { Glance } from '../../../protocol/messages';
+import type { NodeSnapshot } from '../../../protocol/messages';
 
 export type CellState = SagaView['steps'][number] | 'still';
 export type RowState = 'running' | 'compensating' | 'done' | 'compensated' | 'person';
@@ -46,7 +46,7 @@ export interface Sagas {
 }
 
 /** All known sagas; null when no node has data about sagas. */
-export function sagasOf(glances: readonly Glance<Shown>[], nowUs: number): Sagas | null {
+export function sagasOf(glances: readonly NodeSnapshot<Shown>[], nowUs: number): Sagas | null {
   const pictures = glances.flatMap(({ picture }) => picture ?? []);
   const leads = pictures.filter((one) => one.role === 'orchestrator');
   const parts = pictures.filter((one) => one.role === 'participant');

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { openLab } from '../../../labs/testing/open-lab';
 import type { Schedule } from '../../../nodes/scheduling/view';
-import { viewOf } from '../../../run/metrics/view';
+import { runViewOf } from '../../../run/metrics/view';
 import { pausedStep, pressesOf } from '../../diagram/widgets/testing/steps';
 import { bracketsOf } from './words';
 
@@ -12,7 +12,7 @@ it.each([
   [2, 'results.late', 'late'],
 ])('step %i counts %s', async (index, metric, fate) => {
   const [press] = pressesOf((await openLab('job-scheduler')).lab.scenario.seed);
-  const view = viewOf((await pausedStep('job-scheduler', index, press)).session);
+  const view = runViewOf((await pausedStep('job-scheduler', index, press)).session);
   const [first] = bracketsOf(view.picture<Schedule>('schedule'));
   expect(first.says).toBe(`${view.count(metric, press.atSec)} runs ${fate}`);
 });

@@ -5,7 +5,7 @@
 import { Check, X } from 'lucide-react';
 import { useMemo } from 'react';
 import type { Scoreboard, StoreScore } from '../../../nodes/quorum/view';
-import { useLessonStepAbout } from '../../state/lesson/about';
+import { useLessonStepNodes } from '../../state/lesson/about';
 import { NONE, useLab } from '../../state/run/store';
 import { useInvariantView } from '../cluster/use-invariant-view';
 import { Empty, Loading } from '../frame';
@@ -43,7 +43,7 @@ function sayNetwork(stores: readonly StoreScore[]): string {
 
 function Table({ stores }: { stores: readonly StoreScore[] }) {
   const sides = [...new Set(stores.flatMap((one) => one.sides.map(({ side }) => side)))];
-  const about = useLessonStepAbout();
+  const about = useLessonStepNodes();
   const isMarking = stores.some(({ marked }) => marked > 0);
   return (
     <table className={styles.table}>

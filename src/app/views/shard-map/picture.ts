@@ -1,10 +1,10 @@
 /** Combines the data of a planner and its shards about the owners of keys, and describes them in words. Pure. */
 import type { ShardMap, ShardMapPicture, ShardPicture, MoveView } from '../../../nodes/sharding/view';
-import type { Glance } from '../../../protocol/messages';
+import type { NodeSnapshot } from '../../../protocol/messages';
 import { counted } from '../../../scenario/wording';
 import { formatNumber } from '../../../ui/format';
 
-type MapGlance = Glance<ShardMap>;
+type MapGlance = NodeSnapshot<ShardMap>;
 
 /** The picture of a shard; null while it is down. */
 function toldBy({ picture }: MapGlance): ShardPicture | null {

@@ -4,7 +4,7 @@
  */
 import type { SideBySide } from '../../../scenario/types';
 import { classes } from '../../../ui/classes';
-import { work } from '../../state/run/many-runs';
+import { runSweep } from '../../state/run/sweeps';
 import { useLab } from '../../state/run/store';
 import { Empty } from '../frame';
 import styles from '../matrix/matrix.module.css';
@@ -23,7 +23,7 @@ const makeCells: Maker<SideBySide> = async (pool, comparison, _settings, add) =>
   for (const trial of comparison.rows)
     for (const job of jobs.splice(0, comparison.systems.length)) {
       const values: number[] = [];
-      await work(pool, { ...job, take: (swept) => values.push(valueOf(trial, swept)) });
+      await runSweep(pool, { ...job, take: (swept) => values.push(valueOf(trial, swept)) });
       add(values);
     }
 };

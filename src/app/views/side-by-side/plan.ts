@@ -4,14 +4,14 @@ import type { SweptRun } from '../../../protocol/messages';
 import { experimentSetup } from '../../../scenario/experiment';
 import type { SideBySide, Trial } from '../../../scenario/types';
 import { counted } from '../../../scenario/wording';
-import type { Job } from '../../state/run/many-runs';
+import type { SweepJob } from '../../state/run/sweeps';
 import { countsChart, WAITING } from '../matrix/plan';
 
 const US_PER_S = 1_000_000;
 const STEP_US = 100_000;
 
 /** The runs of each cell, row by row. */
-export function jobsOf({ systems, rows, seeds }: SideBySide): Omit<Job, 'take'>[] {
+export function jobsOf({ systems, rows, seeds }: SideBySide): Omit<SweepJob, 'take'>[] {
   return rows.flatMap(({ leader, knobs, inputs: words, fromSec, untilSec, metric }) =>
     systems.map(({ scenario, leadAction }) => {
       const inputWords = [...(leadAction === undefined ? [] : [`1ms do ${leader} ${leadAction}`]), ...words];

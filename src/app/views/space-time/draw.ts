@@ -2,7 +2,7 @@
 import { FATE, type SpaceTimeData } from '../../../protocol/space-time';
 import type { Pen } from '../../../ui/pen';
 import { formatMoment } from '../../../ui/format';
-import { flightKey } from '../../state/why/lit';
+import { flightKey } from '../../state/why/highlights';
 import { drawBands } from './bands';
 import { drawFlight, flightColour, segmentOf } from './flights';
 import { GUTTER_PX, HEAD_PX, sight, tickWords, ticksOf, timeToY, type Lens } from './geometry';

@@ -60,7 +60,7 @@ export class SpaceTimeFeed {
     const slow = setTimeout(() => {
       useStage.setState({ rebuilding: rebuild });
     }, 2 * EVERY_MS);
-    const data = await controller.look('spaceTime', ask);
+    const data = await controller.tryRequest('spaceTime', ask);
     clearTimeout(slow);
     useStage.setState({ rebuilding: false });
     this.busy = false;

@@ -1,5 +1,5 @@
 /** Draws messages in the space-time diagram as slanted arrows, in the same styles as on the canvas. */
-import { LOOK } from '../../../protocol/messages';
+import { MESSAGE_STYLE } from '../../../protocol/messages';
 import { FATE, type SpaceTimeData } from '../../../protocol/space-time';
 import type { Palette } from '../../../ui/colours';
 import type { Pen } from '../../../ui/pen';
@@ -30,9 +30,9 @@ export function segmentOf(lens: Lens, data: SpaceTimeData, row: number, nowUs: n
 
 export function flightColour(data: SpaceTimeData, row: number, palette: Palette): string {
   const look = flightAt(data, row, 'look');
-  if (look === LOOK.control) return palette.ink3;
-  if (look === LOOK.failure) return palette.bad;
-  return look === LOOK.refusal ? palette.warn : palette.acc;
+  if (look === MESSAGE_STYLE.control) return palette.ink3;
+  if (look === MESSAGE_STYLE.failure) return palette.bad;
+  return look === MESSAGE_STYLE.refusal ? palette.warn : palette.acc;
 }
 
 interface FlightLook {
@@ -53,7 +53,7 @@ export function drawFlight(
   const look = flightAt(data, row, 'look');
   const fate = flightAt(data, row, 'fate');
   pen.strokeStyle = colour;
-  pen.lineWidth = look === LOOK.control ? width * 0.75 : width;
+  pen.lineWidth = look === MESSAGE_STYLE.control ? width * 0.75 : width;
   pen.beginPath();
   pen.moveTo(x0, y0);
   pen.lineTo(x1, y1);
@@ -77,8 +77,8 @@ function cross(pen: Pen, x: number, y: number, colour: string, size: number): vo
 /** Draws a message in flight with the same mark as on the canvas: filled for requests, and hollow for replies. */
 function dot(pen: Pen, x: number, y: number, look: number, colour: string, palette: Palette): void {
   pen.beginPath();
-  pen.arc(x, y, look === LOOK.control ? 2.2 : 4, 0, 2 * Math.PI);
-  pen.fillStyle = look === LOOK.reply ? palette.ground : colour;
+  pen.arc(x, y, look === MESSAGE_STYLE.control ? 2.2 : 4, 0, 2 * Math.PI);
+  pen.fillStyle = look === MESSAGE_STYLE.reply ? palette.ground : colour;
   pen.fill();
   pen.lineWidth = 1.6;
   pen.stroke();
@@ -88,7 +88,7 @@ function dot(pen: Pen, x: number, y: number, look: number, colour: string, palet
 function head(pen: Pen, [x0, y0, x1, y1]: Segment, look: number, colour: string, palette: Palette): void {
   const length = Math.hypot(x1 - x0, y1 - y0);
   if (length < 6) return;
-  const size = look === LOOK.control ? 6 : 9;
+  const size = look === MESSAGE_STYLE.control ? 6 : 9;
   const [ux, uy] = [(x1 - x0) / length, (y1 - y0) / length];
   const [bx, by] = [x1 - ux * size, y1 - uy * size];
   const half = size * 0.42;
@@ -97,7 +97,8 @@ function head(pen: Pen, [x0, y0, x1, y1]: Segment, look: number, colour: string,
   pen.lineTo(bx - uy * half, by + ux * half);
   pen.lineTo(bx + uy * half, by - ux * half);
   pen.closePath();
-  const hollow = look === LOOK.reply || look === LOOK.failure || look === LOOK.refusal;
+  const hollow =
+    look === MESSAGE_STYLE.reply || look === MESSAGE_STYLE.failure || look === MESSAGE_STYLE.refusal;
   pen.fillStyle = hollow ? palette.ground : colour;
   pen.fill();
   pen.lineWidth = 1.4;

@@ -32,7 +32,7 @@ async function openStop(stop: Stop, at: Place): Promise<void> {
   }
   controller.pause();
   useStage.setState({ chosen: stop });
-  if (!(await controller.look('message', entry))) {
+  if (!(await controller.tryRequest('message', entry))) {
     await (entry.sent
       ? controller.seek(stop.atUs, stop.event)
       : controller.seek(stop.atUs - 1, stop.event - 1));

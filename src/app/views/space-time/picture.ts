@@ -1,6 +1,6 @@
 import type { Clip } from '../../../protocol/messages';
 import type { SpaceTimeData } from '../../../protocol/space-time';
-import type { Lit } from '../../state/why/lit';
+import type { ChainHighlights } from '../../state/why/highlights';
 import type { Ink } from './colours';
 import type { Filter, LifeSpan, StateSpan, Stop } from './rows';
 
@@ -15,7 +15,7 @@ export interface Picture {
   modes: readonly (readonly StateSpan[])[];
   clips: readonly Clip[];
   filter: Filter;
-  lit: Lit | null;
+  lit: ChainHighlights | null;
   /** The index of the selected node, or −1. */
   focus: number;
   hover: Stop | null;

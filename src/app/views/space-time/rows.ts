@@ -1,6 +1,6 @@
 /** Reads the packed rows of the space-time view: the visible rows, their descriptions, and their order. Pure. */
 import { withArticle } from '../../../scenario/wording';
-import { LOOK } from '../../../protocol/messages';
+import { MESSAGE_STYLE } from '../../../protocol/messages';
 import {
   FATE,
   FLIGHT,
@@ -94,7 +94,7 @@ export function flightWords(data: SpaceTimeData, row: number): string {
 function flightTone(data: SpaceTimeData, row: number): Tone {
   if (flightAt(data, row, 'fate') === FATE.lost) return 'bad';
   const look = flightAt(data, row, 'look');
-  return look === LOOK.failure ? 'bad' : look === LOOK.refusal ? 'warn' : 'calm';
+  return look === MESSAGE_STYLE.failure ? 'bad' : look === MESSAGE_STYLE.refusal ? 'warn' : 'calm';
 }
 
 /** The events at which a message was sent and ended, as far as they are known. */

@@ -3,7 +3,7 @@ import { create } from 'zustand';
 import type { SpaceTimeData } from '../../../protocol/space-time';
 import type { Mark } from '../../../protocol/messages';
 import { controller } from '../../state/run/controller';
-import { isThere } from '../../state/run/nodes';
+import { isNodePresent } from '../../state/run/nodes';
 import { NONE, useLab, type LabState } from '../../state/run/store';
 import { useWhy } from '../../state/why/store';
 import { readInk } from './colours';
@@ -117,7 +117,7 @@ export function shownNodes(state: LabState): number[] {
   const { named } = livesNow(state);
   const { nodes } = useStage.getState();
   return (state.opened?.nodes ?? []).flatMap(({ id }, i) =>
-    !nodes.has(i) && (isThere(state, id) || named.has(id)) ? [i] : [],
+    !nodes.has(i) && (isNodePresent(state, id) || named.has(id)) ? [i] : [],
   );
 }
 

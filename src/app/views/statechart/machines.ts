@@ -1,14 +1,14 @@
 /** Finds the machines of all nodes. Each node is asked once, and the result is stored. */
 import { useEffect } from 'react';
 import { create } from 'zustand';
-import type { Opened } from '../../../protocol/messages';
+import type { RunDescription } from '../../../protocol/messages';
 import { controller } from '../../state/run/controller';
 import { NONE, useLab, type LabState } from '../../state/run/store';
 import type { MachineOfNode } from './choose';
 
 interface Survey {
   /** The run that was searched, and the conditions at that time; null before the first search. */
-  of: Opened | null;
+  of: RunDescription | null;
   when: string;
   found: readonly MachineOfNode[];
 }
@@ -42,7 +42,7 @@ export function useMachines(): readonly MachineOfNode[] | null {
     const look = async (): Promise<void> => {
       const found: MachineOfNode[] = [];
       for (const { id } of opened.nodes) {
-        const details = await controller.look('inspect', { node: id });
+        const details = await controller.tryRequest('inspect', { node: id });
         if (ended) return;
         // A node that is down reports no machines, so its known machines are kept.
         const before = known.of === opened && details?.summary.life === 'down' ? known.found : NONE;

@@ -5,15 +5,15 @@
 import { create } from 'zustand';
 import type { NumberSpec, ParamSpec, ParamValue, RunSpec, SweepPlan } from '../../../protocol/messages';
 import { createLog } from '../../../run/history/log';
-import { figuresOf, type Figure } from '../../../run/sweep/figures';
-import { spreadOf, type Spread } from '../../../run/sweep/statistics';
-import { pointCount, runAt, runCount, seedCount, variedAt } from '../../../run/sweep/sweep-plan';
+import { figuresOf, type SweepFigure } from '../../../run/sweep/figures';
+import { sampleStatistics, type SampleStatistics } from '../../../run/sweep/statistics';
+import { pointCount, runAt, runCount, seedCount, variedKnobsAt } from '../../../run/sweep/sweep-plan';
 import { parseAxis, type Axis } from '../../../scenario/axis';
 import { typedValue } from '../../../scenario/typed';
 import { knobSpec } from '../../state/run/knob-spec';
 import { shownSignals } from '../../charts/live/signal-figures';
 import { controller } from '../../state/run/controller';
-import { makeManyRuns, stopManyRuns, valuesOf } from '../../state/run/many-runs';
+import { runSweeps, cancelSweeps, valuesOf } from '../../state/run/sweeps';
 import { notify, useLab } from '../../state/run/store';
 import { planOf } from '../comparison/plan';
 
@@ -29,7 +29,7 @@ export interface Sweep {
   labId: string;
   spec: RunSpec;
   plan: SweepPlan;
-  figures: readonly Figure[];
+  figures: readonly SweepFigure[];
   /** The figures of each run, in the order of the plan; null for runs that are not finished. */
   made: readonly (readonly number[] | null)[];
   done: number;
@@ -119,7 +119,7 @@ export async function startSweep(wish: Wish): Promise<void> {
   };
   useSweep.setState({ running: true });
   show();
-  await makeManyRuns([
+  await runSweeps([
     {
       plan,
       charts: lab.charts,
@@ -138,7 +138,7 @@ export async function startSweep(wish: Wish): Promise<void> {
 }
 
 export function stopSweep(): void {
-  stopManyRuns();
+  cancelSweeps();
   useSweep.setState({ running: false });
 }
 
@@ -146,7 +146,7 @@ export function stopSweep(): void {
 export interface Point {
   number: number;
   values: readonly ParamValue[];
-  spread: Spread;
+  spread: SampleStatistics;
 }
 
 /** All points of a sweep with the spread of one figure. */
@@ -154,11 +154,11 @@ export function pointsOf({ plan, made }: Sweep, figure: number): Point[] {
   const seeds = seedCount(plan);
   return Array.from({ length: pointCount(plan) }, (_, number) => {
     const runs = made.slice(number * seeds, (number + 1) * seeds);
-    const varied = variedAt(plan, number);
+    const varied = variedKnobsAt(plan, number);
     return {
       number,
       values: plan.axes.map(({ target }) => varied[target] ?? ''),
-      spread: spreadOf(runs.flatMap((figures) => (figures ? [figures[figure] ?? NaN] : []))),
+      spread: sampleStatistics(runs.flatMap((figures) => (figures ? [figures[figure] ?? NaN] : []))),
     };
   });
 }
@@ -167,13 +167,13 @@ export function pointsOf({ plan, made }: Sweep, figure: number): Point[] {
 export async function openPoint({ spec, plan, labId }: Sweep, point: number): Promise<void> {
   if (useLab.getState().labId !== labId) return;
   const { seed } = runAt(plan, point * seedCount(plan));
-  const varied = variedAt(plan, point);
+  const varied = variedKnobsAt(plan, point);
   const knobs = { ...plan.knobs, ...varied };
   const words = Object.entries(varied)
     .map(([target, value]) => `${target} ${String(value)}`)
     .join(', ');
   const start = { spec: { ...spec, knobs, seed, log: createLog(plan.inputs) } };
-  if (!(await controller.openInstead(`open ${words}`, start))) return;
+  if (!(await controller.openUndoable(`open ${words}`, start))) return;
   notify(`Opened: ${words}, seed ${seed}. Undo takes you back.`, 'calm', undefined, 'sweep');
 }
 
@@ -186,7 +186,7 @@ export function sweepRows({ plan, figures, made }: Sweep): string[][] {
   const rows = made.flatMap((values, run) => {
     if (!values) return [];
     const { point, seed } = runAt(plan, run);
-    const varied = variedAt(plan, point);
+    const varied = variedKnobsAt(plan, point);
     return [
       [
         ...plan.axes.map(({ target }) => String(varied[target] ?? '')),

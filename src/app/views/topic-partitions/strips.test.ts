@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { GroupPicture, TopicPartitions } from '../../../nodes/partitioned-log/view';
-import type { Glance } from '../../../protocol/messages';
+import type { NodeSnapshot } from '../../../protocol/messages';
 import { glance } from '../cluster/testing/glance';
 import {
   crowdsOf,
@@ -14,7 +14,7 @@ import {
   type Strip,
 } from './strips';
 
-type Told = Glance<TopicPartitions>;
+type Told = NodeSnapshot<TopicPartitions>;
 
 const controller: Told = glance('k', {
   role: 'controller',

@@ -1,6 +1,6 @@
 /** The data of a partitioned log's nodes, combined by topic partition, and its position on a strip. Pure. */
 import type { GroupPicture, TopicPartitions } from '../../../nodes/partitioned-log/view';
-import type { Glance } from '../../../protocol/messages';
+import type { NodeSnapshot } from '../../../protocol/messages';
 import { counted } from '../../../scenario/wording';
 import { formatNumber } from '../../../ui/format';
 
@@ -42,7 +42,7 @@ type Picture = TopicPartitions['picture'];
 
 /** The pictures of the nodes with a role, by their ids. Nodes without a picture are left out. */
 export function toldBy<R extends Picture['role']>(
-  glances: readonly Glance<TopicPartitions>[],
+  glances: readonly NodeSnapshot<TopicPartitions>[],
   role: R,
 ): ReadonlyMap<string, Extract<Picture, { role: R }>> {
   return new Map(
@@ -65,7 +65,7 @@ export function firstOf<T>(told: ReadonlyMap<string, T>): T | null {
 }
 
 /** One strip for each topic partition; none before there is a map. */
-export function stripsOf(glances: readonly Glance<TopicPartitions>[]): Strip[] {
+export function stripsOf(glances: readonly NodeSnapshot<TopicPartitions>[]): Strip[] {
   const map = firstOf(toldBy(glances, 'controller'));
   const members = firstOf(toldBy(glances, 'coordinator'));
   const results = firstOf(toldBy(glances, 'results'));

@@ -6,7 +6,7 @@ import type {
   ParticipantPicture,
   Transactions,
 } from '../../../nodes/commit/view';
-import type { Glance } from '../../../protocol/messages';
+import type { NodeSnapshot } from '../../../protocol/messages';
 
 /** The state of a transaction at a node, as the view shows it by colour and mark. */
 export type Standing = 'none' | 'calm' | 'waits' | 'doubt' | 'blocked' | 'committed' | 'aborted';
@@ -85,7 +85,10 @@ const GUEST = 'guest';
 const SHOWN = 40;
 
 /** The board; null when no node has data about transactions. @param first the transaction that stands on top */
-export function boardOf(glances: readonly Glance<Transactions>[], first: number | null = null): Board | null {
+export function boardOf(
+  glances: readonly NodeSnapshot<Transactions>[],
+  first: number | null = null,
+): Board | null {
   const told = glances.flatMap(({ id, up, picture }): NodePicture[] =>
     picture === null ? [] : [{ ...picture, id, up }],
   );

@@ -3,7 +3,7 @@ import { builtIn } from '../../../scenario/parts';
 import { formatReading } from '../../charts/ticks';
 import { chain } from '../../../run/testing/sessions';
 import { Session } from '../../../run/session';
-import { figureOf, figuresOf } from '../../../run/sweep/figures';
+import { figureValue, figuresOf } from '../../../run/sweep/figures';
 import { Sweeper } from '../../../run/sweep/sweep';
 import { summarise } from '../../../run/metrics/view';
 import { wholeRunSignals } from '../../../run/metrics/whole-run';
@@ -55,10 +55,10 @@ async function openPage(cores = 3) {
   await controller.openLab('chain', lab);
   controller.pause();
   await controller.runUntil(AT_US);
-  const end = baseline.followBaseline();
+  const end = baseline.watchBaseline();
   const state = () => useLab.getState();
   const summaryOf = async (run?: number) => {
-    const found = await controller.ask('summary', {}, run);
+    const found = await controller.request('summary', {}, run);
     if (!found) throw new Error('There is no such run.');
     return found;
   };
@@ -116,7 +116,15 @@ describe('a pinned run', () => {
   });
 
   it('keeps its knobs: another knob makes the same run anew, with all that was done, up to the same moment', async () => {
-    const { controller, state, pinBaseline, startWith, together, parted, end } = await openPage();
+    const {
+      controller,
+      state,
+      pinBaseline,
+      restartWithKnobs: startWith,
+      together,
+      parted,
+      end,
+    } = await openPage();
     await controller.act({ action: 'slow', target: 'back', args: [3] });
     await controller.runUntil(AT_US + 1_000_000);
     await pinBaseline(false);
@@ -135,7 +143,7 @@ describe('a pinned run', () => {
   });
 
   it('a knob that was set on the way is replaced from the start on; other knobs set on the way stay', async () => {
-    const { controller, pinBaseline, startWith, summaryOf, end } = await openPage();
+    const { controller, pinBaseline, restartWithKnobs: startWith, summaryOf, end } = await openPage();
     await controller.act({ action: 'set', target: 'back.workers', args: [3] });
     await controller.act({ action: 'set', target: 'clients.ratePerSec', args: [70] });
     await pinBaseline(false);
@@ -147,8 +155,16 @@ describe('a pinned run', () => {
   });
 
   it('takes over what is done to the run on screen only when it is told to', async () => {
-    const { controller, pinBaseline, shareInputs, startWith, together, summaryOf, pinned, end } =
-      await openPage();
+    const {
+      controller,
+      pinBaseline,
+      shareInputs,
+      restartWithKnobs: startWith,
+      together,
+      summaryOf,
+      pinned,
+      end,
+    } = await openPage();
     await pinBaseline(false);
     await startWith({ 'back.workers': 1 }, ['back.workers']);
     await controller.act({ action: 'crash', target: 'back', args: [] });
@@ -167,7 +183,7 @@ describe('a pinned run', () => {
   });
 
   it('changes places with the one on screen', async () => {
-    const { pinBaseline, startWith, swapWithBaseline, together, end } = await openPage();
+    const { pinBaseline, restartWithKnobs: startWith, swapWithBaseline, together, end } = await openPage();
     await pinBaseline(true);
     await startWith({ 'back.workers': 1 }, ['back.workers']);
     const before = await together();
@@ -193,7 +209,7 @@ describe('a pinned run', () => {
     unpinBaseline();
     expect(state().baseline).toBeNull();
     await vi.waitFor(async () => {
-      expect(await controller.look('summary', {}, run)).toBeNull();
+      expect(await controller.tryRequest('summary', {}, run)).toBeNull();
     });
     end();
   });
@@ -201,7 +217,7 @@ describe('a pinned run', () => {
 
 describe('many seeds', () => {
   it('gives each figure of both runs as those seeds have it, and the change seed by seed', async () => {
-    const { state, pinBaseline, startWith, end } = await openPage();
+    const { state, pinBaseline, restartWithKnobs: startWith, end } = await openPage();
     const { runManySeeds, useManySeeds, isOfThisRun } = await import('../comparison/many-seeds');
     const { useSpreads, spreadsOf } = await import('../../charts/live/view');
     await pinBaseline(false);
@@ -226,7 +242,7 @@ describe('many seeds', () => {
     const [here, there] = [runs({ 'back.workers': 1 }), runs({})];
     for (const [i, figure] of figures.entries()) {
       const [own, other] = [here, there].map((of) =>
-        of.map((one) => figureOf(figure, one.summary, one.signals)),
+        of.map((one) => figureValue(figure, one.summary, one.signals)),
       );
       const mean = (numbers: number[]) => numbers.reduce((sum, x) => sum + x, 0) / numbers.length;
       expect(manySeeds.here[i]?.mean).toBeCloseTo(mean(own), 9);
@@ -313,7 +329,7 @@ describe('a sweep', () => {
     ]);
     expect(rows[4]?.slice(0, 2)).toEqual(['3', '2']);
     expect(rows[4]?.[3]).toBe(String(wholeRunSignals(session, {}).p99Ms));
-    expect(rows[4]?.[7]).toBe(String(figureOf(figure, summarise(session, '', []))));
+    expect(rows[4]?.[7]).toBe(String(figureValue(figure, summarise(session, '', []))));
     await openPoint(sweep, 1);
     expect(state().spec).toMatchObject({ knobs: { 'back.workers': 3 }, seed: 1 });
     await undo();

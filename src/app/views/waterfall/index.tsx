@@ -1,10 +1,10 @@
 /** A waterfall view of the trace of one request: its calls, their timing, and those that it had to wait for. */
 import { useState } from 'react';
 import type { Traces as Kept } from '../../../nodes/telemetry/view';
-import type { Hop, Journey, JourneyAsk, JourneysView } from '../../../protocol/messages';
+import type { Hop, Journey, JourneyQuery, JourneysView } from '../../../protocol/messages';
 import { Button } from '../../../ui/button';
 import { NONE, useLab } from '../../state/run/store';
-import { useLook } from '../../state/run/use-look';
+import { useWorkerQuery } from '../../state/run/use-worker-query';
 import { useGivers } from '../cluster/use-pictures';
 import { Empty, Loading } from '../frame';
 import { Details } from './details';
@@ -27,9 +27,9 @@ export function View() {
  * The journey of one request: all calls that were made for it, their times, and the calls for which it had to wait.
  */
 function Journeys() {
-  const [of, setOf] = useState<JourneyAsk>({ which: 'slowest' });
+  const [of, setOf] = useState<JourneyQuery>({ which: 'slowest' });
   const [inWords, setInWords] = useState(false);
-  const answer = useLook('journeys', { of });
+  const answer = useWorkerQuery('journeys', { of });
   const journey = useHeld(answer, of);
   if (!answer) return <Loading />;
   if (answer.recent.length === 0 && journey === null && of.client === undefined) return <Nothing />;
@@ -61,7 +61,7 @@ function Nothing() {
  * The journey to show. It changes slowly enough to be read, and stays complete when the user goes back to an earlier
  * time.
  */
-function useHeld(answer: JourneysView | null, of: JourneyAsk): Journey | null {
+function useHeld(answer: JourneysView | null, of: JourneyQuery): Journey | null {
   const log = useLab((state) => state.log);
   const runs = useLab((state) => state.life === 'running');
   const [held, setHeld] = useState(NOTHING_HELD);
@@ -82,8 +82,8 @@ function Tools({
   inWords,
   onWords,
 }: {
-  of: JourneyAsk;
-  onChoose: (of: JourneyAsk) => void;
+  of: JourneyQuery;
+  onChoose: (of: JourneyQuery) => void;
   inWords: boolean;
   onWords: (inWords: boolean) => void;
 }) {

@@ -2,15 +2,15 @@ import { expect, it } from 'vitest';
 import type { Trace, Traces } from '../../../nodes/telemetry/view';
 import { lab } from '../../../labs/observability/lab';
 import { runFor } from '../../../labs/testing/runs';
-import { glanceAt } from '../../../run/cards/summaries';
+import { snapshotNode } from '../../../run/cards/summaries';
 import { failedTrace, journeyOf, sayRow, sayTrace, traceNear } from './trace-words';
 
 /** The slowest trace of a run. */
 function slowestTrace(inputs: string[], knobs = {}): Trace['picture'] {
   const { sim } = runFor(lab, 8, { inputs, knobs });
   const collector = sim.node('collector');
-  const heads = glanceAt<Traces>(sim, collector, { name: 'traces', ask: null }).picture ?? [];
-  const trace = glanceAt<Trace>(sim, collector, {
+  const heads = snapshotNode<Traces>(sim, collector, { name: 'traces', ask: null }).picture ?? [];
+  const trace = snapshotNode<Trace>(sim, collector, {
     name: 'trace',
     ask: traceNear(heads, 60e6, null) ?? 0,
   }).picture;

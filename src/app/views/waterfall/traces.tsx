@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import type { Monitoring, Trace, TraceHead, TraceRow, Traces as Heads } from '../../../nodes/telemetry/view';
-import type { Glance } from '../../../protocol/messages';
+import type { NodeSnapshot } from '../../../protocol/messages';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
-import { useLessonStepAbout } from '../../state/lesson/about';
+import { useLessonStepNodes } from '../../state/lesson/about';
 import { usePictures } from '../cluster/use-pictures';
 import { Loading } from '../frame';
 import { Key } from './key';
@@ -22,7 +22,7 @@ const FAILED = 'Failed';
 export function Traces({ collector }: { collector: string }) {
   const [own, setWish] = useState<Wish | null>(null);
   // A lesson step about the collector is about the traces of errors.
-  const isAbout = useLessonStepAbout().includes(collector);
+  const isAbout = useLessonStepNodes().includes(collector);
   const wish = own ?? (isAbout ? FAILED : 'p99');
   const [number, setNumber] = useState<number | null>(null);
   const store = usePictures<Monitoring>('monitoring', null)?.[0];
@@ -79,7 +79,7 @@ function Percentiles({
   wish,
   onChoose,
 }: {
-  store: Glance<Monitoring> | undefined;
+  store: NodeSnapshot<Monitoring> | undefined;
   wish: Wish;
   onChoose: (wish: Wish) => void;
 }) {
@@ -115,7 +115,7 @@ function Percentiles({
   );
 }
 
-function Alert({ store }: { store: Glance<Monitoring> | undefined }) {
+function Alert({ store }: { store: NodeSnapshot<Monitoring> | undefined }) {
   const down = store && {
     says: `${store.id} is down: there are no percentiles and no alerts.`,
     tone: 'warn',

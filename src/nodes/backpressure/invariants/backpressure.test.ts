@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { standings, type InvariantStanding } from '../../../kernel/invariant';
+import { invariantStatuses, type InvariantStatus } from '../../../kernel/invariant';
 import type { ParamValue } from '../../../kernel/params';
 import { Simulation } from '../../../kernel/simulation';
 import { SEC } from '../../../kernel/testing/tiny';
@@ -10,7 +10,7 @@ import type { ScenarioNode } from '../../../scenario/types';
 type Values = Readonly<Record<string, ParamValue>>;
 
 /** Clients that send twice the capacity of the sink, through a stage whose downstream limits the number of items. */
-function run(reader: Values, sink: Values): InvariantStanding[] {
+function run(reader: Values, sink: Values): InvariantStatus[] {
   const nodes: ScenarioNode[] = [
     {
       id: 'clients',
@@ -40,7 +40,7 @@ function run(reader: Values, sink: Values): InvariantStanding[] {
     buildModel(builtIn, scenario, {}, 7, ['bounded-buffer', 'no-more-than-requested']),
   );
   sim.advance(10 * SEC);
-  return standings(sim);
+  return invariantStatuses(sim);
 }
 
 describe('buffers and demand', () => {

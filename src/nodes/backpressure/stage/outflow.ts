@@ -2,7 +2,7 @@
  * The sending side of a stage: the items that it may send, those without an answer, and the workers that wait for
  * them.
  */
-import { isClosed, US_PER_MS, type CallEnd, type ReceivedNote } from '../../../kernel/index';
+import { isConnectionError, US_PER_MS, type CallEnd, type ReceivedNote } from '../../../kernel/index';
 import { heed, isLimited, maySend, nextNumber } from '../../../patterns/backpressure/index';
 import type { Handover, StageMessages } from '../messages';
 import { refill } from './intake';
@@ -93,7 +93,7 @@ export function onAnswer(ctx: StageContext, state: StageState, end: CallEnd): vo
     send(ctx, state, outgoing, number);
     return;
   }
-  if (isClosed(end)) {
+  if (isConnectionError(end)) {
     outgoing.call = 0;
     return;
   }

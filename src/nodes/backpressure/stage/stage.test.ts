@@ -3,11 +3,11 @@
  * @module-tag slow
  */
 import { describe, expect, it } from 'vitest';
-import type { LifeEntry } from '../../../kernel/lifecycle';
+import type { LifecycleEntry } from '../../../kernel/lifecycle';
 import { meanOf } from '../../../kernel/histogram';
 import type { Input } from '../../../kernel/input';
 import type { ParamValue } from '../../../kernel/params';
-import { findImpurities } from '../../../kernel/plain';
+import { findNonPlainData } from '../../../kernel/plain';
 import { Simulation } from '../../../kernel/simulation';
 import { conservationProblems, counted } from '../../../kernel/testing/conservation';
 import { at, during, entriesOf, nodeIn, SEC } from '../../../kernel/testing/tiny';
@@ -67,7 +67,7 @@ const stateOf = (sim: Simulation, id: string): StageState => nodeIn(sim, id).sta
 
 function expectClean(sim: Simulation): void {
   expect(conservationProblems(sim)).toEqual([]);
-  expect(findImpurities(sim.world)).toEqual([]);
+  expect(findNonPlainData(sim.world)).toEqual([]);
 }
 
 /** Items per second that the last stage has finished, between two times. */
@@ -298,7 +298,7 @@ describe('memory', () => {
   });
   const deaths = (sim: Simulation): number[] =>
     entriesOf(sim, 'node').flatMap(({ subject, atUs }) =>
-      (subject as LifeEntry).change === 'dies' ? [atUs / SEC] : [],
+      (subject as LifecycleEntry).change === 'dies' ? [atUs / SEC] : [],
     );
 
   it('dies when what came less what went no longer fits, and dies again as long as the overload lasts', () => {

@@ -5,7 +5,7 @@ import { nodeOf } from '../../../kernel/world';
 import { inputsOf } from '../../../labs/testing/runs';
 import { createLog } from '../../../run/history/log';
 import { Session } from '../../../run/session';
-import { viewOf } from '../../../run/metrics/view';
+import { runViewOf } from '../../../run/metrics/view';
 import type { KnobValues } from '../../../scenario/build';
 import { builtIn } from '../../../scenario/parts';
 import type { Scenario } from '../../../scenario/types';
@@ -61,7 +61,7 @@ function run(seconds: number, knobs: KnobValues = {}, inputs: readonly string[] 
 
 describe('one queue for all servers', () => {
   it('servers never have more than they may have at once, and nobody is refused while there is room', () => {
-    const view = viewOf(run(20));
+    const view = runViewOf(run(20));
     for (const id of servers) expect(view.mean(`${id}.queueLength`)).toBe(0);
     expect(view.mean('lb.queueLength')).toBeGreaterThan(0);
     expect(view.count('requests.rejected')).toBe(0);
@@ -69,35 +69,35 @@ describe('one queue for all servers', () => {
 
   it('refuses whom it has no place for', () => {
     const knobs = { 'clients.ratePerSec': 120, 'lb.queueCapacity': 3 };
-    const view = viewOf(run(20, knobs));
+    const view = runViewOf(run(20, knobs));
     expect(view.count('requests.rejected')).toBeGreaterThan(500);
     expect(view.count('requests.timedOut')).toBe(0);
   });
 
   it('gives no server to those who have given up', () => {
-    const view = viewOf(run(20, { 'clients.ratePerSec': 120 }));
+    const view = runViewOf(run(20, { 'clients.ratePerSec': 120 }));
     expect(view.count('lb.requests.dropped')).toBeGreaterThan(500);
     expect(view.count('requests.timedOut')).toBeGreaterThan(500);
   });
 
   it('loses one request for each server that dies, and lets nobody wait when all are gone', () => {
-    const one = viewOf(run(10, {}, ['5s crash s1']));
+    const one = runViewOf(run(10, {}, ['5s crash s1']));
     expect(one.count('errorsPerSec')).toBe(1);
     const all = run(20, {}, ['5s..12s crash s1', '5s..12s crash s2', '5s..12s crash s3']);
-    expect(viewOf(all).count('requests.rejected', 8, 12)).toBeGreaterThan(100);
-    expect(viewOf(all).count('errorsPerSec', 14, 20)).toBe(0);
+    expect(runViewOf(all).count('requests.rejected', 8, 12)).toBeGreaterThan(100);
+    expect(runViewOf(all).count('errorsPerSec', 14, 20)).toBe(0);
   });
 
   it('whom the breaker of a free server has refused waits for another one', () => {
     const knobs = { 'lb.breaker': true, 'lb.probes': false, 'lb.serverTimeoutMs': 300 };
-    const view = viewOf(run(20, { ...knobs, 'clients.ratePerSec': 50 }, ['3s crash s2']));
+    const view = runViewOf(run(20, { ...knobs, 'clients.ratePerSec': 50 }, ['3s crash s2']));
     // Two servers with 20 requests per second each are left. They are busy, and the queue keeps moving.
     expect(view.count('requests.completed', 10, 20)).toBeGreaterThan(300);
     expect(view.count('s2.requests.arrived', 10, 20)).toBeLessThan(10);
   });
 
   it('a client that is tied to a server waits there', () => {
-    const view = viewOf(run(20, { 'lb.strategy': 'ipHash' }));
+    const view = runViewOf(run(20, { 'lb.strategy': 'ipHash' }));
     expect(view.mean('lb.queueLength')).toBe(0);
     expect(servers.some((id) => view.mean(`${id}.queueLength`) > 0)).toBe(true);
   });
@@ -108,7 +108,7 @@ describe('a server that is to go', () => {
 
   it('gets nothing new, finishes what it has, and leaves', () => {
     const session = run(60, knobs);
-    const view = viewOf(session);
+    const view = runViewOf(session);
     expect(view.mean('scaler.consumers', 55, 60)).toBe(1);
     expect(view.count('errorsPerSec')).toBe(0);
     expect((nodeOf(session.sim.world, 'lb')?.state as BalancerNodeState).retiring.size).toBe(0);

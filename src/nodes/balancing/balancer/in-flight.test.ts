@@ -9,7 +9,7 @@ import { part, runSystem, systemOf, team } from '../../../labs/testing/own-syste
 import { inputsOf } from '../../../labs/testing/runs';
 import { createLog } from '../../../run/history/log';
 import { Session } from '../../../run/session';
-import { viewOf } from '../../../run/metrics/view';
+import { runViewOf } from '../../../run/metrics/view';
 import type { KnobValues } from '../../../scenario/build';
 import { builtIn } from '../../../scenario/parts';
 import type { Scenario } from '../../../scenario/types';
@@ -87,7 +87,7 @@ describe('requests in flight', () => {
   it.each(FATES)('GT INV-1: keep Little’s law, when a server %s', (_fate, inputs) => {
     const session = sessionOf([...inputs, '15s set clients.ratePerSec 0']);
     session.advance(20 * US_PER_S);
-    const view = viewOf(session);
+    const view = runViewOf(session);
     const ended = ['completed', 'timedOut'].map((end) => view.count(`lb.requests.${end}`));
     const requests = view.count('lb.requests.arrived');
     expect(ended[0] + ended[1]).toBe(requests);
@@ -101,7 +101,7 @@ describe('requests in flight', () => {
     const [, s2] = fleet.servers;
     expect(s2.inFlight).toBe(callsTo(session, 's2'));
     expect(s2.inFlight - s2.load.length).toBeGreaterThan(3);
-    const view = viewOf(session);
+    const view = runViewOf(session);
     expect(view.count('s2.requests.arrived', 10, 20)).toBeGreaterThan(150);
   });
 });

@@ -1,7 +1,7 @@
 /** The application with a real cache and a real database. Rules: `patterns/caching-strategies/SPEC.md`. */
 import { describe, expect, it } from 'vitest';
 import { conservationProblems } from '../../../kernel/testing/conservation';
-import { findImpurities } from '../../../kernel/plain';
+import { findNonPlainData } from '../../../kernel/plain';
 import type { ParamValue } from '../../../kernel/params';
 import { at, MS } from '../../../kernel/testing/tiny';
 import { STRATEGIES, type CachingStrategy } from '../../../patterns/caching-strategies/index';
@@ -40,7 +40,7 @@ describe('each strategy', () => {
     expect(told.map(({ atMs }) => atMs)).toEqual([miss, 100 + hit, 200 + written]);
     expect(told.map(({ status }) => status)).toEqual(['completed', 'completed', 'completed']);
     expect(conservationProblems(sim)).toEqual([]);
-    expect(findImpurities(sim.world)).toEqual([]);
+    expect(findNonPlainData(sim.world)).toEqual([]);
   });
 
   it.each(all)('%s: a client reads what it wrote', (strategy) => {

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { ParamValue } from '../../../kernel/params';
-import { findImpurities } from '../../../kernel/plain';
+import { findNonPlainData } from '../../../kernel/plain';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { at, during } from '../../../kernel/testing/tiny';
 import { read, runPlan, write, type Ask, type Nodes, type PlannedRun } from '../../testing/plan';
@@ -37,7 +37,7 @@ const on2 = (ask: Ask): Ask => ({ ...ask, to: 'app2' });
 function run(parts: Parts, asks: readonly Ask[], options: Parameters<typeof runPlan>[2] = {}): PlannedRun {
   const planned = runPlan(nodesOf(parts), asks, { latencyMs: 5, untilMs: 10_000, ...options });
   expect(conservationProblems(planned.sim)).toEqual([]);
-  expect(findImpurities(planned.sim.world)).toEqual([]);
+  expect(findNonPlainData(planned.sim.world)).toEqual([]);
   return planned;
 }
 

@@ -6,7 +6,7 @@ import { nodeOf } from '../../../kernel/world';
 import { inputsOf } from '../../../labs/testing/runs';
 import { createLog } from '../../../run/history/log';
 import { Session } from '../../../run/session';
-import { viewOf } from '../../../run/metrics/view';
+import { runViewOf } from '../../../run/metrics/view';
 import { builtIn } from '../../../scenario/parts';
 import type { Scenario } from '../../../scenario/types';
 import type { CacheLevelState } from './index';
@@ -72,7 +72,7 @@ function keysIn({ sim }: Session, id: string): number[] {
 describe('a cache level', () => {
   it('asks the next level for what it misses, and leaves a copy on the way', () => {
     const session = run({});
-    const view = viewOf(session);
+    const view = runViewOf(session);
     expect(view.count('db.reads')).toBe(40);
     expect(view.count('s1.lookups')).toBe(view.count('app.lookups') - view.count('app.hits'));
     expect(keysIn(session, 's1')).toHaveLength(40);
@@ -89,7 +89,7 @@ describe('a cache level', () => {
   it('replicated: every key lies at both', () => {
     const session = run({ 'app.spread': 'inTurn', 'stores.copiesToPeers': true });
     expect(keysIn(session, 's1').sort()).toEqual(keysIn(session, 's2').sort());
-    expect(viewOf(session).count('db.reads')).toBeLessThan(45);
+    expect(runViewOf(session).count('db.reads')).toBeLessThan(45);
   });
 
   it('exclusive: what it has is not below, and what it drops is', () => {
@@ -101,17 +101,17 @@ describe('a cache level', () => {
   });
 
   it('tries the other member, then the way around', () => {
-    const one = viewOf(run({}, ['0s crash s1']));
+    const one = runViewOf(run({}, ['0s crash s1']));
     expect([one.count('errorsPerSec'), one.count('s2.lookups') > 0]).toEqual([0, true]);
-    const both = viewOf(run({}, ['0s crash s1', '0s crash s2']));
+    const both = runViewOf(run({}, ['0s crash s1', '0s crash s2']));
     expect([both.count('errorsPerSec'), both.count('db.reads') > 40]).toEqual([0, true]);
     expect(
-      viewOf(run({ 'app.around': '' }, ['0s crash s1', '0s crash s2'])).count('errorsPerSec'),
+      runViewOf(run({ 'app.around': '' }, ['0s crash s1', '0s crash s2'])).count('errorsPerSec'),
     ).toBeGreaterThan(0);
   });
 
   it('versioned keys: a level in between passes the question for a version on, and its answer back', () => {
-    const view = viewOf(run({ 'app.versioned': true, 'app.around': '' }));
+    const view = runViewOf(run({ 'app.versioned': true, 'app.around': '' }));
     expect([view.count('errorsPerSec'), view.count('staleReads')]).toEqual([0, 0]);
     expect(view.count('app.hits')).toBeGreaterThan(100);
     expect(view.count('db.reads')).toBe(40);
@@ -119,7 +119,7 @@ describe('a cache level', () => {
 
   it('after a write: updates its copy, deletes it, or goes on serving the old value', () => {
     const stale = (onWrite: string): number =>
-      viewOf(run({ 'clients.writeRatio': 0.2, 'app.onWrite': onWrite })).count('staleReads');
+      runViewOf(run({ 'clients.writeRatio': 0.2, 'app.onWrite': onWrite })).count('staleReads');
     expect([stale('update'), stale('delete')]).toEqual([0, 0]);
     expect(stale('nothing')).toBeGreaterThan(0);
   });

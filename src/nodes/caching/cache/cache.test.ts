@@ -1,6 +1,6 @@
 /** The cache node by itself, and before a database. Rules of the strategies: `patterns/caching-strategies/SPEC.md`. */
 import { describe, expect, it } from 'vitest';
-import { findImpurities } from '../../../kernel/plain';
+import { findNonPlainData } from '../../../kernel/plain';
 import { at, MS } from '../../../kernel/testing/tiny';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import type { ParamValue } from '../../../kernel/params';
@@ -148,7 +148,7 @@ describe('reading through', () => {
     // Filled at 21; due from 91 on. The lookups of 92 and 94 find it old, the first of them renews it.
     expect(told.map(({ answer }) => answer?.hit)).toEqual([false, true, true, true, true, false]);
     expect(count('db.reads')).toBe(3);
-    expect(findImpurities(sim.world)).toEqual([]);
+    expect(findNonPlainData(sim.world)).toEqual([]);
   });
 
   it('[CS11] without being told so it renews nothing', () => {

@@ -1,7 +1,7 @@
 /** Copies kept fresh by a cache that reads through. Rules: `patterns/cache-refresh/SPEC.md`. */
 import { describe, expect, it } from 'vitest';
 import type { ParamValue } from '../../../kernel/params';
-import { findImpurities } from '../../../kernel/plain';
+import { findNonPlainData } from '../../../kernel/plain';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { runPlan, type Ask, type Nodes, type PlannedRun } from '../../testing/plan';
 import type { CacheNodeState } from './index';
@@ -18,7 +18,7 @@ function run(cache: Params, asks: readonly Ask[], db: Params = {}): PlannedRun {
   };
   const planned = runPlan(nodes, asks, { untilMs: 5000 });
   expect(conservationProblems(planned.sim)).toEqual([]);
-  expect(findImpurities(planned.sim.world)).toEqual([]);
+  expect(findNonPlainData(planned.sim.world)).toEqual([]);
   return planned;
 }
 

@@ -60,7 +60,7 @@ export const invariant = defineInvariant<Memo>({
     const isHit = reads && message.body?.hit === true;
     // The node that has asked may be down.
     if (!isHit || call?.id !== message.call) return;
-    const { key } = call.asked.body as Keyed;
+    const { key } = call.payload.body as Keyed;
     const entry = peek(state.cache, key);
     if (entry === null) return;
     memo.served++;

@@ -1,9 +1,9 @@
 /** Runs of real nodes under one invariant about data, by a plan. */
 import { expect } from 'vitest';
-import { standings, type AnyInvariant } from '../../../kernel/invariant';
+import { invariantStatuses, type AnyInvariant } from '../../../kernel/invariant';
 import type { ParamValue } from '../../../kernel/params';
 import type { Simulation } from '../../../kernel/simulation';
-import { findImpurities } from '../../../kernel/plain';
+import { findNonPlainData } from '../../../kernel/plain';
 import { MS } from '../../../kernel/testing/tiny';
 import { runPlan, type Ask, type Nodes, type PlannedRun } from '../../testing/plan';
 
@@ -26,7 +26,7 @@ export function nodesOf(app: Params, cache: Params = {}, db: Params = {}): Nodes
 
 /** The state of the only invariant of a run: when it broke, in milliseconds, and what it says. */
 export function verdictOf({ sim }: { sim: Simulation }): { brokenAtMs: number; says: string } {
-  const [{ brokenAtUs, says }] = standings(sim);
+  const [{ brokenAtUs, says }] = invariantStatuses(sim);
   return { brokenAtMs: brokenAtUs < 0 ? -1 : brokenAtUs / MS, says };
 }
 
@@ -38,6 +38,6 @@ export function watch(
   options: Parameters<typeof runPlan>[2] = {},
 ): PlannedRun {
   const run = runPlan(nodes, asks, { latencyMs: 5, invariants: [invariant], ...options });
-  expect(findImpurities(run.sim.world)).toEqual([]);
+  expect(findNonPlainData(run.sim.world)).toEqual([]);
   return run;
 }

@@ -2,7 +2,15 @@
  * Many idle clients that only hold a connection. Each draws its own backoff before it reconnects. Clients whose
  * backoffs end in the same 100 ms are simulated as one message.
  */
-import { counter, defineNode, gauge, isAnswered, isClosed, US_PER_MS, US_PER_S } from '../../../kernel/index';
+import {
+  counter,
+  defineNode,
+  gauge,
+  isAnswered,
+  isConnectionError,
+  US_PER_MS,
+  US_PER_S,
+} from '../../../kernel/index';
 import type { Context, Ended, NodeSummary, Received, Timer } from '../../../kernel/index';
 import { backoffUs } from '../../../patterns/retrying/index';
 import { timeout } from '../../serving/traits/timeout';
@@ -128,7 +136,7 @@ function onOutcome(ctx: CrowdContext, state: CrowdState, end: Ended<ChatMessages
     if (state.isRefused && state.isNew) for (const { gateway } of state.shares) state.failed.add(gateway);
     if (isFirst) ctx.count('firstAttempts', clients);
     if (isFirst) ctx.count('firstAttemptsRefused', left);
-  } else if (share.round === round && isClosed(end)) lose(ctx, state, place, false);
+  } else if (share.round === round && isConnectionError(end)) lose(ctx, state, place, false);
   else if (share.round === round && ++share.unanswered >= MOST_UNANSWERED) lose(ctx, state, place, true);
   schedule(ctx, state, left, 'again');
 }

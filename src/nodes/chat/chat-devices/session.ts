@@ -1,5 +1,12 @@
 /** One device: it connects, sends its messages one at a time until they are answered, and asks for what it has missed. */
-import { isAnswered, isClosed, isGood, US_PER_MS, US_PER_S, type Ended } from '../../../kernel/index';
+import {
+  isAnswered,
+  isConnectionError,
+  isGood,
+  US_PER_MS,
+  US_PER_S,
+  type Ended,
+} from '../../../kernel/index';
 import { isEarly, PAGE, show, type Line } from '../../../patterns/chat/index';
 import { askable } from '../../serving/routing';
 import type { ChatMessages } from '../messages';
@@ -73,7 +80,8 @@ export function onOutcome(ctx: DevicesContext, state: DevicesState, end: Ended<C
   if (end.status === 'cancelled') return;
   if (!isGood(end.status)) {
     // A gateway that answers *failed* works. The next heartbeat tries again.
-    if (end.type === 'connect' || end.status !== 'failed' || isClosed(end)) hangUp(ctx, state, device);
+    if (end.type === 'connect' || end.status !== 'failed' || isConnectionError(end))
+      hangUp(ctx, state, device);
   } else if (end.type === 'connect') {
     [session.isOnline, session.hasCaughtUp] = [true, false];
     catchUp(ctx, state, device);

@@ -1,5 +1,11 @@
 /** What the narration says about a gateway that is gone. */
-import { isKilled, stateOf, type Acted, type SeenNode, type KindNarration } from '../../../kernel/index';
+import {
+  isKilled,
+  stateOf,
+  type NodeActionContext,
+  type SeenNode,
+  type KindNarration,
+} from '../../../kernel/index';
 import { grouped } from '../../serving/phrases';
 import { offlineOf } from '../chat-crowd/state';
 import { CHAT_CROWD, CHAT_GATEWAY } from '../kinds';
@@ -14,7 +20,7 @@ function isEmpty(gateway: SeenNode): boolean {
   return state !== null && openCount(state) + state.waiting === 0;
 }
 
-function whileOffline({ actor, nodes, count }: Acted): { says: string; tone: 'warn' | 'bad' } {
+function whileOffline({ actor, nodes, count }: NodeActionContext): { says: string; tone: 'warn' | 'bad' } {
   const [tried, refused] = [count('firstAttempts'), count('firstAttemptsRefused')];
   const others = nodes.filter((node) => node !== actor && stateOf(node, CHAT_GATEWAY));
   const next = others.find((node) => stateOf(node, CHAT_GATEWAY)?.isRefusing) ?? others.at(0);

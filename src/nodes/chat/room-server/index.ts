@@ -3,7 +3,7 @@
  * to the gateways.
  */
 import { choice, counter, defineNode, isAnswered, isGood, ref } from '../../../kernel/index';
-import type { Absence, Context, Ended, Received } from '../../../kernel/index';
+import type { DowntimeContext, Context, Ended, Received } from '../../../kernel/index';
 import { advance, eventOf, isRepeat, type Line } from '../../../patterns/chat/index';
 import { listed } from '../../serving/phrases';
 import { timeout } from '../../serving/traits/timeout';
@@ -103,7 +103,7 @@ function roomWords(rooms: readonly number[]): string {
   return `${rooms.length === 1 ? 'room' : 'rooms'} ${listed(rooms.map(String))}`;
 }
 
-function whileGone({ gone, nodes }: Absence): string | null {
+function whileGone({ gone, nodes }: DowntimeContext): string | null {
   const left = roomsAt(nodes, gone.id);
   if (left.length > 0)
     return `the gateways have not noticed it yet, so the messages of ${roomWords(left)} wait`;

@@ -126,7 +126,7 @@ function begin(ctx: CoordinatorContext, state: CoordinatorState, message: Client
   const one = openTransaction(ctx, state, id, terms, rules, coordination, message);
   ctx.count('begun');
   const alive = after(ctx, state, one, effects);
-  if (ctx.isHeard) ctx.step(sayBegun, { ctx, one, effects, alive });
+  if (ctx.isStepping) ctx.step(sayBegun, { ctx, one, effects, alive });
   showOpen(ctx, state);
 }
 
@@ -147,7 +147,7 @@ function hear(ctx: CoordinatorContext, state: CoordinatorState, message: Receive
   const none = terms ?? { $shared: true, row: 0, threePhase: false, presumesAbort: true };
   const effects = answerOfUnknown(from, says);
   carryOut(ctx, state, crashPoints, transaction, none, effects, sender(ctx, transaction, null));
-  if (ctx.isHeard)
+  if (ctx.isStepping)
     ctx.step(sayUnknown, { id: transaction, from: message.from, says, answers: effects.length > 0 });
 }
 
@@ -175,7 +175,7 @@ function beginFor(
   const one = openTransaction(ctx, state, id, terms, rules, coordination, null);
   ctx.count('begun');
   const alive = after(ctx, state, one, effects);
-  if (ctx.isHeard) ctx.step(sayBegun, { ctx, one, effects, alive });
+  if (ctx.isStepping) ctx.step(sayBegun, { ctx, one, effects, alive });
   if (alive) happen(ctx, state, one, { type: 'hears', from, says: 'yes' });
 }
 
@@ -199,7 +199,7 @@ function happen(
     ctx.cancelTimer(one.patience);
     state.open.delete(one.id);
   }
-  if (ctx.isHeard) ctx.step(sayReaction, { ...result, ctx, state, one, input, alive });
+  if (ctx.isStepping) ctx.step(sayReaction, { ...result, ctx, state, one, input, alive });
   showOpen(ctx, state);
 }
 

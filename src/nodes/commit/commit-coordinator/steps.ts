@@ -4,7 +4,7 @@ import {
   type NodeId,
   type SeenNode,
   type ProtocolStep,
-  type Wording,
+  type StepFormatter,
 } from '../../../kernel/index';
 import {
   beginnerOf,
@@ -52,7 +52,7 @@ function crashed({ ctx, one, effects }: Turn): ProtocolStep {
   return crashStep(ctx.id, one.id, effects, crashPoints[ctx.params.crashAt], (place) => placesOf(ctx)[place]);
 }
 
-export const sayBegun: Wording<Turn> = (turn, me, nodes) => {
+export const sayBegun: StepFormatter<Turn> = (turn, me, nodes) => {
   const { ctx, one, alive } = turn;
   const opens = beginnerOf(one.id) === COORDINATOR;
   if (!alive) return { ...crashed(turn), opens };
@@ -65,11 +65,11 @@ export const sayBegun: Wording<Turn> = (turn, me, nodes) => {
   return { says: `${asks} ${needs}${down && ` But ${down}.`}`, of, opens, notices: down !== '' };
 };
 
-export const sayBack: Wording<null> = (_, me) => ({
+export const sayBack: StepFormatter<null> = (_, me) => ({
   says: `{${me}} recovers from its log: a trip with no record counts as aborted.`,
 });
 
-export const sayRecovered: Wording<Turn> = (turn) => {
+export const sayRecovered: StepFormatter<Turn> = (turn) => {
   if (!turn.alive) return crashed(turn);
   const of = tripName(turn.one.id);
   const sent = firstSent(turn.effects);
@@ -81,10 +81,12 @@ export const sayRecovered: Wording<Turn> = (turn) => {
 };
 
 /** A message about a transaction that the coordinator does not know, and whether it has answered. */
-export const sayUnknown: Wording<{ id: number; from: NodeId; says: CommitMessage; answers: boolean }> = (
-  { id, from, says, answers },
-  me,
-) => {
+export const sayUnknown: StepFormatter<{
+  id: number;
+  from: NodeId;
+  says: CommitMessage;
+  answers: boolean;
+}> = ({ id, from, says, answers }, me) => {
   const of = tripName(id);
   if (!answers) return { says: `{${me}} needs nothing more from {${from}} for ${of}.`, of, isMinor: true };
   const hears = says === 'ask' ? `is asked by {${from}} about` : `gets a yes from {${from}} for`;
@@ -95,7 +97,7 @@ export const sayUnknown: Wording<{ id: number; from: NodeId; says: CommitMessage
   };
 };
 
-export const sayReaction: Wording<Reaction> = (turn, me, nodes) => {
+export const sayReaction: StepFormatter<Reaction> = (turn, me, nodes) => {
   const { one, event, step, alive } = turn;
   const of = tripName(one.id);
   if (!alive) {

@@ -166,7 +166,7 @@ function hear(ctx: ParticipantContext, state: ParticipantState, message: Receive
     if (over === null) return;
     const { effects } = takePart(over, rules, 0, input);
     const alive = act(ctx, state, id, terms ?? UNKNOWN, effects);
-    if (ctx.isHeard) ctx.step(sayAnswer, { ctx, id, effects, alive });
+    if (ctx.isStepping) ctx.step(sayAnswer, { ctx, id, effects, alive });
   } else meet(ctx, state, id, from, says, terms ?? UNKNOWN);
 }
 
@@ -184,7 +184,7 @@ function meet(
   if (says === 'prepare') claim(ctx, state, part.terms.row, id);
   const alive = act(ctx, state, id, part.terms, met.effects);
   if (alive) settle(ctx, state, part, 'working');
-  if (ctx.isHeard) ctx.step(sayMet, { ctx, state, part, from, says, effects: met.effects, alive });
+  if (ctx.isStepping) ctx.step(sayMet, { ctx, state, part, from, says, effects: met.effects, alive });
 }
 
 /** Handles an input of a transaction, and carries out the effects. */
@@ -196,10 +196,10 @@ function happen(ctx: ParticipantContext, state: ParticipantState, part: Part, in
   part.last = changeBy(result, ctx.nowUs) ?? part.last;
   if (input.type === 'timeout') part.asked++;
   if (state.followed.transaction === id) showResult(ctx, state.followed, result, isNews(before, part));
-  const held = ctx.isHeard && holderOf(state, part) === id;
+  const held = ctx.isStepping && holderOf(state, part) === id;
   const alive = act(ctx, state, id, terms, result.effects);
   if (alive && result.step?.taken === true) settle(ctx, state, part, before);
-  if (ctx.isHeard) ctx.step(sayReaction, { ...result, ctx, state, part, input, alive, held });
+  if (ctx.isStepping) ctx.step(sayReaction, { ...result, ctx, state, part, input, alive, held });
   if (held && holderOf(state, part) !== id) ctx.step(sayGranted, { state, row: terms.row });
 }
 

@@ -45,6 +45,6 @@ export function seeOff(ctx: ParticipantContext, state: ParticipantState, who: nu
   if (guest === undefined) return;
   state.guests.delete(who);
   release(ctx, state, guest.row, who);
-  if (served && ctx.isHeard) ctx.step(sayGranted, { state, row: guest.row });
+  if (served && ctx.isStepping) ctx.step(sayGranted, { state, row: guest.row });
   ctx.reply(guest.message, served ? 'completed' : 'rejected');
 }

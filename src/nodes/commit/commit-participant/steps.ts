@@ -4,7 +4,7 @@ import {
   type NodeId,
   type SeenNode,
   type ProtocolStep,
-  type Wording,
+  type StepFormatter,
 } from '../../../kernel/index';
 import {
   beginnerOf,
@@ -53,7 +53,7 @@ function rowOf({ terms }: Part): string {
 }
 
 /** The first message about a transaction. */
-export const sayMet: Wording<Turn & { from: number; says: CommitMessage }> = (turn, id, nodes) => {
+export const sayMet: StepFormatter<Turn & { from: number; says: CommitMessage }> = (turn, id, nodes) => {
   const { ctx, state, part, says, alive } = turn;
   if (!alive) return crashed(turn, part.id);
   const [me, from, of] = [`{${id}}`, `{${namer(ctx)(turn.from)}}`, tripName(part.id)];
@@ -91,7 +91,7 @@ export const sayMet: Wording<Turn & { from: number; says: CommitMessage }> = (tu
 };
 
 /** A row has been freed, and may have gone to a transaction that waited for it. */
-export const sayGranted: Wording<{ state: ParticipantState; row: number }> = ({ state, row }, me) => {
+export const sayGranted: StepFormatter<{ state: ParticipantState; row: number }> = ({ state, row }, me) => {
   const part = state.parts.get(state.locks.get(row)?.holder ?? 0);
   if (part?.participation.mode !== 'working') return null;
   const of = tripName(part.id);
@@ -99,7 +99,7 @@ export const sayGranted: Wording<{ state: ParticipantState; row: number }> = ({ 
 };
 
 /** The answer to a message that changes nothing. */
-export const sayAnswer: Wording<Answer> = (answer, me) => {
+export const sayAnswer: StepFormatter<Answer> = (answer, me) => {
   const { ctx, id, effects, alive } = answer;
   if (!alive) return crashed(answer, id);
   const [of, sent, to] = [tripName(id), firstSent(effects), receivers(effects, namer(ctx))];
@@ -113,7 +113,7 @@ export const sayAnswer: Wording<Answer> = (answer, me) => {
   return { says: `{${me}} ${says} ${of}.`, of, isMinor: true };
 };
 
-export const sayReaction: Wording<Reaction> = (turn, me, nodes) => {
+export const sayReaction: StepFormatter<Reaction> = (turn, me, nodes) => {
   const { part, step, alive } = turn;
   if (!alive || !step?.taken) return sayAnswer({ ...turn, id: part.id }, me, nodes);
   const ends = hasEnded(part.participation) && isOver(part.id, nodes);

@@ -1,5 +1,5 @@
 /** The words of a registry for the narration. */
-import type { Absence, KindNarration, Trouble } from '../../../kernel/index';
+import type { DowntimeContext, KindNarration, FaultContext } from '../../../kernel/index';
 import { leaseEndUs } from '../../../patterns/registry/index';
 import { linked } from '../../serving/phrases';
 import { lookupOf } from '../parties';
@@ -12,7 +12,7 @@ function explains({
   isGone,
   clockUs,
   count,
-}: Trouble<RegistryState, RegistryParams>): string | null {
+}: FaultContext<RegistryState, RegistryParams>): string | null {
   if (!state) return null;
   if (state.plans.active === null)
     return 'a late update overwrote the answer of {me} and was then cleaned up, so the answer is empty';
@@ -31,14 +31,14 @@ function explains({
     : '{me} has not noticed yet and still lists {it}, so callers go on asking it';
 }
 
-function whileGone({ gone, nodes }: Absence): string | null {
+function whileGone({ gone, nodes }: DowntimeContext): string | null {
   const callers = nodes.filter((node) => lookupOf(node)?.at === gone.id).map(({ id }) => id);
   if (callers.length === 0) return null;
   const [go, learn] = callers.length === 1 ? ['goes', 'learns'] : ['go', 'learn'];
   return `${linked(callers)} ${go} on with the last copy of the list, and ${learn} of no new or dead instance`;
 }
 
-function untilBack({ gone, nodes }: Absence): string | null {
+function untilBack({ gone, nodes }: DowntimeContext): string | null {
   const unaware = nodes.filter((node) => {
     const lookup = lookupOf(node);
     return (

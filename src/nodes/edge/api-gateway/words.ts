@@ -1,6 +1,6 @@
 /** What a gateway says about its answers: on its card, in the narration, and as metrics. */
 import { counter, gauge } from '../../../kernel/index';
-import type { NodeSummary, MetricSpec, KindNarration, Tone, Trouble } from '../../../kernel/index';
+import type { NodeSummary, MetricSpec, KindNarration, Tone, FaultContext } from '../../../kernel/index';
 import { CAUSES, reasonOf, type Cause } from '../../../patterns/edge/index';
 import { counted, listed } from '../../serving/phrases';
 import type { MatrixCell, MatrixPicture } from '../../serving/view';
@@ -103,7 +103,13 @@ export function summary(state: GatewayState, params: GatewayParams): NodeSummary
 /** Of more causes than these, no single one tells what happens. */
 const FEW_CAUSES = 4;
 
-function explains({ state, params, count, it, isGone }: Trouble<GatewayState, GatewayParams>): string | null {
+function explains({
+  state,
+  params,
+  count,
+  it,
+  isGone,
+}: FaultContext<GatewayState, GatewayParams>): string | null {
   if (state === null) return null;
   if (count('undecided') > 0) return '{me} fails open: without a decision, every user may do everything';
   // A failed token check hits everybody, so it tells more than the refusals of a flood.

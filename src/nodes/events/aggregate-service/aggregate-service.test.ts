@@ -4,7 +4,7 @@ import { meanOf } from '../../../kernel/histogram';
 import { histogramBetween } from '../../../kernel/readings';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { during, SEC } from '../../../kernel/testing/tiny';
-import { findImpurities } from '../../../kernel/plain';
+import { findNonPlainData } from '../../../kernel/plain';
 import type { EventStoreState } from '../event-store/index';
 import { runPlan, type Ask, type PlannedRun } from '../../testing/plan';
 import type { AggregateServiceState } from './index';
@@ -39,7 +39,7 @@ function run(
 ): PlannedRun {
   const ran = runPlan(nodes(params, store), asks, { latencyMs: 5, ...options });
   expect(conservationProblems(ran.sim)).toEqual([]);
-  expect(findImpurities(ran.sim.world)).toEqual([]);
+  expect(findNonPlainData(ran.sim.world)).toEqual([]);
   return ran;
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { at, during, entriesOf } from '../../../kernel/testing/tiny';
-import { findImpurities } from '../../../kernel/plain';
+import { findNonPlainData } from '../../../kernel/plain';
 import type { Message } from '../../../kernel/message';
 import { inFlight, waiting } from '../../../patterns/cqrs/index';
 import type { Append } from '../../../patterns/event-sourcing/index';
@@ -39,7 +39,7 @@ function run(
   };
   const ran = runPlan(nodes, asks, { latencyMs: 5, untilMs: 2000, ...options });
   expect(conservationProblems(ran.sim)).toEqual([]);
-  expect(findImpurities(ran.sim.world)).toEqual([]);
+  expect(findNonPlainData(ran.sim.world)).toEqual([]);
   return ran;
 }
 

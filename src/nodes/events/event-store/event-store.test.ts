@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { during } from '../../../kernel/testing/tiny';
-import { findImpurities } from '../../../kernel/plain';
+import { findNonPlainData } from '../../../kernel/plain';
 import { nodeOf } from '../../../kernel/world';
 import type { Append } from '../../../patterns/event-sourcing/index';
 import { runPlan, type Ask, type PlannedRun } from '../../testing/plan';
@@ -31,7 +31,7 @@ const read = (atMs: number, more = {}): Ask => ({
 function run(asks: readonly Ask[], params = {}, options: Parameters<typeof runPlan>[2] = {}): PlannedRun {
   const ran = runPlan(nodes(params), asks, options);
   expect(conservationProblems(ran.sim)).toEqual([]);
-  expect(findImpurities(ran.sim.world)).toEqual([]);
+  expect(findNonPlainData(ran.sim.world)).toEqual([]);
   return ran;
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { at, during } from '../../../kernel/testing/tiny';
-import { findImpurities } from '../../../kernel/plain';
+import { findNonPlainData } from '../../../kernel/plain';
 import type { Append } from '../../../patterns/event-sourcing/index';
 import { runPlan, type Ask, type PlannedRun } from '../../testing/plan';
 
@@ -22,7 +22,7 @@ function run(
   };
   const ran = runPlan(nodes, asks, { latencyMs: 5, untilMs: 3000, inputs });
   expect(conservationProblems(ran.sim)).toEqual([]);
-  expect(findImpurities(ran.sim.world)).toEqual([]);
+  expect(findNonPlainData(ran.sim.world)).toEqual([]);
   return ran;
 }
 

@@ -1,18 +1,21 @@
 /** The words of a member for the narration. */
-import type { Absence, Acted, KindNarration, Trouble } from '../../../kernel/index';
+import type { DowntimeContext, NodeActionContext, KindNarration, FaultContext } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import { membersWith } from '../group';
 import type { MemberParams, MemberState } from './state';
 
 /** How many of the others have each standing of a member in their lists. A missing entry counts as dead. */
-function opinionsOf({ gone, nodes }: Absence): Record<'all' | 'alive' | 'suspected' | 'dead', number> {
+function opinionsOf({
+  gone,
+  nodes,
+}: DowntimeContext): Record<'all' | 'alive' | 'suspected' | 'dead', number> {
   const others = membersWith(nodes, gone.id).filter(({ id }) => id !== gone.id);
   const opinions = { all: others.length, alive: 0, suspected: 0, dead: 0 };
   for (const { list } of others) opinions[list.get(gone.id)?.standing ?? 'dead']++;
   return opinions;
 }
 
-function whileGone(absence: Absence): string | null {
+function whileGone(absence: DowntimeContext): string | null {
   const { all, suspected, dead } = opinionsOf(absence);
   if (all < 2) return null;
   const of = (count: number, verb: string): string =>
@@ -25,18 +28,18 @@ function whileGone(absence: Absence): string | null {
   return `it missed a probe, and ${of(suspected, 'suspect')} it. It gets requests until they declare it dead`;
 }
 
-function untilBack(absence: Absence): string | null {
+function untilBack(absence: DowntimeContext): string | null {
   const { all, dead } = opinionsOf(absence);
   if (all < 2 || dead === 0) return null;
   return `{${absence.gone.id}} still counts as dead for ${dead} of ${all} others`;
 }
 
-function whenBack(absence: Absence): string | null {
+function whenBack(absence: DowntimeContext): string | null {
   const { all, alive } = opinionsOf(absence);
   return all > 1 && alive === all ? `all ${all} others believe that {${absence.gone.id}} is alive` : null;
 }
 
-function explains({ me, it, state, count }: Trouble<MemberState, MemberParams>): string | null {
+function explains({ me, it, state, count }: FaultContext<MemberState, MemberParams>): string | null {
   if (!state) return null;
   const accusations = count('accusations');
   if (me === it && accusations > 0 && state.inbox.busy > 0)
@@ -46,7 +49,10 @@ function explains({ me, it, state, count }: Trouble<MemberState, MemberParams>):
     : null;
 }
 
-function afterAction({ action, count }: Acted): ReturnType<NonNullable<KindNarration['afterAction']>> {
+function afterAction({
+  action,
+  count,
+}: NodeActionContext): ReturnType<NonNullable<KindNarration['afterAction']>> {
   if (action === 'startRumour')
     return {
       says: `${counted(count('heardRumour'), 'other member has', 'other members have')} heard it so far`,

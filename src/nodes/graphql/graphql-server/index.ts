@@ -3,7 +3,7 @@
  * one pool of connections to the database.
  */
 import { counter, defineNode, gauge, histogram } from '../../../kernel/index';
-import type { NodeSummary, Received, Timer, Tone, Trouble } from '../../../kernel/index';
+import type { NodeSummary, Received, Timer, Tone, FaultContext } from '../../../kernel/index';
 import { createPool } from '../../../patterns/bulkhead/index';
 import { clientFields } from '../../serving/client-fields';
 import { counted } from '../../serving/phrases';
@@ -73,7 +73,13 @@ function summary(state: ServerState, params: ServerParams): NodeSummary {
   };
 }
 
-function explains({ state, params, it, isGone, count }: Trouble<ServerState, ServerParams>): string | null {
+function explains({
+  state,
+  params,
+  it,
+  isGone,
+  count,
+}: FaultContext<ServerState, ServerParams>): string | null {
   if (!state?.last) return null;
   if (isGone) return it === params.database ? '{me} has no data of its own' : null;
   const { refusal, rounds, mistakes } = state.last.plan;

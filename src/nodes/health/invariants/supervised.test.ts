@@ -2,7 +2,7 @@
  * Tests the invariants about health checks in runs of the lab: faults that must break them, and faults that must not.
  */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../../kernel/invariant';
+import { invariantStatuses } from '../../../kernel/invariant';
 import { lab } from '../../../labs/health-checks/lab';
 import { runFor } from '../../../labs/testing/runs';
 import type { KnobValues } from '../../../scenario/build';
@@ -10,7 +10,7 @@ import type { KnobValues } from '../../../scenario/build';
 /** The invariants that are broken after some seconds, with their explanations. */
 function broken(inputs: readonly string[], knobs: KnobValues = {}): Record<string, string> {
   const { sim } = runFor(lab, 16, { inputs, knobs });
-  const all = standings(sim).filter(({ brokenAtUs }) => brokenAtUs >= 0);
+  const all = invariantStatuses(sim).filter(({ brokenAtUs }) => brokenAtUs >= 0);
   return Object.fromEntries(all.map(({ id, says }) => [id, says]));
 }
 

@@ -1,6 +1,6 @@
 /** Tests an orchestrator with servers whose answers are given by the test. */
 import { describe, expect, it } from 'vitest';
-import type { LifeEntry } from '../../../kernel/lifecycle';
+import type { LifecycleEntry } from '../../../kernel/lifecycle';
 import type { Input } from '../../../kernel/input';
 import type { Message } from '../../../kernel/message';
 import { defaultParams, type ParamValue } from '../../../kernel/params';
@@ -43,7 +43,7 @@ function run(params: Values, inputs: readonly Input[], untilMs = 20_000, present
   });
   const changes = news.filter(({ ready }, i) => i === 0 || ready !== news[i - 1].ready);
   const starts = entriesOf(sim, 'node').flatMap(({ node, atUs, subject }) =>
-    atUs > 0 && (subject as LifeEntry).change === 'starts'
+    atUs > 0 && (subject as LifecycleEntry).change === 'starts'
       ? [`${atUs / 1e6} ${sim.model.nodes[node].id}`]
       : [],
   );

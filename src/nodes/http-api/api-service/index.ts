@@ -3,7 +3,15 @@
  * node, which supplies the latency and the failures.
  */
 import { counter, defineNode, histogram, isGood, murmur3, US_PER_S } from '../../../kernel/index';
-import type { Asked, Context, Ended, NodeSummary, Picture, Received, Trouble } from '../../../kernel/index';
+import type {
+  Asked,
+  Context,
+  Ended,
+  NodeSummary,
+  Picture,
+  Received,
+  FaultContext,
+} from '../../../kernel/index';
 import { headerOf, isSafe, sentFor, type HttpRequest } from '../../../patterns/edge/index';
 import { contentResponse, errorResponse } from '../../../patterns/http-api/index';
 import { ask, createKeyStore, keepAnswer } from '../../../patterns/idempotency/index';
@@ -133,7 +141,7 @@ function summary({ durable, isFailing }: ApiState, { errors }: ApiParams): NodeS
   };
 }
 
-function explains({ count }: Trouble<ApiState, ApiParams>): string | null {
+function explains({ count }: FaultContext<ApiState, ApiParams>): string | null {
   if (count('failuresAs200') > 0) return '{me} sends its failures as 200 OK, so clients count no error';
   return count('failuresAs503') > 0 ? '{me} answers 503 without its database' : null;
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { nodeIn, at, MS } from '../../../kernel/testing/tiny';
 import { conservationProblems } from '../../../kernel/testing/conservation';
-import { findImpurities } from '../../../kernel/plain';
+import { findNonPlainData } from '../../../kernel/plain';
 import { paramProblem, type ParamValue } from '../../../kernel/params';
 import type { Status } from '../../../kernel/message';
 import { gatewayParams } from './params';
@@ -38,7 +38,7 @@ function run(
 ): PlannedRun {
   const ran = runPlan(nodesOf(params), asks, { untilMs: 20_000, ...options });
   expect(conservationProblems(ran.sim)).toEqual([]);
-  expect(findImpurities(ran.sim.world)).toEqual([]);
+  expect(findNonPlainData(ran.sim.world)).toEqual([]);
   return ran;
 }
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { AnyInvariant } from '../../../kernel/invariant';
 import { at } from '../../../kernel/testing/tiny';
 import type { ParamValue } from '../../../kernel/params';
-import { findImpurities } from '../../../kernel/plain';
+import { findNonPlainData } from '../../../kernel/plain';
 import { runPlan, type Ask, type Nodes } from '../../testing/plan';
 import { invariant as limitHolds } from './limit-holds';
 import { invariant as noCrowdedWindow } from './no-crowded-window';
@@ -49,7 +49,7 @@ function judge(
     untilMs: 5000,
     ...inputs,
   });
-  expect(findImpurities(run.sim.world)).toEqual([]);
+  expect(findNonPlainData(run.sim.world)).toEqual([]);
   return verdictOf(run);
 }
 

@@ -1,5 +1,5 @@
 /** The words of a control plane for the narration. */
-import { US_PER_S, type Absence, type KindNarration, type Trouble } from '../../../kernel/index';
+import { US_PER_S, type DowntimeContext, type KindNarration, type FaultContext } from '../../../kernel/index';
 import { counted, linked } from '../../serving/phrases';
 import { membersOf, sidecarOf } from '../sidecars';
 import type { ControlParams, ControlState } from './state';
@@ -7,7 +7,7 @@ import type { ControlParams, ControlState } from './state';
 /** More names than these are counted. */
 const MOST_NAMED = 3;
 
-function whileGone({ gone, nodes }: Absence): string | null {
+function whileGone({ gone, nodes }: DowntimeContext): string | null {
   const lives = membersOf(nodes, gone.id).flatMap((node) => {
     const sidecar = sidecarOf(node);
     return sidecar?.certificate ? [{ id: node.id, leftUs: sidecar.leftUs }] : [];
@@ -24,7 +24,13 @@ function whileGone({ gone, nodes }: Absence): string | null {
     : `the certificates of ${whose} have run out, so their calls fail`;
 }
 
-function explains({ state, params, it, isGone, count }: Trouble<ControlState, ControlParams>): string | null {
+function explains({
+  state,
+  params,
+  it,
+  isGone,
+  count,
+}: FaultContext<ControlState, ControlParams>): string | null {
   if (!state) return null;
   const { routes, trials } = state.durable;
   if (isGone) {

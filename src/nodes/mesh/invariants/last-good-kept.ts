@@ -1,4 +1,4 @@
-import { changedNodes, defineInvariant, type LifeEntry } from '../../../kernel/index';
+import { changedNodes, defineInvariant, type LifecycleEntry } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/invariants/support/trail';
 import { MOST_RULES } from '../../serving/service/sidecar';
@@ -18,7 +18,7 @@ export const invariant = defineInvariant<Memo>({
   on: ['state', 'node'],
   init: () => ({ good: new Map(), trail: createTrail() }),
   observe: (memo, { node, subject }, world) => {
-    if ((subject as LifeEntry).change === 'crashes') mark(memo.trail, world, node);
+    if ((subject as LifecycleEntry).change === 'crashes') mark(memo.trail, world, node);
   },
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Input } from '../../../kernel/input';
 import type { ParamValue } from '../../../kernel/params';
-import { findImpurities } from '../../../kernel/plain';
+import { findNonPlainData } from '../../../kernel/plain';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { at, during, entriesOf } from '../../../kernel/testing/tiny';
 import type { OutboxDatabaseState } from '../outbox-database/state';
@@ -39,7 +39,7 @@ function run(asks: readonly Ask[], { database, relay, inputs, untilMs = 5000 }: 
   };
   const done = runPlan(nodes, asks, { inputs, untilMs, latencyMs: 5 });
   expect(conservationProblems(done.sim)).toEqual([]);
-  expect(findImpurities(done.sim.world)).toEqual([]);
+  expect(findNonPlainData(done.sim.world)).toEqual([]);
   return done;
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findImpurities } from '../../../kernel/plain';
+import { findNonPlainData } from '../../../kernel/plain';
 import { inputsOf } from '../../../labs/testing/runs';
 import { bytesOf } from '../../../run/history/checkpoints';
 import { createLog } from '../../../run/history/log';
@@ -45,7 +45,7 @@ it('every jump gives the hash and the state of the first time, also while other 
     return seen(run);
   });
   expect(new Set(first.map(String)).size).toBeGreaterThan(55);
-  expect(findImpurities(run.sim.world)).toEqual([]);
+  expect(findNonPlainData(run.sim.world)).toEqual([]);
   // That run makes no images, and nobody looks at it.
   expect(first[60]).toEqual(seen(tried(CODE, FAULTS)));
   for (let jump = 0; jump < 61; jump++) {

@@ -1,10 +1,10 @@
 /** What the clients do, in words. */
-import type { Message, StepWords, Wording } from '../../../kernel/index';
+import type { Message, StepDescriptions, StepFormatter } from '../../../kernel/index';
 import { endsOf, linked, messageWords, quoted } from '../words';
 import { bodyOf } from '../workloads/answers';
 import type { Op } from '../workloads/operation';
 
-export const steps: StepWords<Message> = {
+export const steps: StepDescriptions<Message> = {
   ...messageWords,
   events: {
     arrival: 'one of the {me} is ready to ask',
@@ -14,14 +14,14 @@ export const steps: StepWords<Message> = {
   },
 };
 
-export const sayAnswer: Wording<string> = (json) => {
+export const sayAnswer: StepFormatter<string> = (json) => {
   const [from, to] = endsOf(json);
   return json === ''
     ? null
     : { says: `${to} gets ${quoted(bodyOf(json))} from ${linked(from)}.`, isMinor: true };
 };
 
-export const sayTimeout: Wording<Op | undefined> = (op) =>
+export const sayTimeout: StepFormatter<Op | undefined> = (op) =>
   op
     ? {
         says: `${op.client} gives up: no answer to ${quoted(op.ask)} came from {${op.node}} within 1 s.`,

@@ -1,5 +1,11 @@
 /** An event of an own node in words: what came, and what the code did in which line. */
-import { unlinked, type Message, type Named, type StepWords, type Wording } from '../../../kernel/index';
+import {
+  escapeBraces,
+  type Message,
+  type Named,
+  type StepDescriptions,
+  type StepFormatter,
+} from '../../../kernel/index';
 import type { Effect } from '../guest/effects';
 import type { Envelope } from '../messages';
 import { brief, endsOf, inLine, linked, messageWords, oneLine, parsed, quoted } from '../words';
@@ -21,7 +27,7 @@ function timer({ name, data }: Named): string {
   return `the ${name}${of} ${name === 'sleep' ? 'ends' : 'fires'} at {me} ${after}`;
 }
 
-export const steps: StepWords<Message> = { ...messageWords, isProtocol: true, timer };
+export const steps: StepDescriptions<Message> = { ...messageWords, isProtocol: true, timer };
 
 function cameWords(came: Came, me: string): string {
   if (came === null) return `{${me}} runs its code from the top`;
@@ -78,12 +84,14 @@ function actionsOf(effects: readonly Effect[]): string[] {
     }
   }
   return actions.map((one) =>
-    Array.isArray(one) ? sendWords(one) + inLine(one[0].line) : unlinked(otherWords(one)) + inLine(one.line),
+    Array.isArray(one)
+      ? sendWords(one) + inLine(one[0].line)
+      : escapeBraces(otherWords(one)) + inLine(one.line),
   );
 }
 
 /** `done` are the effects that were carried out. Timers are narrated only where nothing else happens. */
-export const sayEvent: Wording<{ came: Came; done: readonly Effect[]; hasStopped: boolean }> = (
+export const sayEvent: StepFormatter<{ came: Came; done: readonly Effect[]; hasStopped: boolean }> = (
   { came, done, hasStopped },
   me,
 ) => {
@@ -101,7 +109,7 @@ export const sayEvent: Wording<{ came: Came; done: readonly Effect[]; hasStopped
   };
 };
 
-export const sayStopped: Wording<Came> = (came, me) => ({
+export const sayStopped: StepFormatter<Came> = (came, me) => ({
   says: `${cameWords(came, me)}, but its code has stopped.`,
   isMinor: true,
 });

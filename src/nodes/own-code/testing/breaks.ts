@@ -8,6 +8,6 @@ import { twoNodes } from './programs';
 export const breaks: Breaks = {
   'own-verdict': () => {
     const model = buildModel(builtIn, twoNodes("node.agree('the leader', node.id)"), {}, 1, ['own-verdict']);
-    return new Simulation(model).happenings.invariantsBroken > 0;
+    return new Simulation(model).activity.invariantsBroken > 0;
   },
 };

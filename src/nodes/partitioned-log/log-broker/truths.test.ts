@@ -8,7 +8,7 @@
 import { describe, expect, it } from 'vitest';
 import { at, during } from '../../../kernel/testing/tiny';
 import { conservationProblems, counted } from '../../../kernel/testing/conservation';
-import { findImpurities } from '../../../kernel/plain';
+import { findNonPlainData } from '../../../kernel/plain';
 import type { Simulation } from '../../../kernel/simulation';
 import { US_PER_S } from '../../../kernel/time';
 import { nodeOf } from '../../../kernel/world';
@@ -41,7 +41,7 @@ describe('partitions', () => {
     expect(homes.size).toBe(20);
     expect([...homes.values()].every(({ size }) => size === 1)).toBe(true);
     expect(conservationProblems(sim)).toEqual([]);
-    expect(findImpurities(sim.world)).toEqual([]);
+    expect(findNonPlainData(sim.world)).toEqual([]);
   });
 });
 

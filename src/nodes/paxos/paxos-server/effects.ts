@@ -19,7 +19,7 @@ export function isFromServer(
 /** @param fired the timer that caused the event */
 export function happen(ctx: PaxosContext, state: PaxosNodeState, event: PaxosEvent, fired?: Timer): void {
   const open = state.proposals.size;
-  const facts = ctx.isHeard ? [] : null;
+  const facts = ctx.isStepping ? [] : null;
   const learnt = state.durable.log.length;
   const effects = handle(state, event, () => ctx.uniform('patience'), facts);
   const writes = effects.some(({ type }) => type === 'persist');

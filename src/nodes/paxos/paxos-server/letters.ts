@@ -1,5 +1,5 @@
 /** The messages and timers of a server in words. */
-import type { Letter, Sent, StepWords } from '../../../kernel/index';
+import type { MessageDescription, Sent, StepDescriptions } from '../../../kernel/index';
 import type { PaxosMessage } from '../../../patterns/paxos/index';
 import { DISK_EVENT } from '../../serving/disk';
 import { reaches } from '../../serving/step-words';
@@ -7,7 +7,7 @@ import type { PaxosMessages } from '../messages';
 import { quoted, slotsText, valueText } from '../words';
 import { isFromServer } from './effects';
 
-export const steps: StepWords<Sent<PaxosMessages>> = {
+export const steps: StepDescriptions<Sent<PaxosMessages>> = {
   isProtocol: true,
   events: {
     ...DISK_EVENT,
@@ -18,7 +18,7 @@ export const steps: StepWords<Sent<PaxosMessages>> = {
     isFromServer(message) ? letterOf(message.body, `{${message.from}}`, `{${message.to}}`) : null,
 };
 
-function letterOf(said: PaxosMessage, from: string, to: string): Letter {
+function letterOf(said: PaxosMessage, from: string, to: string): MessageDescription {
   const { round, by } = said.ballot;
   const ballot = ['ballot', `${round} of ${by}`] as const;
   switch (said.type) {
@@ -83,7 +83,11 @@ function letterOf(said: PaxosMessage, from: string, to: string): Letter {
 }
 
 /** Of several votes, the one for the first slot. */
-function reportOf({ from, chosen, votes }: Extract<PaxosMessage, { type: 'promise' }>): Letter['fields'] {
+function reportOf({
+  from,
+  chosen,
+  votes,
+}: Extract<PaxosMessage, { type: 'promise' }>): MessageDescription['fields'] {
   const first = votes.toSorted((a, b) => a.slot - b.slot).at(0);
   if (!first)
     return [

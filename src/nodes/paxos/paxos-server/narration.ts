@@ -1,12 +1,17 @@
 /** What the narration says of a Paxos cluster. */
-import { stateOf, type Absence, type Acted, type KindNarration } from '../../../kernel/index';
+import {
+  stateOf,
+  type DowntimeContext,
+  type NodeActionContext,
+  type KindNarration,
+} from '../../../kernel/index';
 import { quorumOf } from '../../../patterns/paxos/index';
 import { counted } from '../../serving/phrases';
 import { PAXOS_SERVER } from '../kinds';
 import { valueText } from '../words';
 import type { PaxosNodeState } from './state';
 
-function whileGone({ gone, nodes, count }: Absence): string | null {
+function whileGone({ gone, nodes, count }: DowntimeContext): string | null {
   const others = nodes.flatMap((node) => {
     const state = node !== gone && node.params.group === gone.params.group && stateOf(node, PAXOS_SERVER);
     return state && state.role !== 'stopped' ? [{ node, state }] : [];
@@ -31,7 +36,10 @@ function asks(who: string, state: Readonly<PaxosNodeState>): string {
   return `${who} wants to lead, but has ${has} and needs ${quorumOf(state, 'promiseQuorum')}`;
 }
 
-function afterAction({ action, count }: Acted): ReturnType<NonNullable<KindNarration['afterAction']>> {
+function afterAction({
+  action,
+  count,
+}: NodeActionContext): ReturnType<NonNullable<KindNarration['afterAction']>> {
   if (action !== 'propose') return null;
   if (count('wishesChosen') > 0)
     return { says: 'a value of a proposer’s own is chosen for the slot', tone: 'good' };

@@ -2,7 +2,7 @@
  * One event of a server in words. What concerns a ballot is always narrated. What concerns one slot belongs to the case
  * of that slot, since several are open at once.
  */
-import { diskOf, type SeenNode, type ProtocolStep, type Wording } from '../../../kernel/index';
+import { diskOf, type SeenNode, type ProtocolStep, type StepFormatter } from '../../../kernel/index';
 import { isSame, quorumOf } from '../../../patterns/paxos/index';
 import type { Ballot, Fact, News, PaxosEvent, Vote } from '../../../patterns/paxos/index';
 import { counted, linked, ofNeeded } from '../../serving/phrases';
@@ -33,7 +33,7 @@ function named({ round, by }: Ballot): string {
   return `ballot ${round} of {${by}}`;
 }
 
-export const sayAboutBallot: Wording<Happened> = (happened, id) => {
+export const sayAboutBallot: StepFormatter<Happened> = (happened, id) => {
   const me = `{${id}}`;
   const asked = newsOf(happened, 'asked').at(0);
   if (asked) return began(happened, asked, me);
@@ -145,7 +145,7 @@ function wishWords(happened: Happened): string {
   return newsOf(happened, 'wishEnded').some(({ isChosen }) => !isChosen) ? ' Its own value has lost.' : '';
 }
 
-export const sayAboutSlot: Wording<Happened> = (happened, id, nodes) => {
+export const sayAboutSlot: StepFormatter<Happened> = (happened, id, nodes) => {
   const me = `{${id}}`;
   const proposed = newsOf(happened, 'proposed').at(0);
   if (proposed) {

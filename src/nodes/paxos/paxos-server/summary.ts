@@ -1,6 +1,6 @@
 /** The display of a Paxos server. */
 import { logItem } from '../../../kernel/index';
-import type { ClusterWords, NodeSummary, MachineView, Picture, Plain, Tone } from '../../../kernel/index';
+import type { ClusterLabels, NodeSummary, MachineView, Picture, Plain, Tone } from '../../../kernel/index';
 import { quorumOf, roleMachine, type Role } from '../../../patterns/paxos/index';
 import type { Answers, LogEntry, Membership, ReplicatedLog } from '../../serving/view';
 import { stretchOf } from '../../serving/stretch';
@@ -14,7 +14,7 @@ const CHIPS: Readonly<Record<Role, { text: string; tone: Tone }>> = {
   leader: { text: 'leader', tone: 'good' },
 };
 
-export const cluster: ClusterWords = {
+export const cluster: ClusterLabels = {
   epoch: 'ballot',
   leader: 'leader',
   roles: {

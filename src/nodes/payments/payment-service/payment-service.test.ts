@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findImpurities } from '../../../kernel/plain';
+import { findNonPlainData } from '../../../kernel/plain';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { at, during } from '../../../kernel/testing/tiny';
 import type { AccountLedgerState } from '../account-ledger/state';
@@ -13,7 +13,7 @@ function run(asks: readonly Ask[], params = {}, inputs: Parameters<typeof runPla
   };
   const ran = runPlan(nodes, asks, { latencyMs: 5, ...inputs });
   expect(conservationProblems(ran.sim)).toEqual([]);
-  expect(findImpurities(ran.sim.world)).toEqual([]);
+  expect(findNonPlainData(ran.sim.world)).toEqual([]);
   return ran;
 }
 

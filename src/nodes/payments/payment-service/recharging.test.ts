@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Input } from '../../../kernel/input';
-import { findImpurities } from '../../../kernel/plain';
+import { findNonPlainData } from '../../../kernel/plain';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { at, during } from '../../../kernel/testing/tiny';
 import { runPlan, write } from '../../testing/plan';
@@ -19,7 +19,7 @@ function run(store = {}, inputs: readonly Input[] = [], pay = {}): unknown[] {
   const uses = [1, 2, 3, 4, 5].map((sec) => write(1000 * sec, 1, 0));
   const { sim, count, state } = runPlan(nodes, uses, { inputs, untilMs: 7000 });
   expect(conservationProblems(sim)).toEqual([]);
-  expect(findImpurities(sim.world)).toEqual([]);
+  expect(findNonPlainData(sim.world)).toEqual([]);
   const { balances } = (state('store') as AccountLedgerState).durable;
   return [count('cards.charges'), count('pay.wrongCharges'), balances.get(1)];
 }

@@ -39,7 +39,7 @@ function ask(ctx: ClientContext, state: ClientState, user: number): void {
   ctx.count('sent');
   const options = { policies: 'primary', request: id };
   const primary = primaryOf(replicas, state.view);
-  if (ctx.isHeard) ctx.step(sayAsked, { request, primary });
+  if (ctx.isStepping) ctx.step(sayAsked, { request, primary });
   ctx.call(primary, 'request', { type: 'request', signed: request }, options);
 }
 
@@ -73,7 +73,7 @@ function onReply(ctx: ClientContext, state: ClientState, from: string, reply: Re
   const needs = neededOf(state, ctx.params.believesFirst);
   const isAgain = open.replies.get(from)?.sum === reply.result.sum;
   const believed = countReply(open.replies, from, reply, needs);
-  if (ctx.isHeard)
+  if (ctx.isStepping)
     ctx.step(sayReply, {
       request: open.request,
       replies: open.replies,

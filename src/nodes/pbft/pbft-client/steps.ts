@@ -1,26 +1,26 @@
 /** What a client does, in words. A request is one case, from its client's question to the answer that it believes. */
-import type { StepWords, Wording } from '../../../kernel/index';
+import type { StepDescriptions, StepFormatter } from '../../../kernel/index';
 import type { Replies, Request } from '../../../patterns/pbft/index';
 import { counted, linked, ofNeeded } from '../../serving/phrases';
 import { caseOf, quoted } from '../words';
 
-export const steps: StepWords<never> = {
+export const steps: StepDescriptions<never> = {
   events: { think: '{me} begins its next request', timeout: 'the timeout of {me} runs out' },
 };
 
-export const sayAsked: Wording<{ request: Request; primary: string }> = ({ request, primary }, me) => ({
+export const sayAsked: StepFormatter<{ request: Request; primary: string }> = ({ request, primary }, me) => ({
   says: `{${me}} wants ${request.amount} added to the sum. It sends that request to {${primary}}, which it takes for the primary.`,
   of: caseOf(request),
   opens: true,
 });
 
-export const sayRetry: Wording<Request> = (request, me) => ({
+export const sayRetry: StepFormatter<Request> = (request, me) => ({
   says: `{${me}} has waited in vain for enough equal replies. It sends ${quoted(request)} to all replicas.`,
   of: caseOf(request),
   notices: true,
 });
 
-export const sayGaveUp: Wording<Request> = (request, me) => ({
+export const sayGaveUp: StepFormatter<Request> = (request, me) => ({
   says: `{${me}} gives up on ${quoted(request)}.`,
   of: caseOf(request),
   ends: true,
@@ -36,7 +36,7 @@ interface Replied {
   isAgain: boolean;
 }
 
-export const sayReply: Wording<Replied> = ({ request, replies, from, sum, needs, isAgain }, id) => {
+export const sayReply: StepFormatter<Replied> = ({ request, replies, from, sum, needs, isAgain }, id) => {
   const [me, of] = [`{${id}}`, caseOf(request)];
   const equal = [...replies].flatMap(([one, reply]) => (reply.sum === sum ? [one] : []));
   const tells = `{${from}} replies that the sum is ${sum}.`;

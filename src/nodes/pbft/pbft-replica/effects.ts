@@ -16,7 +16,7 @@ const COUNTERS: Readonly<Partial<Record<News['type'], string>>> = {
 export function happen(ctx: ReplicaContext, state: ReplicaState, event: PbftEvent, fired?: Timer): void {
   const executed = state.durable.store.seq;
   state.news = [];
-  const facts = ctx.isHeard ? [] : null;
+  const facts = ctx.isStepping ? [] : null;
   for (const effect of handle(state, event, facts)) carryOut(ctx, state, effect, fired);
   if (facts) tellSteps(ctx, { replica: state, facts, event });
   if (state.durable.store.seq !== executed) ctx.gauge('executed', state.durable.store.seq);

@@ -1,5 +1,5 @@
 /** The messages and timers of a replica in words. */
-import type { Letter, Sent, StepWords } from '../../../kernel/index';
+import type { MessageDescription, Sent, StepDescriptions } from '../../../kernel/index';
 import type { PbftMessage, Reply } from '../../../patterns/pbft/index';
 import type { PbftMessages } from '../messages';
 import { quoted, requestText } from '../words';
@@ -25,7 +25,7 @@ function isOfPbft(body: unknown): body is PbftMessage | Reply {
   );
 }
 
-export const steps: StepWords<Sent<PbftMessages>> = {
+export const steps: StepDescriptions<Sent<PbftMessages>> = {
   isProtocol: true,
   events: {
     view: 'the view timer of {me} runs out',
@@ -35,7 +35,7 @@ export const steps: StepWords<Sent<PbftMessages>> = {
   letter: ({ body, from, to }) => (isOfPbft(body) ? letterOf(body, `{${from}}`, `{${to}}`) : null),
 };
 
-function letterOf(said: PbftMessage | Reply, from: string, to: string): Letter {
+function letterOf(said: PbftMessage | Reply, from: string, to: string): MessageDescription {
   switch (said.type) {
     case 'request':
       return {
@@ -83,7 +83,7 @@ function upkeepLetter(
   said: Exclude<PbftMessage, { proposal: unknown } | { type: 'request' }>,
   from: string,
   to: string,
-): Letter {
+): MessageDescription {
   switch (said.type) {
     case 'checkpoint':
     case 'stable-checkpoint': {

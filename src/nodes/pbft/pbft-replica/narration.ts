@@ -1,12 +1,17 @@
 /** What the narration says of a PBFT cluster. */
-import { stateOf, type Absence, type Acted, type KindNarration } from '../../../kernel/index';
+import {
+  stateOf,
+  type DowntimeContext,
+  type NodeActionContext,
+  type KindNarration,
+} from '../../../kernel/index';
 import { primaryOf, quorumOf, type Behaviour } from '../../../patterns/pbft/index';
 import { counted, linked } from '../../serving/phrases';
 import { PBFT_REPLICA } from '../kinds';
 import { isBehind } from './summary';
 import type { ReplicaState } from './state';
 
-function whileGone({ gone, nodes, count }: Absence): string | null {
+function whileGone({ gone, nodes, count }: DowntimeContext): string | null {
   const peers = nodes.filter((node) => node !== gone && node.params.group === gone.params.group);
   const others = peers
     .flatMap((node) => stateOf(node, PBFT_REPLICA) ?? [])
@@ -26,14 +31,14 @@ function whileGone({ gone, nodes, count }: Absence): string | null {
   return 'it was the primary, so requests get no number. Clients will turn to the backups, whose timers then start';
 }
 
-function untilBack({ gone }: Absence): string | null {
+function untilBack({ gone }: DowntimeContext): string | null {
   const state = stateOf(gone, PBFT_REPLICA);
   if (state?.role === 'changing')
     return `{${gone.id}} has asked for a new primary, and signs nothing until one begins`;
   return state && isBehind(state) ? `{${gone.id}} is behind, and has to catch up` : null;
 }
 
-function afterAction({ count }: Acted): ReturnType<NonNullable<KindNarration['afterAction']>> {
+function afterAction({ count }: NodeActionContext): ReturnType<NonNullable<KindNarration['afterAction']>> {
   if (count('equivocations') === 0)
     return { says: 'it waits for two requests, to give both the same number', tone: 'calm' };
   const lie = 'it gave one number to two requests';

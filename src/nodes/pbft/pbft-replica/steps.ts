@@ -1,5 +1,5 @@
 /** The steps of a request at a replica, in words. Each belongs to the case of its request, since several run at once. */
-import { diskOf, type SeenNode, type ProtocolStep, type Wording } from '../../../kernel/index';
+import { diskOf, type SeenNode, type ProtocolStep, type StepFormatter } from '../../../kernel/index';
 import { primaryOf, quorumOf, type Phase, type Proposal } from '../../../patterns/pbft/index';
 import { counted, linked, ofNeeded } from '../../serving/phrases';
 import { PBFT_REPLICA } from '../kinds';
@@ -25,7 +25,7 @@ function numberOf({ seq }: Proposal): string {
   return `number ${seq}`;
 }
 
-const sayNumbered: Wording<{ happened: Happened; fact: Of<'split' | 'numbered'> }> = (
+const sayNumbered: StepFormatter<{ happened: Happened; fact: Of<'split' | 'numbered'> }> = (
   { happened, fact },
   me,
 ) => {
@@ -48,7 +48,7 @@ const sayNumbered: Wording<{ happened: Happened; fact: Of<'split' | 'numbered'> 
   };
 };
 
-const sayAboutRequest: Wording<Happened> = (happened, id, nodes) => {
+const sayAboutRequest: StepFormatter<Happened> = (happened, id, nodes) => {
   const me = `{${id}}`;
   const { event } = happened;
   if (event.type !== 'message') return null;

@@ -1,6 +1,6 @@
 /** The display of a replica. */
 import { diskOf } from '../../../kernel/index';
-import type { ClusterWords, NodeSummary, MachineView, Picture, Plain } from '../../../kernel/index';
+import type { ClusterLabels, NodeSummary, MachineView, Picture, Plain } from '../../../kernel/index';
 import {
   isOutvoted,
   liarsOf,
@@ -32,7 +32,7 @@ const LIARS: Readonly<Record<Exclude<Behaviour, 'honest'>, string>> = {
   slow: 'stalls',
 };
 
-export const cluster: ClusterWords = {
+export const cluster: ClusterLabels = {
   epoch: 'view',
   leader: 'primary',
   roles: {

@@ -1,10 +1,10 @@
 /** The steps that concern all requests, in words: changes of view, and checkpoints. */
-import type { ProtocolStep, Wording } from '../../../kernel/index';
+import type { ProtocolStep, StepFormatter } from '../../../kernel/index';
 import { liarsOf, primaryOf, quorumOf } from '../../../patterns/pbft/index';
 import { counted, ofNeeded } from '../../serving/phrases';
 import { andSends, factsOf, hasNews, type Happened, type Of } from './happened';
 
-export const sayAboutView: Wording<Happened> = (happened, id) => {
+export const sayAboutView: StepFormatter<Happened> = (happened, id) => {
   const me = `{${id}}`;
   if (happened.event.type === 'lie') return { says: `${me} will give its next number to two requests.` };
   const [entered, left] = [factsOf(happened, 'entered').at(-1), factsOf(happened, 'left').at(-1)];

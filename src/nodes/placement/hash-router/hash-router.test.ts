@@ -3,14 +3,14 @@ import { describe, expect, it } from 'vitest';
 import { conservationProblems, counted } from '../../../kernel/testing/conservation';
 import { entriesOf, notesOf } from '../../../kernel/testing/tiny';
 import type { ParamValue } from '../../../kernel/params';
-import { findImpurities } from '../../../kernel/plain';
+import { findNonPlainData } from '../../../kernel/plain';
 import type { Message } from '../../../kernel/message';
 import { Simulation } from '../../../kernel/simulation';
 import { US_PER_S } from '../../../kernel/time';
 import { createRecorder } from '../../../kernel/trace';
 import { nodeOf, type SimNode } from '../../../kernel/world';
 import { createPlacement, holdersOf } from '../../../patterns/consistent-hashing/index';
-import { glanceAt, viewOfSummary } from '../../../run/cards/summaries';
+import { snapshotNode, viewOfSummary } from '../../../run/cards/summaries';
 import { buildModel } from '../../../scenario/build';
 import { builtIn } from '../../../scenario/parts';
 import type { Scenario } from '../../../scenario/types';
@@ -88,7 +88,7 @@ function run({ router = {}, source = {}, kind = 'service', inputs = [], seconds 
     return [{ atUs, to, key: (body as { key: number }).key, type }];
   });
   expect(conservationProblems(sim)).toEqual([]);
-  expect(findImpurities(sim.world)).toEqual([]);
+  expect(findNonPlainData(sim.world)).toEqual([]);
   return { sim, node, state, sent, notes: notesOf(sim) };
 }
 
@@ -238,7 +238,7 @@ describe('nodes that come and go', () => {
 });
 
 function ringOf(sim: Simulation, node: SimNode): RingPicture | null {
-  return glanceAt<HashRing>(sim, node, { name: 'hash-ring', ask: null }).picture;
+  return snapshotNode<HashRing>(sim, node, { name: 'hash-ring', ask: null }).picture;
 }
 
 describe('what it shows', () => {

@@ -1,5 +1,5 @@
 /** The consistent hashing lab under one invariant: for tests of invariants about placement. */
-import { standings, type AnyInvariant } from '../../../kernel/invariant';
+import { invariantStatuses, type AnyInvariant } from '../../../kernel/invariant';
 import type { TraceEntry } from '../../../kernel/trace';
 import { nodeOf, type World } from '../../../kernel/world';
 import { lab } from '../../../labs/consistent-hashing/lab';
@@ -20,7 +20,7 @@ export function standingAfter(
   inputs: readonly string[] = [],
 ): { held: boolean; brokenAtSec: number; says: string } {
   const { sim } = runFor(lab, seconds, { knobs, inputs });
-  const standing = standings(sim).find((one) => one.id === id);
+  const standing = invariantStatuses(sim).find((one) => one.id === id);
   if (!standing) throw new Error(`The lab has no promise called ${id}.`);
   const { brokenAtUs, says } = standing;
   return { held: brokenAtUs < 0, brokenAtSec: brokenAtUs / 1_000_000, says };

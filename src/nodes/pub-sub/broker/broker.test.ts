@@ -1,6 +1,6 @@
 /** A broker with its subscribers. */
 import { describe, expect, it } from 'vitest';
-import { findImpurities } from '../../../kernel/plain';
+import { findNonPlainData } from '../../../kernel/plain';
 import type { ParamValue } from '../../../kernel/params';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { during } from '../../../kernel/testing/tiny';
@@ -34,7 +34,7 @@ describe('a broker', () => {
     expect(seen(run, 's1')).toMatchObject({ got: 20, missed: 0 });
     expect(seen(run, 's2')).toMatchObject({ got: 10, missed: 0 });
     expect(conservationProblems(run.sim)).toEqual([]);
-    expect(findImpurities(run.sim.world)).toEqual([]);
+    expect(findNonPlainData(run.sim.world)).toEqual([]);
   });
 
   it.each([

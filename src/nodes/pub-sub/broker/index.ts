@@ -2,7 +2,7 @@
  * A publish-subscribe broker: pushes a copy of each message to every subscription whose filter matches. A push is a
  * call, and its response is the acknowledgement.
  */
-import { defineNode, isClosed, isGood, US_PER_MS } from '../../../kernel/index';
+import { defineNode, isConnectionError, isGood, US_PER_MS } from '../../../kernel/index';
 import type { Asked, CallEnd, Context, NodeSummary, Message, Received } from '../../../kernel/index';
 import {
   acknowledge,
@@ -171,7 +171,7 @@ function noteDone(ctx: BrokerContext, subscription: Subscription, id: number): v
 
 function onOutcome(ctx: BrokerContext, state: BrokerState, end: CallEnd): void {
   const { to, status, data } = end;
-  if (isClosed(end)) lose(ctx, state, to);
+  if (isConnectionError(end)) lose(ctx, state, to);
   const subscription = state.durable.subscriptions.get(to);
   if (!subscription || status === 'cancelled') return;
   const { id, round } = data as { id: number; round: number };

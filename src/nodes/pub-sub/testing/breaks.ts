@@ -1,5 +1,5 @@
 /** Runs in which the invariants of this module break. */
-import { standings } from '../../../kernel/invariant';
+import { invariantStatuses } from '../../../kernel/invariant';
 import { stateOf } from '../../../kernel/kinds';
 import { US_PER_S } from '../../../kernel/time';
 import { nodeOf } from '../../../kernel/world';
@@ -22,7 +22,7 @@ function loseCopy(): boolean {
 }
 
 function isBroken(sim: Simulation): boolean {
-  return standings(sim).some(({ id, brokenAtUs }) => id === 'copies-conserved' && brokenAtUs >= 0);
+  return invariantStatuses(sim).some(({ id, brokenAtUs }) => id === 'copies-conserved' && brokenAtUs >= 0);
 }
 
 export const breaks: Breaks = {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { standings, type AnyInvariant } from '../../../kernel/invariant';
+import { invariantStatuses, type AnyInvariant } from '../../../kernel/invariant';
 import type { Input } from '../../../kernel/input';
 import { at, during } from '../../../kernel/testing/tiny';
 import { runStore, type StoreParts } from '../quorum-node/testing/store';
@@ -15,7 +15,7 @@ function standing(
   inputs: readonly Input[] = [],
   untilMs = 5_000,
 ) {
-  const [{ brokenAtUs, says }] = standings(
+  const [{ brokenAtUs, says }] = invariantStatuses(
     runStore({ ...BUSY, ...parts, invariants: [invariant] }, inputs, untilMs).sim,
   );
   return { held: brokenAtUs < 0, says };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { conservationProblems, counted } from '../../../kernel/testing/conservation';
-import { findImpurities } from '../../../kernel/plain';
+import { findNonPlainData } from '../../../kernel/plain';
 import { during } from '../../../kernel/testing/tiny';
 import { contextOf, valuesOf } from '../../../patterns/quorum/index';
 import { nodeIds, runStore, type Ask, type StoreParts, type StoreRun } from './testing/store';
@@ -36,7 +36,7 @@ describe('a delete', () => {
       [1, 0],
       [1, 0],
     ]);
-    expect(findImpurities(run.sim.world)).toEqual([]);
+    expect(findNonPlainData(run.sim.world)).toEqual([]);
     expect(conservationProblems(run.sim)).toEqual([]);
   });
 

@@ -6,7 +6,7 @@
 import { describe, expect, it } from 'vitest';
 import { conservationProblems, counted } from '../../../kernel/testing/conservation';
 import { at, during } from '../../../kernel/testing/tiny';
-import { findImpurities } from '../../../kernel/plain';
+import { findNonPlainData } from '../../../kernel/plain';
 import { clockOf, contextOf, showClock } from '../../../patterns/quorum/index';
 import { kind } from './index';
 import { nodeIds, runStore, type Ask, type StoreParts } from './testing/store';
@@ -34,7 +34,7 @@ describe('a quorum store', () => {
     expect(second.versions.map(({ value }) => value)).toEqual([7]);
     for (const id of nodeIds(3)) expect(run.values(id, 0)).toEqual([7]);
     expect(conservationProblems(run.sim)).toEqual([]);
-    expect(findImpurities(run.sim.world)).toEqual([]);
+    expect(findNonPlainData(run.sim.world)).toEqual([]);
   });
 
   it('waits for one, for more than half, for all, or for so many', () => {
@@ -223,7 +223,7 @@ describe('GT K-3c: hinted handoff', () => {
     });
     expect(lacking).toEqual([]);
     expect(conservationProblems(run.sim)).toEqual([]);
-    expect(findImpurities(run.sim.world)).toEqual([]);
+    expect(findNonPlainData(run.sim.world)).toEqual([]);
   });
 
   it('off: the node that was down misses them', () => {

@@ -1,4 +1,4 @@
-import type { NodeSummary, Plain, Tone, Trouble } from '../../../kernel/index';
+import type { NodeSummary, Plain, Tone, FaultContext } from '../../../kernel/index';
 import { clockOf, hintCount, showClock, type Version } from '../../../patterns/quorum/index';
 import type { Taken } from '../../../patterns/partition-detector/index';
 import { counted } from '../../serving/phrases';
@@ -94,7 +94,7 @@ export function explains({
   it,
   isGone,
   facesClients,
-}: Trouble<QuorumNodeState, QuorumParams>): string | null {
+}: FaultContext<QuorumNodeState, QuorumParams>): string | null {
   if (state?.split?.side.length === 1 && takenNow(state, params) === 'all')
     return '{me} answers alone, with old data';
   if (!isGone || state?.split !== null || state.silent.size !== 1 || !state.silent.has(it)) return null;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findImpurities } from '../../../kernel/plain';
+import { findNonPlainData } from '../../../kernel/plain';
 import { conservationProblems, counted } from '../../../kernel/testing/conservation';
 import { at, during } from '../../../kernel/testing/tiny';
 import { nodeIds, runStore, type StoreParts } from '../quorum-node/testing/store';
@@ -70,7 +70,7 @@ describe('a client of a store', () => {
     expect(missed).toBeLessThan(12);
     expect([...run.client('c1').avoided.keys()]).toEqual(['s2']);
     expect(conservationProblems(run.sim)).toEqual([]);
-    expect(findImpurities(run.sim.world)).toEqual([]);
+    expect(findNonPlainData(run.sim.world)).toEqual([]);
   });
 
   it('a crash leaves what was under way unknown, and the history stays', () => {
@@ -161,7 +161,7 @@ describe('siblings', () => {
     const siblings = (forgetsContext: boolean): number => {
       const node = { conflicts: 'vectorClocks' };
       const run = runStore({ ...BUSY, node, client: { ...BUSY.client, forgetsContext } }, [], 2_000);
-      expect(findImpurities(run.sim.world)).toEqual([]);
+      expect(findNonPlainData(run.sim.world)).toEqual([]);
       return run.values('s1', 0).length;
     };
     expect(siblings(false)).toBeLessThan(20);

@@ -88,7 +88,7 @@ function judge(memo: Memo, { node }: TraceEntry, message: ReadReply, world: Seen
   const { from, body, status } = message;
   const call = findCall(world.nodes[node], message.callSlot, message.call);
   if (status !== 'completed' || body === null || call === null) return;
-  const { session, serial, operation } = call.asked.body as CommandBody;
+  const { session, serial, operation } = call.payload.body as CommandBody;
   const asked = memo.asked.get(session);
   if (asked?.serial !== serial) return;
   memo.reads++;

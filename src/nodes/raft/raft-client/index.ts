@@ -2,7 +2,7 @@
  * A client of any cluster with a leader. Each of its sessions waits for a think time, sends a command, and retries
  * until a leader responds. All operations are recorded as a history, which invariants check.
  */
-import { counter, defineNode, isClosed, US_PER_MS } from '../../../kernel/index';
+import { counter, defineNode, isConnectionError, US_PER_MS } from '../../../kernel/index';
 import type { Ended, NodeSummary, Picture, Plain } from '../../../kernel/index';
 import type { Operation } from '../../../patterns/raft/index';
 import { closeOperation, createClientHistory, inspectHistory } from '../../serving/client-history';
@@ -100,7 +100,7 @@ function onOutcome(ctx: ClientContext, state: ClientState, end: Ended<RaftMessag
   const believed = state.leader === end.to;
   if (stays(ctx)) {
     const hasWaited = ctx.nowUs - open.invokedUs >= ctx.params.attemptTimeoutMs * US_PER_MS;
-    if (believed && (hasWaited || isClosed(end))) state.leader = nextServer(ctx, end.to);
+    if (believed && (hasWaited || isConnectionError(end))) state.leader = nextServer(ctx, end.to);
   } else if (believed || hint !== '') state.leader = hint;
   if (giveUpAfterMs > 0 && ctx.nowUs - open.invokedUs >= giveUpAfterMs * US_PER_MS) giveUp(ctx, state, place);
   else if (hint !== '' && hint !== end.to && state.sessions[place].attempts % HINTS_IN_A_ROW !== 0)

@@ -33,7 +33,7 @@ export function happen(
   const { commitIndex, durable } = state;
   const { term } = durable;
   const { length } = durable.log;
-  const facts = ctx.isHeard ? [] : null;
+  const facts = ctx.isStepping ? [] : null;
   const effects = handle(state, event, ctx.clockUs(), () => ctx.uniform('elections'), facts);
   // An election that a user starts has had no timeout.
   if (facts) ctx.step(sayFacts, fired ? facts : facts.filter(({ type }) => type !== 'timedOut'));

@@ -1,5 +1,5 @@
 /** The messages and timers of a server in words. */
-import type { Letter, Sent, StepWords } from '../../../kernel/index';
+import type { MessageDescription, Sent, StepDescriptions } from '../../../kernel/index';
 import type { RaftMessage } from '../../../patterns/raft/index';
 import { DISK_EVENT } from '../../serving/disk';
 import { reaches } from '../../serving/step-words';
@@ -7,7 +7,7 @@ import type { RaftMessages } from '../messages';
 import { isFromServer } from './effects';
 import { entriesFromTo, namedEntries, shortEntry } from './entries';
 
-export const steps: StepWords<Sent<RaftMessages>> = {
+export const steps: StepDescriptions<Sent<RaftMessages>> = {
   isProtocol: true,
   events: {
     ...DISK_EVENT,
@@ -18,7 +18,7 @@ export const steps: StepWords<Sent<RaftMessages>> = {
     isFromServer(message) ? letterOf(message.body, `{${message.from}}`, `{${message.to}}`) : null,
 };
 
-function letterOf(said: RaftMessage, from: string, to: string): Letter | null {
+function letterOf(said: RaftMessage, from: string, to: string): MessageDescription | null {
   const term = ['term', said.term] as const;
   switch (said.type) {
     case 'requestVote':
@@ -68,7 +68,11 @@ function letterOf(said: RaftMessage, from: string, to: string): Letter | null {
   }
 }
 
-function appendLetter(said: Extract<RaftMessage, { type: 'append' }>, from: string, to: string): Letter {
+function appendLetter(
+  said: Extract<RaftMessage, { type: 'append' }>,
+  from: string,
+  to: string,
+): MessageDescription {
   const { term, prevIndex, prevTerm, entries, commit } = said;
   const before = [
     ['term', term],

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { copyWorld } from '../../../kernel/world';
 import { Simulation } from '../../../kernel/simulation';
-import { findImpurities } from '../../../kernel/plain';
+import { findNonPlainData } from '../../../kernel/plain';
 import { conservationProblems, counted } from '../../../kernel/testing/conservation';
 import { at, during, entriesOf, MS } from '../../../kernel/testing/tiny';
 import type { Message } from '../../../kernel/message';
@@ -24,7 +24,7 @@ describe('a cluster', () => {
     expect(run.leaders()).toHaveLength(1);
     expect(new Set(commitIndices(run)).size).toBeLessThanOrEqual(2);
     expect(run.client('c1').durable.history.length).toBeGreaterThan(10);
-    expect(findImpurities(run.sim.world)).toEqual([]);
+    expect(findNonPlainData(run.sim.world)).toEqual([]);
     expect(conservationProblems(run.sim)).toEqual([]);
   });
 

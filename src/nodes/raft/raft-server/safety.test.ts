@@ -1,6 +1,6 @@
 /** Random schedules with real servers: no invariant breaks, and after the faults the cluster works again. */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../../kernel/invariant';
+import { invariantStatuses } from '../../../kernel/invariant';
 import { invariants } from '../../invariants';
 import { Simulation } from '../../../kernel/simulation';
 import { at, MS, nodeIn } from '../../../kernel/testing/tiny';
@@ -24,7 +24,7 @@ function trouble(parts: ClusterParts, inputs: readonly Input[]): string {
   const leads = (): boolean => sim.world.nodes.some(({ mode }) => mode === 'leader');
   const serves = (): boolean => answeredSince(sim, FAULTS_END_MS * MS) > 0;
   for (let ms = FAULTS_END_MS; ms <= GOAL_BY_MS && !(leads() && serves()); ms += 100) sim.advance(ms * MS);
-  const broken = standings(sim).find(({ brokenAtUs }) => brokenAtUs >= 0);
+  const broken = invariantStatuses(sim).find(({ brokenAtUs }) => brokenAtUs >= 0);
   if (broken !== undefined) return broken.says;
   if (!leads()) return 'no leader in time';
   return serves() ? '' : 'a leader, but nothing was committed in time';

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { diskOf, stateOf } from '../../../kernel/kinds';
 import type { Simulation } from '../../../kernel/simulation';
 import { isLong } from '../../../kernel/testing/effort';
-import { heardEvents } from '../../../kernel/testing/heard';
+import { eventsWithSteps } from '../../../kernel/testing/stepping';
 import { MS } from '../../../kernel/testing/tiny';
 import { entryAt, lastIndex, lastTerm, termAt } from '../../../patterns/raft/index';
 import { RAFT_SERVER } from '../kinds';
@@ -239,7 +239,7 @@ function problemsIn({ parts, inputs }: Schedule, used: Set<number>): string[] {
   const look = (): Seen[] => Array.from({ length: count }, (_, i) => seenOf(sim, i) ?? []).flat();
   const problems: string[] = [];
   let before = look();
-  for (const { next, steps: heard, message } of heardEvents(
+  for (const { next, steps: heard, message } of eventsWithSteps(
     sim,
     runCluster(parts, inputs).sim,
     UNTIL_MS * MS,

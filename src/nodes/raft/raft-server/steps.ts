@@ -1,11 +1,11 @@
 /** One event of a server in words, from the facts that the algorithm has returned. */
-import type { SeenNode, ProtocolStep, Wording } from '../../../kernel/index';
+import type { SeenNode, ProtocolStep, StepFormatter } from '../../../kernel/index';
 import type { Fact } from '../../../patterns/raft/index';
 import { ofNeeded } from '../../serving/phrases';
 import { counted, stood, voted, won } from './election-steps';
 import { entriesFromTo, namedEntries } from './entries';
 
-export const sayFacts: Wording<readonly Fact[]> = (facts, me, nodes) => {
+export const sayFacts: StepFormatter<readonly Fact[]> = (facts, me, nodes) => {
   const all = facts.flatMap((fact) =>
     isImplied(fact, facts) ? [] : (sayFact(fact, facts, me, nodes) ?? []),
   );

@@ -1,8 +1,8 @@
 /** A cluster of real servers with one invariant, for tests of invariants about Raft. */
 import { expect } from 'vitest';
 import type { Input } from '../../../kernel/input';
-import { standings, type AnyInvariant } from '../../../kernel/invariant';
-import { findImpurities } from '../../../kernel/plain';
+import { invariantStatuses, type AnyInvariant } from '../../../kernel/invariant';
+import { findNonPlainData } from '../../../kernel/plain';
 import { Simulation } from '../../../kernel/simulation';
 import { MS } from '../../../kernel/testing/tiny';
 import { clusterModel, runCluster, type ClusterParts, type ClusterRun } from '../raft-server/testing/cluster';
@@ -22,8 +22,8 @@ export function watchCluster(
   untilMs: number,
 ): Watched {
   const run = runCluster({ ...parts, invariants: [invariant] }, inputs, untilMs);
-  expect(findImpurities(run.sim.world)).toEqual([]);
-  const [{ brokenAtUs, says }] = standings(run.sim);
+  expect(findNonPlainData(run.sim.world)).toEqual([]);
+  const [{ brokenAtUs, says }] = invariantStatuses(run.sim);
   return { ...run, brokenAtMs: brokenAtUs < 0 ? -1 : brokenAtUs / MS, says };
 }
 
@@ -43,7 +43,7 @@ export function searchSchedules(
     const sim = new Simulation(model, { without: ['windows', 'hash'] });
     sim.setInputs(inputs);
     sim.advance(2_500 * MS);
-    const [{ brokenAtUs, says }] = standings(sim);
+    const [{ brokenAtUs, says }] = invariantStatuses(sim);
     if (brokenAtUs >= 0) return { seed, says };
   }
   return { seed: 0, says: '' };

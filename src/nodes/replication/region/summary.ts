@@ -1,6 +1,6 @@
 /** The card of a region, its metrics, and its words for the narration. */
 import { counter, gauge, NO_EVENT, stateOf } from '../../../kernel/index';
-import type { Absence, NodeSummary, KindNarration } from '../../../kernel/index';
+import type { DowntimeContext, NodeSummary, KindNarration } from '../../../kernel/index';
 import type { Role } from '../../../patterns/replication/index';
 import { counted } from '../../serving/phrases';
 import { waitingCount } from '../../serving/station';
@@ -73,7 +73,7 @@ export function summary(state: RegionState, params: RegionContext['params']): No
 }
 
 /** The step of the recovery that users wait for. */
-function whileGone({ gone, nodes, count }: Absence): string | null {
+function whileGone({ gone, nodes, count }: DowntimeContext): string | null {
   const names = nodes.find(({ id }) => id === gone.params.names);
   const record = names && stateOf(names, NAME_SERVICE);
   if (!record) return null;

@@ -3,7 +3,7 @@ import { invariants } from '../../invariants';
 import type { Context } from '../../../kernel/contract';
 import type { Input } from '../../../kernel/input';
 import type { AnyInvariant } from '../../../kernel/invariant';
-import { standings } from '../../../kernel/invariant';
+import { invariantStatuses } from '../../../kernel/invariant';
 import { createStreams, nextBelow, streamOffset } from '../../../kernel/random';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { at, during, nodeIn, plannedKind } from '../../../kernel/testing/tiny';
@@ -116,7 +116,7 @@ describe('a primary', PATIENT, () => {
     expect(primariesIn(sim)).not.toEqual(['db1']);
     expect(primariesIn(sim)).toHaveLength(1);
     expect(counted(sim, 'db1.discarded')).toBe(0);
-    expect(standings(sim).map(({ brokenAtUs }) => brokenAtUs)).toEqual([-1, -1]);
+    expect(invariantStatuses(sim).map(({ brokenAtUs }) => brokenAtUs)).toEqual([-1, -1]);
   });
 });
 
@@ -128,7 +128,7 @@ describe('a primary that is told to stop', PATIENT, () => {
     expect(primariesIn(sim)).not.toEqual(['db1']);
     expect(primariesIn(sim)).toHaveLength(1);
     expect(counted(sim, 'lostWrites')).toBeGreaterThan(5);
-    expect(standings(sim).map(({ brokenAtUs }) => brokenAtUs > 0)).toEqual([false, true]);
+    expect(invariantStatuses(sim).map(({ brokenAtUs }) => brokenAtUs > 0)).toEqual([false, true]);
   });
 
   it('[RP14] acknowledges none of the writes that wait for replicas', () => {
@@ -136,7 +136,7 @@ describe('a primary that is told to stop', PATIENT, () => {
     const slow = at(4_000, 'latency', 'db1->db3', 300_000);
     const sim = runGroup({ ...BASE, replica }, [slow, stop], 12_000);
     expect(counted(sim, 'lostWrites')).toBe(0);
-    expect(standings(sim).map(({ brokenAtUs }) => brokenAtUs)).toEqual([-1, -1]);
+    expect(invariantStatuses(sim).map(({ brokenAtUs }) => brokenAtUs)).toEqual([-1, -1]);
   });
 });
 
@@ -196,7 +196,7 @@ describe('whatever fails', PATIENT, () => {
         [...faultsOf(seed), ...actions],
         14_000,
       );
-      for (const [i, { brokenAtUs }] of standings(sim).entries()) if (brokenAtUs >= 0) broken[i]++;
+      for (const [i, { brokenAtUs }] of invariantStatuses(sim).entries()) if (brokenAtUs >= 0) broken[i]++;
       const { acknowledged, store } = replicaIn(sim, primariesIn(sim, COUNT)[0] ?? 'db1').durable;
       if (primariesIn(sim, COUNT).length !== 1 || acknowledged < store.entries.length - 5) broken[2]++;
     }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../../kernel/invariant';
+import { invariantStatuses } from '../../../kernel/invariant';
 import { Simulation } from '../../../kernel/simulation';
 import { at, SEC } from '../../../kernel/testing/tiny';
 import { buildModel } from '../../../scenario/build';
@@ -24,7 +24,7 @@ function run(ignoresVersions: boolean, inputs: readonly ReturnType<typeof at>[] 
   const sim = new Simulation(model);
   sim.setInputs(inputs);
   sim.advance(20 * SEC);
-  return standings(sim)[0];
+  return invariantStatuses(sim)[0];
 }
 
 describe('no update is lost', () => {

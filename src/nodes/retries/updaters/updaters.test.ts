@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findImpurities } from '../../../kernel/plain';
+import { findNonPlainData } from '../../../kernel/plain';
 import type { ParamValue } from '../../../kernel/params';
 import { Simulation } from '../../../kernel/simulation';
 import { conservationProblems, counted } from '../../../kernel/testing/conservation';
@@ -36,7 +36,7 @@ function run(
   sim.setInputs(inputs);
   sim.advance(untilSec * SEC);
   expect(conservationProblems(sim)).toEqual([]);
-  expect(findImpurities(sim.world)).toEqual([]);
+  expect(findNonPlainData(sim.world)).toEqual([]);
   const { durable } = nodeIn(sim, 'store').state as DatabaseState;
   const state = nodeIn(sim, 'updaters').state as UpdatersState;
   return { sim, state, value: durable.table.get(0)?.value ?? 0 };

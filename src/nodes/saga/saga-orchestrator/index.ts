@@ -84,7 +84,7 @@ function onMessage(
   else if (before !== undefined) before.push(message);
   else {
     state.beginning.set(id, [message]);
-    if (ctx.isHeard && !ctx.params.memoryOnly) ctx.step(sayOrdered, { saga: id, from: message.from });
+    if (ctx.isStepping && !ctx.params.memoryOnly) ctx.step(sayOrdered, { saga: id, from: message.from });
     write(ctx, state, id, 'begun', -1, orderOf(message));
   }
 }
@@ -124,7 +124,7 @@ function written(ctx: OrchestratorContext, state: OrchestratorState, entry: Saga
     showChange(ctx, state, saga, change);
     countEnd(ctx, state, saga, change.from);
   }
-  if (ctx.isHeard)
+  if (ctx.isStepping)
     ctx.step(sayEntered, { params: ctx.params, state, saga, entry, from: change?.from ?? null });
   ask(ctx, state, saga);
   showSagas(ctx, state);
@@ -211,7 +211,7 @@ function onOutcome(ctx: OrchestratorContext, state: OrchestratorState, end: Call
   if (saga === undefined || end.status === 'cancelled' || (undo && ctx.params.fireAndForget)) return;
   const event = eventOf(end, undo);
   const isAnswer = isGood(end.status) || (event === 'stepRefused' && ORDER_SAGA[step].nature !== 'retriable');
-  if (isAnswer && ctx.isHeard && !ctx.params.memoryOnly)
+  if (isAnswer && ctx.isStepping && !ctx.params.memoryOnly)
     ctx.step(sayAnswered, { saga: id, step, event, from: end.to });
   if (!isAnswer && mayTryAgain(ctx, state, saga, end, event)) {
     const change = happen(saga, ORDER_SAGA, event, step, ctx.nowUs, true);
@@ -241,7 +241,7 @@ function mayTryAgain(
   const most = event === 'stepUnanswered' && nature === 'compensable' ? attempts : patience;
   const key = underwayKey(saga, step);
   const made = (underway.get(key) ?? 0) + 1;
-  if (ctx.isHeard) ctx.step(sayFailed, { end, saga: saga.id, made, most, params: ctx.params });
+  if (ctx.isStepping) ctx.step(sayFailed, { end, saga: saga.id, made, most, params: ctx.params });
   if (made >= most) return false;
   underway.set(key, made);
   ctx.count('retries');
@@ -254,7 +254,7 @@ function sendAgain(ctx: OrchestratorContext, { sagas }: OrchestratorState, timer
   const { saga: id, step, undo } = timer.data as AskData;
   const saga = sagas.get(id);
   if (saga === undefined) return;
-  if (ctx.isHeard) ctx.step(sayAgain, { saga: id, ask: { step, undo }, params: ctx.params });
+  if (ctx.isStepping) ctx.step(sayAgain, { saga: id, ask: { step, undo }, params: ctx.params });
   send(ctx, saga, { step, undo });
 }
 

@@ -1,11 +1,11 @@
 /** Tests an orchestrator with its four participants, as in the lab. */
 import { describe, expect, it } from 'vitest';
 import { counted } from '../../../kernel/testing/conservation';
-import { findImpurities } from '../../../kernel/plain';
+import { findNonPlainData } from '../../../kernel/plain';
 import { nodeOf } from '../../../kernel/world';
 import { lab } from '../../../labs/saga/lab';
 import { problemsOf, runFor, type RunParts } from '../../../labs/testing/runs';
-import { glanceAt } from '../../../run/cards/summaries';
+import { snapshotNode } from '../../../run/cards/summaries';
 import type { Session } from '../../../run/session';
 import type { ParticipantState } from '../saga-participant/state';
 import type { Sagas } from '../view';
@@ -35,7 +35,7 @@ const count = (session: Session, metric: string) => counted(session.sim, metric)
 
 function pictureOf({ sim }: Session, id: string): Sagas['picture'] | null {
   const node = nodeOf(sim.world, id);
-  return node ? glanceAt<Sagas>(sim, node, { name: 'sagas', ask: null }).picture : null;
+  return node ? snapshotNode<Sagas>(sim, node, { name: 'sagas', ask: null }).picture : null;
 }
 
 describe('the orchestrator', () => {
@@ -90,7 +90,7 @@ describe('the orchestrator', () => {
     };
     expect(ids(before)).not.toEqual([]);
     expect(ids(down).sort()).toEqual(ids(before).sort());
-    expect(findImpurities(pictureOf(down, 'orchestrator'))).toEqual([]);
+    expect(findNonPlainData(pictureOf(down, 'orchestrator'))).toEqual([]);
   });
 });
 

@@ -1,5 +1,5 @@
 /** The events of an orchestrator in words, from the changes that the algorithm has returned. */
-import type { NodeId, Sent, ProtocolStep, StepWords, Wording } from '../../../kernel/index';
+import type { NodeId, Sent, ProtocolStep, StepDescriptions, StepFormatter } from '../../../kernel/index';
 import {
   asksOf,
   hasEnded,
@@ -18,7 +18,7 @@ import { isAbandoned, underwayKey, type OrchestratorContext, type OrchestratorSt
 
 type Params = OrchestratorContext['params'];
 
-export const steps: StepWords<Sent<SagaMessages>> = {
+export const steps: StepDescriptions<Sent<SagaMessages>> = {
   isProtocol: true,
   events: {
     logging: '{me} finishes a write to its log',
@@ -27,17 +27,19 @@ export const steps: StepWords<Sent<SagaMessages>> = {
   letter: sagaLetter,
 };
 
-export const sayOrdered: Wording<{ saga: number; from: NodeId }> = ({ saga, from }, me) => ({
+export const sayOrdered: StepFormatter<{ saga: number; from: NodeId }> = ({ saga, from }, me) => ({
   says: `{${me}} gets ${orderName(saga)} from {${from}}. It writes the order to its log before it does anything else.`,
   of: orderName(saga),
   opens: true,
 });
 
 /** A participant has done, undone or refused a step. */
-export const sayAnswered: Wording<{ saga: number; step: number; event: SagaEventType; from: NodeId }> = (
-  { saga, step, event, from },
-  me,
-) => {
+export const sayAnswered: StepFormatter<{
+  saga: number;
+  step: number;
+  event: SagaEventType;
+  from: NodeId;
+}> = ({ saga, step, event, from }, me) => {
   const did = event === 'stepDone' ? 'completed' : event === 'undone' ? 'undone' : 'refused';
   const of = orderName(saga);
   return {
@@ -46,19 +48,22 @@ export const sayAnswered: Wording<{ saga: number; step: number; event: SagaEvent
   };
 };
 
-export const sayFailed: Wording<Failure & { params: Params }> = (failure, me, nodes) => {
+export const sayFailed: StepFormatter<Failure & { params: Params }> = (failure, me, nodes) => {
   const { saga, made, most, params } = failure;
   const again = made < most ? ` It tries again in ${lasting(waitUs(params, made))}.` : '';
   return { says: failureWords(failure, me, nodes) + again, of: orderName(saga), notices: true };
 };
 
-export const sayAgain: Wording<{ saga: number; ask: Ask; params: Params }> = ({ saga, ask, params }, me) => ({
+export const sayAgain: StepFormatter<{ saga: number; ask: Ask; params: Params }> = (
+  { saga, ask, params },
+  me,
+) => ({
   says: `{${me}} asks {${placeOf(params, ask.step)}} again to ${taskOf(ask, saga)}.`,
   of: orderName(saga),
   isMinor: true,
 });
 
-export const sayResumed: Wording<Turn> = (turn, me) => {
+export const sayResumed: StepFormatter<Turn> = (turn, me) => {
   const of = orderName(turn.saga.id);
   return {
     says: `{${me}} recovers ${of} from its log, which lacks the last result. ${asking(turn, ' again')}`,
@@ -92,7 +97,7 @@ interface Entered extends Turn {
 /**
  * An entry has taken effect. It is a step when the saga changes its course, or when no step has narrated the response.
  */
-export const sayEntered: Wording<Entered> = (turn, me) => {
+export const sayEntered: StepFormatter<Entered> = (turn, me) => {
   const { saga, params, entry } = turn;
   const isAssumed = entry.event === 'undone' && params.fireAndForget;
   // Without a log, all compensations that are not waited for leave in the event that began them.

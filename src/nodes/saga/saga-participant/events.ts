@@ -35,7 +35,7 @@ function send(ctx: ParticipantContext, { id, news, order }: Outbound): void {
 }
 
 function resend(ctx: ParticipantContext, out: Outbound, isMinor = false): void {
-  if (ctx.isHeard) ctx.step(sayResent, { params: ctx.params, news: out.news, isMinor });
+  if (ctx.isStepping) ctx.step(sayResent, { params: ctx.params, news: out.news, isMinor });
   send(ctx, out);
 }
 
@@ -60,7 +60,7 @@ export function onEventEnd(ctx: ParticipantContext, state: ParticipantState, end
     ctx.count('retries');
     ctx.setTimer('again', waitUs(ctx.params, out.attempts), out.id);
   } else park(ctx, state, out);
-  if (ctx.isHeard && !isGood(end.status)) {
+  if (ctx.isStepping && !isGood(end.status)) {
     const { params } = ctx;
     ctx.step(sayUndelivered, { end, saga: out.news.saga, made: out.attempts, most: params.patience, params });
   }

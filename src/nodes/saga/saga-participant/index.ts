@@ -33,7 +33,7 @@ function onMessage(ctx: ParticipantContext, state: ParticipantState, message: Re
     return;
   }
   const fits = pool.offer(ctx, state, message);
-  if (ctx.isHeard) ctx.step(sayArrived, { message, fits });
+  if (ctx.isStepping) ctx.step(sayArrived, { message, fits });
   // A refusal would mean that the order is rejected, but it has not even been checked.
   if (!fits) ctx.reply(message, 'failed');
 }
@@ -53,7 +53,7 @@ function read(ctx: ParticipantContext, state: ParticipantState, message: Asked<S
   const { customer } = orderOf(message);
   const { books } = state.durable;
   const shown = readLatest(books, customer, ctx.params.semanticLock);
-  if (ctx.isHeard)
+  if (ctx.isStepping)
     ctx.step(sayRead, { holding: books.holdings.get(books.latest.get(customer) ?? -1), shown });
   if (shown === 'pending') ctx.count('shownPending');
   ctx.reply(message, 'completed', { shown });
@@ -119,7 +119,8 @@ function book(
   if (news?.undo && !params.compensates) ctx.count('abandoned');
   else if (news) tell(ctx, state, news, told.order);
   else if (goesOn) observeEnd(ctx, state, told.saga);
-  if (ctx.isHeard) ctx.step(sayBooked, { ...performed, params, told, before, refuses, orchestrator, news });
+  if (ctx.isStepping)
+    ctx.step(sayBooked, { ...performed, params, told, before, refuses, orchestrator, news });
   return performed;
 }
 

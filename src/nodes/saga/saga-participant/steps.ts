@@ -1,5 +1,12 @@
 /** The events of a participant in words, from the results that the algorithm has returned. */
-import type { NodeId, SeenNode, Sent, ProtocolStep, StepWords, Wording } from '../../../kernel/index';
+import type {
+  NodeId,
+  SeenNode,
+  Sent,
+  ProtocolStep,
+  StepDescriptions,
+  StepFormatter,
+} from '../../../kernel/index';
 import {
   ORDER_SAGA,
   type Holding,
@@ -17,7 +24,7 @@ import type { ParticipantContext, ParticipantRequest } from './state';
 
 type Params = ParticipantContext['params'];
 
-export const steps: StepWords<Sent<SagaMessages>> = {
+export const steps: StepDescriptions<Sent<SagaMessages>> = {
   isProtocol: true,
   events: {
     step: '{me} finishes its local transaction',
@@ -26,7 +33,7 @@ export const steps: StepWords<Sent<SagaMessages>> = {
   letter: sagaLetter,
 };
 
-export const sayArrived: Wording<{ message: ParticipantRequest; fits: boolean }> = (
+export const sayArrived: StepFormatter<{ message: ParticipantRequest; fits: boolean }> = (
   { message, fits },
   me,
 ) => {
@@ -46,7 +53,7 @@ export const sayArrived: Wording<{ message: ParticipantRequest; fits: boolean }>
   };
 };
 
-export const sayFails: Wording<SagaReport> = (told, me) => ({
+export const sayFails: StepFormatter<SagaReport> = (told, me) => ({
   says: `{${me}} fails to ${taskOf(told, told.saga)}. It changes nothing, and reports an error.`,
   of: orderName(told.saga),
   notices: true,
@@ -65,7 +72,7 @@ interface Booked extends Performed {
   news: SagaNews | null | undefined;
 }
 
-export const sayBooked: Wording<Booked> = (booked, me, nodes) => {
+export const sayBooked: StepFormatter<Booked> = (booked, me, nodes) => {
   const { params, told, news, orchestrator, effect } = booked;
   const of = orderName(told.saga);
   const did = `{${me}} ${outcomeOf(booked)}.`;
@@ -117,7 +124,7 @@ function stuckWithout(orchestrator: SeenNode | undefined): ProtocolStep | null {
 }
 
 /** A customer looks at an order. That is a step only for an open order that nobody drives. */
-export const sayRead: Wording<{ holding: Holding | undefined; shown: Reading }> = (
+export const sayRead: StepFormatter<{ holding: Holding | undefined; shown: Reading }> = (
   { holding, shown },
   me,
   nodes,
@@ -129,7 +136,7 @@ export const sayRead: Wording<{ holding: Holding | undefined; shown: Reading }> 
   return stuck && { ...stuck, says: `{${me}} shows ${of} to its customer as ${shown}. ${stuck.says}`, of };
 };
 
-export const sayUndelivered: Wording<Failure & { params: Params }> = (failure, me, nodes) => {
+export const sayUndelivered: StepFormatter<Failure & { params: Params }> = (failure, me, nodes) => {
   const { saga, made, most, params } = failure;
   const then =
     made < most
@@ -144,7 +151,7 @@ export const sayUndelivered: Wording<Failure & { params: Params }> = (failure, m
 };
 
 /** An event from the outbox is sent once more: after its wait, after a restart, or because a person has asked. */
-export const sayResent: Wording<{ params: Params; news: SagaNews; isMinor: boolean }> = (
+export const sayResent: StepFormatter<{ params: Params; news: SagaNews; isMinor: boolean }> = (
   { params, news, isMinor },
   me,
 ) => ({

@@ -1,5 +1,5 @@
 /** Checks several invariants in the same run. Tests compare a fast invariant with a slower, more thorough one. */
-import { waitingFor, type AnyInvariant } from '../../../kernel/invariant';
+import { subscribersByTrigger, type AnyInvariant } from '../../../kernel/invariant';
 import { Simulation } from '../../../kernel/simulation';
 import { US_PER_S } from '../../../kernel/time';
 import { inputsOf } from '../../../labs/testing/runs';
@@ -23,7 +23,7 @@ export function watchTogether(
   const model = {
     ...buildModel(builtIn, scenario, knobs, seed),
     invariants,
-    waiting: waitingFor(invariants),
+    waiting: subscribersByTrigger(invariants),
   };
   const sim = new Simulation(model);
   sim.setInputs(inputsOf(inputs));

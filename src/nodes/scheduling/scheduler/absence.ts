@@ -1,15 +1,15 @@
 /** What the narration says while a scheduler, or a node that it needs, is gone. */
-import { stateOf, type Absence, type Trouble } from '../../../kernel/index';
+import { stateOf, type DowntimeContext, type FaultContext } from '../../../kernel/index';
 import { counted, listed } from '../../serving/phrases';
 import { JOB_STORE, RESULT_STORAGE, SCHEDULER } from '../kinds';
 import type { SchedulerContext, SchedulerState } from './state';
 
-function countAt({ nodes, count }: Absence, kind: string, metric: string): number {
+function countAt({ nodes, count }: DowntimeContext, kind: string, metric: string): number {
   return nodes.reduce((sum, node) => sum + (node.kind === kind ? count(node, metric) : 0), 0);
 }
 
 /** What the time without a leader has cost; empty for nothing. */
-function costOf(absence: Absence): string {
+function costOf(absence: DowntimeContext): string {
   const missed = countAt(absence, JOB_STORE, 'missed');
   const stale = countAt(absence, RESULT_STORAGE, 'staleReads');
   return listed([
@@ -18,7 +18,7 @@ function costOf(absence: Absence): string {
   ]);
 }
 
-export function whileGone(absence: Absence): string | null {
+export function whileGone(absence: DowntimeContext): string | null {
   const { gone, nodes, count } = absence;
   const others = nodes.filter((node) => node.id !== gone.id && stateOf(node, SCHEDULER) !== null);
   if (others.length === 0) return 'no other scheduler runs, so no job is launched';
@@ -32,7 +32,7 @@ export function whileGone(absence: Absence): string | null {
   return `its lease has ended, and {${leader.id}} leads now${cost && `. In the gap, ${cost}`}`;
 }
 
-export function whenBack(absence: Absence): string | null {
+export function whenBack(absence: DowntimeContext): string | null {
   const cost = costOf(absence);
   return cost === '' ? null : `before that, ${cost}`;
 }
@@ -42,7 +42,7 @@ export function explains({
   params,
   it,
   isGone,
-}: Trouble<SchedulerState, SchedulerContext['params']>): string | null {
+}: FaultContext<SchedulerState, SchedulerContext['params']>): string | null {
   if (!isGone || it !== params.queue || !state?.lanes) return null;
   return '{me} cannot launch runs, and tries again each minute. The runs will be late, or missed';
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findImpurities } from '../../../kernel/plain';
+import { findNonPlainData } from '../../../kernel/plain';
 import { at, MS } from '../../../kernel/testing/tiny';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { read, runPlan, write, type Ask, type Nodes } from '../../testing/plan';
@@ -41,7 +41,7 @@ describe('reads and writes', () => {
       [2, 40, 'completed'],
     ]);
     expect(conservationProblems(sim)).toEqual([]);
-    expect(findImpurities(sim.world)).toEqual([]);
+    expect(findNonPlainData(sim.world)).toEqual([]);
   });
 
   it('keeps every query when workers are taken away, and serves faster when some come', () => {

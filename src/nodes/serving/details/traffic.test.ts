@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { loadLesson } from '../../../labs/lessons';
 import { openLab } from '../../../labs/testing/open-lab';
-import { play } from '../../../run/lesson/play';
+import { playLessonRun } from '../../../run/lesson/play';
 import { viewOfSummary } from '../../../run/cards/summaries';
 import { viewOfDetails, type Widget } from '../../../run/cards/details';
 import { countOf } from '../../../run/metrics/metrics-of';
@@ -23,7 +23,7 @@ async function cardAt(
   const [{ lab }, beats] = [await openLab(labId), await loadLesson(labId)];
   const run = beats && lessonStepsOf(beats).find((one) => one.id === beat)?.now;
   if (!run) throw new Error(`${labId} has no such beat.`);
-  const { session } = play(builtIn, lab, run, { seed: lab.scenario.seed, atSec: PRESS_SEC });
+  const { session } = playLessonRun(builtIn, lab, run, { seed: lab.scenario.seed, atSec: PRESS_SEC });
   const nowUs = (PRESS_SEC + sec) * 1e6;
   session.seek(nowUs);
   const { sim, model } = session;

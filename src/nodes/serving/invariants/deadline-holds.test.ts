@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../../kernel/invariant';
+import { invariantStatuses } from '../../../kernel/invariant';
 import { Simulation } from '../../../kernel/simulation';
 import { SEC } from '../../../kernel/testing/tiny';
 import { buildModel } from '../../../scenario/build';
@@ -22,7 +22,7 @@ function run(deadlineRestarts: boolean): { brokenAtUs: number; says: string } {
   const scenario = { version: 1 as const, title: '', seed: 7, pace: 1, nodes, links };
   const sim = new Simulation(buildModel(builtIn, scenario, {}, 7, ['deadline-holds']));
   sim.advance(10 * SEC);
-  return standings(sim)[0];
+  return invariantStatuses(sim)[0];
 }
 
 describe('the deadline holds', () => {

@@ -36,7 +36,7 @@ export const invariant = defineInvariant<Memo>({
     // The caller's own records decide. A caller that no longer waits does not notice the refusal.
     const call = findCall(world.nodes[to], message.callSlot, message.call);
     if (call === null) return;
-    const refused = rankOf(call.asked);
+    const refused = rankOf(call.payload);
     const lesser = service.station.queue.find((job) => job !== null && rankOf(job.message) < refused);
     if (!lesser) return;
     memo.broken ||= `${node.id} refused a request of ${RANKS[refused]} priority while one of ${RANKS[rankOf(lesser.message)]} priority waited.`;

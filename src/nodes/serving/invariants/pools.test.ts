@@ -1,6 +1,6 @@
 /** Tests the invariants about the pools and the admission of services: they hold, or break at the expected time. */
 import { describe, expect, it } from 'vitest';
-import { standings } from '../../../kernel/invariant';
+import { invariantStatuses } from '../../../kernel/invariant';
 import type { ParamValues } from '../../../kernel/params';
 import { Simulation } from '../../../kernel/simulation';
 import { SEC } from '../../../kernel/testing/tiny';
@@ -60,7 +60,7 @@ function run(invariant: string, params: ParamValues = {}) {
   if (!input.ok) throw new Error(input.problem);
   sim.setInputs([input.value]);
   sim.advance(10 * SEC);
-  return standings(sim)[0];
+  return invariantStatuses(sim)[0];
 }
 
 describe('no more calls than permits', () => {

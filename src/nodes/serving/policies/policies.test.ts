@@ -5,7 +5,7 @@ import type { AnyNodeKind, Context, StateChange, PolicyUse } from '../../../kern
 import type { Message, Status } from '../../../kernel/message';
 import { createModel, type ModelLink, type ModelNode } from '../../../kernel/model';
 import { conditionsOf, defaultParams, paramProblem, type ParamValues } from '../../../kernel/params';
-import { findImpurities } from '../../../kernel/plain';
+import { findNonPlainData } from '../../../kernel/plain';
 import { Simulation } from '../../../kernel/simulation';
 import { createRecorder, entryAt, entryCount, type EntryKind } from '../../../kernel/trace';
 import { nodeOf, type PolicyState } from '../../../kernel/world';
@@ -358,7 +358,7 @@ describe('circuit breaker', () => {
       stateSinceUs: 11 * MS,
       lastChange: { event: 'callArrives', to: 'open' },
     });
-    expect(findImpurities(world.nodes)).toEqual([]);
+    expect(findNonPlainData(world.nodes)).toEqual([]);
   });
 });
 

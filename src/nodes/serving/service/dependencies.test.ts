@@ -1,9 +1,9 @@
 /** Tests a service that calls several others: routes, connections, fallbacks, and the resources of each request. */
 import { describe, expect, it } from 'vitest';
 import type { ParamValues } from '../../../kernel/params';
-import { findImpurities } from '../../../kernel/plain';
+import { findNonPlainData } from '../../../kernel/plain';
 import { conservationProblems } from '../../../kernel/testing/conservation';
-import { at, mesh, MS, nodeIn, plannedKind, tinyRun, type Moment } from '../../../kernel/testing/tiny';
+import { at, mesh, MS, nodeIn, plannedKind, tinyRun, type PlannedAction } from '../../../kernel/testing/tiny';
 import type { Input } from '../../../kernel/input';
 import { defaultParams } from '../../../kernel/params';
 import { nodeKinds, policyKinds } from '../../index';
@@ -29,7 +29,7 @@ function run(
   untilMs = 10_000,
 ) {
   const told: Told[] = [];
-  const plan = asks.map(({ atMs, type = 'read', route }, ask): Moment<object> => [
+  const plan = asks.map(({ atMs, type = 'read', route }, ask): PlannedAction<object> => [
     atMs,
     (ctx) => {
       ctx.call('front', type, route === undefined ? {} : { route }, { data: ask });
@@ -70,7 +70,7 @@ function run(
   );
   expect(refusals).toEqual([]);
   expect(conservationProblems(sim)).toEqual([]);
-  expect(findImpurities(sim.world)).toEqual([]);
+  expect(findNonPlainData(sim.world)).toEqual([]);
   const node = nodeIn(sim, 'front');
   return { told, node, state: node.state as ServiceState };
 }

@@ -6,7 +6,7 @@ import { stateOf } from '../../../kernel/kinds';
 import { US_PER_S } from '../../../kernel/time';
 import { inputsOf, problemsOf } from '../../../labs/testing/runs';
 import { createLog } from '../../../run/history/log';
-import { viewOf } from '../../../run/metrics/view';
+import { runViewOf } from '../../../run/metrics/view';
 import { Session } from '../../../run/session';
 import { lacksOf } from '../../../scenario/lacks';
 import { builtIn } from '../../../scenario/parts';
@@ -51,7 +51,7 @@ function run(nodes: readonly ScenarioNode[], inputs: readonly string[] = [], mor
     { clockMs: () => (nowMs += 5) },
   );
   session.advance(10 * US_PER_S);
-  const view = viewOf(session);
+  const view = runViewOf(session);
   expect(problemsOf(session)).toEqual([]);
   expect(view.held('pools-conserved')).toBe(true);
   return { ...view, session, ms: view.mean('responseTimeMs'), errors: view.count('errorsPerSec') };

@@ -1,5 +1,5 @@
 /** The ways through a service. Those of reads and writes follow from its references, unless it has operations for them. */
-import { namesIn, type DataWay, type Shared } from '../../../kernel/index';
+import { namesIn, type DataFlow, type Shared } from '../../../kernel/index';
 import { calleesOf, entryOf } from '../operations';
 import type { LinkSettings, OperationCall, ServiceTables, Time, Way } from '../operations';
 import type { ServiceContext } from './context';
@@ -115,7 +115,7 @@ export function allCalls({ read, write, operations }: Plans): PlannedCall[] {
 }
 
 /** A service answers with the row of its first store, and without one with the answer to its last call. */
-export const dataWay: DataWay<ServiceContext['params']> = {
+export const dataWay: DataFlow<ServiceContext['params']> = {
   answersFrom: ({ downstream, calls, callsOnRead, callsOnWrite, data }, op, kindOf, tables) => {
     const ways = entryOf((tables as ServiceTables | undefined)?.operations, op);
     if (ways) return calleesOf({ operations: { ways } }).reverse();

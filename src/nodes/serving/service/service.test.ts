@@ -7,7 +7,7 @@ import { viewOfSummary } from '../../../run/cards/summaries';
 import { inputsOf } from '../../../labs/testing/runs';
 import { createLog } from '../../../run/history/log';
 import { Session } from '../../../run/session';
-import { viewOf } from '../../../run/metrics/view';
+import { runViewOf } from '../../../run/metrics/view';
 import { builtIn } from '../../../scenario/parts';
 import type { Scenario } from '../../../scenario/types';
 
@@ -43,7 +43,7 @@ function run(knobs: Readonly<Record<string, ParamValue>>, inputs: readonly strin
 describe('calls of a service', () => {
   it('are made for every request, or for the share that needs them', () => {
     const [all, some, none] = [1, 0.6, 0].map((ratio) => {
-      const view = viewOf(run({ 'front.downstreamRatio': ratio, 'links.latencyMs': 0 }));
+      const view = runViewOf(run({ 'front.downstreamRatio': ratio, 'links.latencyMs': 0 }));
       const served = view.count('front.requests.completed');
       expect(served).toBeGreaterThan(900);
       return view.count('back.requests.completed') / served;
@@ -54,7 +54,7 @@ describe('calls of a service', () => {
   });
 
   it('that the breaker refuses end at once, and their time is told apart', () => {
-    const view = viewOf(run({ 'front.breaker': true, 'back.failureRatio': 1 }));
+    const view = runViewOf(run({ 'front.breaker': true, 'back.failureRatio': 1 }));
     expect(view.count('front.refusedByBreaker')).toBe(view.count('front.requests.rejected'));
     // The service's own 5 ms, without the 40 ms on the links.
     expect(view.quantile('front.refusedTimeMs', 0)).toBe(5);
@@ -67,7 +67,7 @@ describe('limits of a service', () => {
   it('are shown from the start, and no longer than they hold', () => {
     const limits = { 'front.connections': 50, 'front.adaptive': true };
     const off = ['5s set front.connections 0', '5s set front.adaptive false'];
-    const view = viewOf(run(limits, off));
+    const view = runViewOf(run(limits, off));
     expect(view.mean('front.concurrencyLimit', 0, 0.1)).toBeGreaterThan(1);
     for (const metric of ['front.connectionsTaken', 'front.concurrencyLimit']) {
       expect(view.mean(metric, 1, 5), metric).toBeGreaterThan(1);

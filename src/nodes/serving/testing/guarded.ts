@@ -1,5 +1,5 @@
 /** A caller with a circuit breaker, which is correct or has a deliberate error. */
-import { standings } from '../../../kernel/invariant';
+import { invariantStatuses } from '../../../kernel/invariant';
 import { PASS, type AnyPolicyKind } from '../../../kernel/policy';
 import { US_PER_S } from '../../../kernel/time';
 import { createRecorder, entryAt, entryCount } from '../../../kernel/trace';
@@ -93,5 +93,5 @@ export function guardedRun(invariant: string, { inputs, params = {}, leaksWhile 
   const sentAtUs = Array.from({ length: entryCount(recorder) }, (_, index) => entryAt(recorder, index))
     .filter(({ kind, subject }) => kind === 'send' && (subject as Message).to === 'dependency')
     .map(({ atUs }) => atUs);
-  return { ...standings(sim)[0], sentAtUs };
+  return { ...invariantStatuses(sim)[0], sentAtUs };
 }

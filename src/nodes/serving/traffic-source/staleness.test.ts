@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { loadLab } from '../../../labs/index';
 import { runFor } from '../../../labs/testing/runs';
-import { viewOf } from '../../../run/metrics/view';
+import { runViewOf } from '../../../run/metrics/view';
 import { loadAllParts } from '../../../scenario/parts';
 
 await loadAllParts();
@@ -10,7 +10,7 @@ await loadAllParts();
 async function countsOf(id: string): Promise<Record<string, number>> {
   const lab = await loadLab(id);
   if (!lab) throw new Error(`There is no lab called ${id}.`);
-  const view = viewOf(runFor(lab, 12));
+  const view = runViewOf(runFor(lab, 12));
   const names = ['requests.completed', 'reads', 'staleReads'];
   return Object.fromEntries(names.map((name) => [name, view.count(name)]));
 }

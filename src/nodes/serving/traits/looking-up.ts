@@ -1,7 +1,7 @@
 /** The part of a node that finds the members of a group through a registry: its copy of the list, fetched regularly. */
 import { gauge, isAnswered, NO_EVENT, onOff, real, ref, US_PER_MS } from '../../../kernel/index';
 import type {
-  Answers,
+  FaultReactions,
   CallEnd,
   Context,
   Ended,
@@ -206,7 +206,7 @@ export function staleCopy(lookup: Lookup | null, it: string, isGone: boolean): s
   return isGone && lookup.instances.includes(it) ? '{me} still has {it} in its copy of the list' : null;
 }
 
-export const LOOKUP_ANSWERS: Answers = {
+export const LOOKUP_ANSWERS: FaultReactions = {
   unlisted: '{me} fetched a list without {it}',
   listed: '{me} fetched a list with {it}',
 };

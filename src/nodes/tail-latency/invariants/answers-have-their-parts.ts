@@ -32,7 +32,7 @@ export const invariant = defineInvariant<Memo>({
       const state = stateOf(nodes[to], FAN_OUT);
       const call = findCall(nodes[to], message.callSlot, message.call);
       if (!good || state === null || call === null) return;
-      const asked = state.asked.get((call.asked.data as PartData).of);
+      const asked = state.asked.get((call.payload.data as PartData).of);
       if (asked === undefined) return;
       const key = keyOf(asked.message.from, asked.message);
       const there = (memo.parts.get(key)?.there ?? 0) + 1;

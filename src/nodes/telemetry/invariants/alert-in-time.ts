@@ -1,4 +1,4 @@
-import { askedBetween, defineInvariant, stateOf, US_PER_MS, US_PER_S } from '../../../kernel/index';
+import { cohortsBetween, defineInvariant, stateOf, US_PER_MS, US_PER_S } from '../../../kernel/index';
 import type { SeenWorld } from '../../../kernel/index';
 import { addSample, burnOf, isBurning, type Series } from '../../../patterns/telemetry/index';
 import { blames, blameTimes, createTrail, type Trail } from '../../serving/invariants/support/trail';
@@ -41,7 +41,7 @@ function look(memo: Memo, { nodes, metrics, nowUs }: SeenWorld): void {
   if (!node) return;
   const params = node.params as StoreParams;
   const rule = { ...ruleOf(params), limit: MARGIN * params.burnLimit };
-  const { answered, givenUp } = askedBetween(metrics, 0, Infinity);
+  const { answered, givenUp } = cohortsBetween(metrics, 0, Infinity);
   addSample(memo.truth, nowUs, { requests: answered + givenUp, errors: givenUp, buckets: [] }, rule.windowUs);
   const store = stateOf(node, METRICS_STORE);
   const isUnnoticed = isBurning(burnOf([memo.truth], rule, nowUs), rule) && !(store && isAlerting(store));

@@ -6,7 +6,7 @@ import { US_PER_S } from '../../../kernel/time';
 import { inputsOf, problemsOf } from '../../../labs/testing/runs';
 import { viewOfDetails } from '../../../run/cards/details';
 import { createLog } from '../../../run/history/log';
-import { viewOf } from '../../../run/metrics/view';
+import { runViewOf } from '../../../run/metrics/view';
 import { Session } from '../../../run/session';
 import type { KnobValues } from '../../../scenario/build';
 import type { Catalogue } from '../../../scenario/catalogue';
@@ -40,13 +40,15 @@ it('the page shows these files, and the kind has fewer than 60 lines', () => {
 });
 
 it('the disk keeps the sold seats through a crash, and only reservations keep the invariant', () => {
-  const kept = viewOf(run(['2s..3s crash office'], { 'office.seats': 100 }));
+  const kept = runViewOf(run(['2s..3s crash office'], { 'office.seats': 100 }));
   expect([kept.count('office.sold'), kept.held(invariant.id)]).toEqual([100, true]);
-  expect(viewOf(run([], { 'office.seats': 100, 'office.reserves': false })).held(invariant.id)).toBe(false);
+  expect(runViewOf(run([], { 'office.seats': 100, 'office.reserves': false })).held(invariant.id)).toBe(
+    false,
+  );
 });
 
 it('the timeout follows its parameter', () => {
-  const view = viewOf(run(['5s set office.timeoutMs 10']));
+  const view = runViewOf(run(['5s set office.timeoutMs 10']));
   expect(view.count('errorsPerSec', 0, 5)).toBe(0);
   expect(view.count('office.sold', 7, 10)).toBe(0);
 });

@@ -1,5 +1,5 @@
 /** The attacks in words: their buttons, and what the narration says of them. */
-import type { Acted, KindNarration } from '../../../kernel/index';
+import type { NodeActionContext, KindNarration } from '../../../kernel/index';
 import { counted, listed } from '../../serving/phrases';
 import { ATTACKS, LAYERS, type Attack } from '../attacks';
 
@@ -32,7 +32,10 @@ export const WORDS: Readonly<Record<Attack, { title: string; help: string; does:
   },
 };
 
-export function afterAttack({ action, count }: Acted): ReturnType<NonNullable<KindNarration['afterAction']>> {
+export function afterAttack({
+  action,
+  count,
+}: NodeActionContext): ReturnType<NonNullable<KindNarration['afterAction']>> {
   const attack = ATTACKS.find((one) => one === action);
   if (!attack) return null;
   const [through, stopped] = [count(`${attack}.through`), count(`${attack}.stopped`)];

@@ -13,7 +13,7 @@ import {
   US_PER_MS,
 } from '../../../kernel/index';
 import type {
-  Absence,
+  DowntimeContext,
   Context,
   Ended,
   EventHandle,
@@ -229,7 +229,7 @@ function summary({ station, running }: ConsumerState, params: ConsumerContext['p
 }
 
 /** A queue finds a loss only after its timeout. Until then the narration must not say that the others do the work. */
-function withoutCopy({ gone, nodes }: Absence): string | null {
+function withoutCopy({ gone, nodes }: DowntimeContext): string | null {
   const queue = nodes.find((node) => {
     const state = stateOf(node, QUEUE);
     const leases = state && lostJobs(state).length === 0 ? [...booksOf(state).leases.values()] : [];

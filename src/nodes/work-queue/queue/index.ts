@@ -2,7 +2,7 @@
  * A work queue: stores the messages of producers on disk, and delivers each to one of its competing consumers. A
  * delivery is a call: a success acknowledges the message (ack), a failure rejects it (nack).
  */
-import { defineNode, isClosed, isGood, NO_EVENT, US_PER_MS } from '../../../kernel/index';
+import { defineNode, isConnectionError, isGood, NO_EVENT, US_PER_MS } from '../../../kernel/index';
 import type { CallEnd, Message, Received, ReceivedNote, Unaffected, Work } from '../../../kernel/index';
 import {
   acknowledge,
@@ -175,7 +175,7 @@ function onOutcome(ctx: QueueContext, state: QueueState, end: CallEnd): void {
   const { id, attempt } = end.data as DeliveryData;
   const books = booksOf(state);
   const rules = rulesOf(ctx);
-  if (isClosed(end) && ctx.params.returnsAtOnce) {
+  if (isConnectionError(end) && ctx.params.returnsAtOnce) {
     state.asking = state.asking.filter(({ consumer }) => consumer !== end.to);
     const became = giveBack(books, rules, id, attempt);
     if (became !== null) noteSetback(ctx, state, id, attempt, became, 'its consumer is gone');

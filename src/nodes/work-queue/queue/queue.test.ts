@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { ParamValue } from '../../../kernel/params';
-import { findImpurities } from '../../../kernel/plain';
+import { findNonPlainData } from '../../../kernel/plain';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { at, during, notesOf } from '../../../kernel/testing/tiny';
 import { nodeKinds } from '../../index';
@@ -52,7 +52,7 @@ describe('queue, consumer, ledger', () => {
     // One worker, a tenth of a second each.
     expect(run.count('c1.handled')).toBe(5);
     expect(conservationProblems(run.sim)).toEqual([]);
-    expect(findImpurities(run.sim.world)).toEqual([]);
+    expect(findNonPlainData(run.sim.world)).toEqual([]);
   });
 
   it('competing consumers share the messages', () => {
@@ -148,7 +148,7 @@ describe('failures', () => {
       const { done, ...rest } = books(run);
       if (memoryOnly) expect(done + rest.waiting + rest.out).toBe(0);
       else expect({ done, lost: rest.lost }).toEqual({ done: 10, lost: 0 });
-      expect(findImpurities(run.sim.world)).toEqual([]);
+      expect(findNonPlainData(run.sim.world)).toEqual([]);
     }
   });
 

@@ -59,7 +59,7 @@ export const invariant = defineInvariant<Memo>({
     // An answer that comes after its timeout reaches nobody.
     const call = findCall(world.nodes[node], message.callSlot, message.call);
     if (call && message.status === 'completed' && message.body)
-      judge(memo, world, message, call.asked.body as CommandBody, message.body);
+      judge(memo, world, message, call.payload.body as CommandBody, message.body);
   },
   blames,
   holds: () => 'No session has got an answer that was older than its last one.',

@@ -27,7 +27,7 @@ export function happen(
   event: ZabEvent,
   fired: Timer | null = null,
 ): void {
-  if (ctx.isHeard) state.facts = [];
+  if (ctx.isStepping) state.facts = [];
   handleWithWrites(ctx, state, event, fired);
   const { facts } = state;
   if (!facts) return;

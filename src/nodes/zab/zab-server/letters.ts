@@ -1,5 +1,11 @@
 /** The messages and timers of a server in words. The names are those of ZooKeeper. */
-import type { Letter, Received, Sent, StepWords, ReceivedNote } from '../../../kernel/index';
+import type {
+  MessageDescription,
+  Received,
+  Sent,
+  StepDescriptions,
+  ReceivedNote,
+} from '../../../kernel/index';
 import { zxidText, type ZabMessage } from '../../../patterns/zab/index';
 import { DISK_EVENT } from '../../serving/disk';
 import type { ZabMessages } from '../messages';
@@ -13,7 +19,7 @@ export function isFromServer(
   return role === 'note' && typeof body === 'object' && body !== null && 'kind' in body && body.kind === type;
 }
 
-export const steps: StepWords<Sent<ZabMessages>> = {
+export const steps: StepDescriptions<Sent<ZabMessages>> = {
   isProtocol: true,
   events: {
     ...DISK_EVENT,
@@ -25,7 +31,7 @@ export const steps: StepWords<Sent<ZabMessages>> = {
     isFromServer(message) ? letterOf(message.body, `{${message.from}}`, `{${message.to}}`) : null,
 };
 
-function letterOf(said: ZabMessage, from: string, to: string): Letter {
+function letterOf(said: ZabMessage, from: string, to: string): MessageDescription {
   switch (said.kind) {
     case 'notification': {
       const { leader, currentEpoch, zxid } = said.vote;
@@ -54,7 +60,11 @@ function letterOf(said: ZabMessage, from: string, to: string): Letter {
 }
 
 /** A message on the connection between a leader and a follower. */
-function packetLetter(said: Extract<ZabMessage, { number: number }>, from: string, to: string): Letter {
+function packetLetter(
+  said: Extract<ZabMessage, { number: number }>,
+  from: string,
+  to: string,
+): MessageDescription {
   switch (said.kind) {
     case 'leaderInfo':
       return {

@@ -1,11 +1,18 @@
 /** What the narration says of a Zab cluster. */
-import { diskOf, isKilled, stateOf, US_PER_S, type Absence, type KindNarration } from '../../../kernel/index';
+import {
+  diskOf,
+  isKilled,
+  stateOf,
+  US_PER_S,
+  type DowntimeContext,
+  type KindNarration,
+} from '../../../kernel/index';
 import { isMajority } from '../../../patterns/zab/index';
 import { counted } from '../../serving/phrases';
 import { ZAB_SERVER } from '../kinds';
 
 /** The phase in which the others are, until one of them leads. */
-function whileGone({ gone, nodes }: Absence): string | null {
+function whileGone({ gone, nodes }: DowntimeContext): string | null {
   const durable = diskOf(gone, ZAB_SERVER);
   if (!durable?.members.includes(gone.id)) return null;
   const others = nodes
@@ -23,7 +30,7 @@ function whileGone({ gone, nodes }: Absence): string | null {
   return `no write is committed without the leader. Its followers notice only after ${seconds} s of silence`;
 }
 
-function whenBack({ gone, count }: Absence): string | null {
+function whenBack({ gone, count }: DowntimeContext): string | null {
   const dropped = count(gone, 'truncated');
   if (dropped === 0) return null;
   return `{${gone.id}} dropped ${dropped === 1 ? 'a change' : counted(dropped, 'change')} that the new leader does not have`;

@@ -2,7 +2,7 @@
  * One event of a server in words. The phases before the broadcast are always narrated. Each change is a case of its
  * own, since several are open at once.
  */
-import type { ProtocolStep, Wording } from '../../../kernel/index';
+import type { ProtocolStep, StepFormatter } from '../../../kernel/index';
 import { lastZxid, zxidText } from '../../../patterns/zab/index';
 import { counted, linked, ofNeeded } from '../../serving/phrases';
 import { electionStep } from './election-steps';
@@ -15,7 +15,7 @@ export function tellSteps(ctx: ZabContext, happened: Happened): void {
   for (const fact of happened.facts) if (fact.type === 'committed') ctx.step(sayCommitted, fact);
 }
 
-const sayAboutRole: Wording<Happened> = (happened, id, nodes) => {
+const sayAboutRole: StepFormatter<Happened> = (happened, id, nodes) => {
   const me = `{${id}}`;
   const { role } = happened.server;
   if (role === 'looking') return electionStep(happened, me, nodes);
@@ -109,7 +109,7 @@ function caseOf(zxid: number): string {
   return `change ${zxidText(zxid)}`;
 }
 
-const sayAboutChange: Wording<Happened> = (happened, id) => {
+const sayAboutChange: StepFormatter<Happened> = (happened, id) => {
   const [me, { role, deliveredZxid, vote }] = [`{${id}}`, happened.server];
   const logged = factOf(happened, 'logged')?.change;
   if (logged) {
@@ -139,7 +139,7 @@ const sayAboutChange: Wording<Happened> = (happened, id) => {
   return { says: `${acks} ${me} has ${ofNeeded(holders.length, needs, 'copy', 'copies')}.`, of };
 };
 
-const sayCommitted: Wording<Of<'committed'>> = ({ zxid, holders }, me) => ({
+const sayCommitted: StepFormatter<Of<'committed'>> = ({ zxid, holders }, me) => ({
   says: `{${me}} commits ${caseOf(zxid)}: it is on ${counted(holders.length, 'disk')}, a majority, at ${linked(holders)}.`,
   of: caseOf(zxid),
   ends: true,

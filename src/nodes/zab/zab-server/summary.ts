@@ -1,6 +1,6 @@
 /** The display of a Zab server. */
 import { stateOf } from '../../../kernel/index';
-import type { ClusterWords, Dial, NodeSummary, MachineView, Picture, Plain } from '../../../kernel/index';
+import type { ClusterLabels, Dial, NodeSummary, MachineView, Picture, Plain } from '../../../kernel/index';
 import {
   changeAt,
   countUpTo,
@@ -23,7 +23,7 @@ const TITLES = new Map(roleChart.modes.map(({ id, title }) => [id, title.toLower
 /** Changes drawn as places, and listed by the inspector. */
 const CHANGES_SHOWN = 24;
 
-export const cluster: ClusterWords = {
+export const cluster: ClusterLabels = {
   epoch: 'epoch',
   leader: 'leader',
   roles: {

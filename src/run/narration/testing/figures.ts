@@ -2,17 +2,17 @@
  * A test oracle: parses each number in a narration, and recomputes it from the metrics. Totals of errors and
  * latencies come from the signals.
  */
-import { askedBetween } from '../../../kernel/asked';
+import { cohortsBetween } from '../../../kernel/request-cohorts';
 import { US_PER_S } from '../../../kernel/time';
 import { formatLatency, formatRatio } from '../../../scenario/signal-format';
 import { PLAIN_GRID } from '../../../scenario/signals';
 import { totalsSince } from '../../metrics/exact-count';
-import { sourcesOf } from '../../metrics/scope';
+import { signalSourcesOf } from '../../metrics/scope';
 import { endCounters, ERROR_REASONS, signalsIn, signalsNow } from '../../metrics/signals';
-import { viewOf } from '../../metrics/view';
+import { runViewOf } from '../../metrics/view';
 import type { Session } from '../../session';
 
-export interface Heard {
+export interface NarrationSample {
   session: Session;
   text: string;
   /** The time from which the narration counts requests. */
@@ -28,7 +28,7 @@ const TIME = String.raw`([\d.]+ m?s)`;
 const numberOf = (word: string): number =>
   WORDS.includes(word.toLowerCase()) ? WORDS.indexOf(word.toLowerCase()) : Number(word.replaceAll(',', ''));
 const sum = (values: readonly number[]): number => values.reduce((all, one) => all + one, 0);
-const nowOf = ({ session }: Heard): number => session.playheadUs / US_PER_S;
+const nowOf = ({ session }: NarrationSample): number => session.playheadUs / US_PER_S;
 
 /** Phrases such as *one in three* are rounded, so they may be off by a fifth. */
 function isShare(words: string, share: number): boolean {
@@ -51,12 +51,12 @@ export function chartedErrors(
   victims: readonly string[] | undefined,
   sinceUs: number,
 ): number {
-  const counters = endCounters(sourcesOf(session.model, { victims }), ERROR_REASONS);
+  const counters = endCounters(signalSourcesOf(session.model, { victims }), ERROR_REASONS);
   return totalsSince(session, counters, sinceUs).at(-1)?.total ?? 0;
 }
 
 /** That count for the clients that the narration names, from the input that it is about. */
-function errorsIn({ session, text, fromSec }: Heard, run = session): number {
+function errorsIn({ session, text, fromSec }: NarrationSample, run = session): number {
   const times = session.branch.inputs
     .map(({ atUs }) => atUs)
     .filter((us) => us >= Math.round(fromSec * US_PER_S));
@@ -64,13 +64,13 @@ function errorsIn({ session, text, fromSec }: Heard, run = session): number {
 }
 
 /** The errors that the newest fault has added to that count. */
-function addedErrors(heard: Heard): number {
-  return errorsIn(heard) - errorsIn(heard, heard.without());
+function addedErrors(sample: NarrationSample): number {
+  return errorsIn(sample) - errorsIn(sample, sample.without());
 }
 
 /** The requests of the clients that the narration names, by the time at which they were sent. */
 export function askedIn(
-  { session, text }: Pick<Heard, 'session' | 'text'>,
+  { session, text }: Pick<NarrationSample, 'session' | 'text'>,
   fromSec: number,
   toSec = Infinity,
 ) {
@@ -78,7 +78,7 @@ export function askedIn(
   const [fromUs, toUs] = [fromSec, toSec].map((sec) => Math.round(sec * US_PER_S));
   const sums = session.model.nodes.flatMap(({ id, kind }, index) =>
     kind.isSource && (named?.includes(id) ?? true)
-      ? askedBetween(session.sim.world.metrics, fromUs, toUs, index)
+      ? cohortsBetween(session.sim.world.metrics, fromUs, toUs, index)
       : [],
   );
   const [asked, answered, givenUp] = (['asked', 'answered', 'givenUp'] as const).map((key) =>
@@ -87,83 +87,87 @@ export function askedIn(
   return { asked, answered, givenUp };
 }
 
-const beginnings = ({ session }: Heard): number[] => [
+const faultStartTimes = ({ session }: NarrationSample): number[] => [
   ...new Set(session.branch.inputs.map(({ atUs }) => atUs / US_PER_S)),
 ];
 
 /** The times at which a fault began or ended. */
-function edges(heard: Heard): number[] {
-  const ends = heard.session.branch.inputs.map(({ untilUs }) => (untilUs ?? Infinity) / US_PER_S);
-  return [...new Set([...beginnings(heard), ...ends])].filter((sec) => sec <= nowOf(heard));
+function faultBoundaries(sample: NarrationSample): number[] {
+  const ends = sample.session.branch.inputs.map(({ untilUs }) => (untilUs ?? Infinity) / US_PER_S);
+  return [...new Set([...faultStartTimes(sample), ...ends])].filter((sec) => sec <= nowOf(sample));
 }
 
-type Stretch = [fromSec: number, toSec: number];
+type Interval = [fromSec: number, toSec: number];
 /** *Before* means the 8 s before a fault, and *now* the last seconds, as far as they came after it. */
-const before = (heard: Heard): Stretch[] => beginnings(heard).map((sec) => [Math.max(0, sec - 8), sec]);
-const lately = (heard: Heard, seconds: number, toSec = nowOf(heard)): Stretch[] =>
-  edges(heard).map((sec) => [Math.max(sec, toSec - seconds), toSec]);
+const before = (sample: NarrationSample): Interval[] =>
+  faultStartTimes(sample).map((sec) => [Math.max(0, sec - 8), sec]);
+const lately = (sample: NarrationSample, seconds: number, toSec = nowOf(sample)): Interval[] =>
+  faultBoundaries(sample).map((sec) => [Math.max(sec, toSec - seconds), toSec]);
 
-function arrivals({ session }: Heard, name: string, stretch: Stretch): number {
+function arrivals({ session }: NarrationSample, name: string, interval: Interval): number {
   const nodes = session.model.nodes.filter(({ id, group }) => id === name || group === name);
-  return sum(nodes.map(({ id }) => viewOf(session).rate(`${id}.requests.arrived`, ...stretch)));
+  return sum(nodes.map(({ id }) => runViewOf(session).rate(`${id}.requests.arrived`, ...interval)));
 }
 
 /** The names that the faults of the run hit. */
-const victims = ({ session: { model, branch } }: Heard): string[] =>
+const victims = ({ session: { model, branch } }: NarrationSample): string[] =>
   model.nodes
     .filter(({ id }) => branch.inputs.some(({ target }) => target === id))
     .flatMap(({ id, group }) => [id, group]);
 
-const wasGiven = ({ session }: Heard, value: number): boolean =>
+const wasGiven = ({ session }: NarrationSample, value: number): boolean =>
   session.branch.inputs.some(({ args }) => Math.abs(Number(args[0]) - value) < 1e-9);
 
-type Claim = readonly [pattern: string, holds: (heard: Heard, ...words: string[]) => boolean];
+type Claim = readonly [pattern: string, holds: (sample: NarrationSample, ...words: string[]) => boolean];
 
 const CLAIMS: readonly Claim[] = [
-  [`(${NUMBER}) times (?:slower|the traffic)`, (heard, n) => wasGiven(heard, numberOf(n))],
-  [`loses (${NUMBER}) in (${NUMBER}) messages`, (heard, a, b) => wasGiven(heard, numberOf(a) / numberOf(b))],
-  [`loses (${NUMBER}) % of`, (heard, n) => wasGiven(heard, numberOf(n) / 100)],
-  [`take (${NUMBER}) ?ms longer`, (heard, n) => wasGiven(heard, 1000 * numberOf(n))],
+  [`(${NUMBER}) times (?:slower|the traffic)`, (sample, n) => wasGiven(sample, numberOf(n))],
+  [
+    `loses (${NUMBER}) in (${NUMBER}) messages`,
+    (sample, a, b) => wasGiven(sample, numberOf(a) / numberOf(b)),
+  ],
+  [`loses (${NUMBER}) % of`, (sample, n) => wasGiven(sample, numberOf(n) / 100)],
+  [`take (${NUMBER}) ?ms longer`, (sample, n) => wasGiven(sample, 1000 * numberOf(n))],
   [
     `(${NUMBER}) requests? (?:from [^.:]+? )?(?:failed|got no answer|got an error|(?:was|were) (?:refused|dropped|lost))`,
-    (heard, n) => errorsIn(heard) === numberOf(n),
+    (sample, n) => errorsIn(sample) === numberOf(n),
   ],
   [
     `(${NUMBER}) requests? (?:from [^.:]+? )?(?:are in flight, the oldest|has been in flight) for ${TIME}`,
-    (heard, n, time) => {
-      const { asked, answered, givenUp } = askedIn(heard, 0);
-      const { waitingMs } = signalsNow(heard.session, { victims: namedIn(heard.text) }, PLAIN_GRID);
+    (sample, n, time) => {
+      const { asked, answered, givenUp } = askedIn(sample, 0);
+      const { waitingMs } = signalsNow(sample.session, { victims: namedIn(sample.text) }, PLAIN_GRID);
       return asked - answered - givenUp === numberOf(n) && time === formatLatency(waitingMs);
     },
   ],
   [
     `(${NUMBER}) requests? from the time of the fault`,
-    (heard, n) =>
-      edges(heard)
-        .map((to) => askedIn({ ...heard, text: '' }, 0, to))
+    (sample, n) =>
+      faultBoundaries(sample)
+        .map((to) => askedIn({ ...sample, text: '' }, 0, to))
         .some(({ asked, answered, givenUp }) => asked - answered - givenUp === numberOf(n)),
   ],
-  [`(${NUMBER}) of them because of`, (heard, n) => addedErrors(heard) === numberOf(n)],
-  ['as many as without', (heard) => addedErrors(heard) === 0],
+  [`(${NUMBER}) of them because of`, (sample, n) => addedErrors(sample) === numberOf(n)],
+  ['as many as without', (sample) => addedErrors(sample) === 0],
   [
     `(${NUMBER}) requests? (?:was|were) in it`,
-    (heard, n) =>
-      heard.session.branch.inputs.some(
+    (sample, n) =>
+      sample.session.branch.inputs.some(
         ({ target, atUs }) =>
-          heard.session.model.nodeIndex.has(target) &&
-          viewOf(heard.session).count(`${target}.requests.lost`, atUs / US_PER_S) === numberOf(n),
+          sample.session.model.nodeIndex.has(target) &&
+          runViewOf(sample.session).count(`${target}.requests.lost`, atUs / US_PER_S) === numberOf(n),
       ),
   ],
   [
     String.raw`error rate (?:of ([^.:]+?) )?(?:over the last (\d+) s )?is (?:still )?([\d.]+ %)`,
-    (heard, clients, seconds, rate) => {
+    (sample, clients, seconds, rate) => {
       const ids = clients ? clients.split(/, | and /).map((id) => `${id}.`) : [''];
-      const toSec = Math.floor(nowOf(heard));
+      const toSec = Math.floor(nowOf(sample));
       const ended = (statuses: readonly string[]): number =>
         sum(
           ids.flatMap((id) =>
             statuses.map((status) =>
-              viewOf(heard.session).count(`${id}requests.${status}`, toSec - Number(seconds || 1), toSec),
+              runViewOf(sample.session).count(`${id}requests.${status}`, toSec - Number(seconds || 1), toSec),
             ),
           ),
         );
@@ -172,37 +176,41 @@ const CLAIMS: readonly Claim[] = [
   ],
   [
     `(?:though only|: about) ${SHARE}`,
-    (heard, words) =>
-      before(heard).some((one) =>
-        victims(heard).some((name) =>
-          isShare(words, arrivals(heard, name, one) / viewOf(heard.session).rate('requests.arrived', ...one)),
+    (sample, words) =>
+      before(sample).some((one) =>
+        victims(sample).some((name) =>
+          isShare(
+            words,
+            arrivals(sample, name, one) / runViewOf(sample.session).rate('requests.arrived', ...one),
+          ),
         ),
       ),
   ],
   [
     `(p50|p99) latency is ${TIME}, up from ${TIME}`,
-    (heard, percentile, now, usual) => {
-      const is = (words: string) => (one: Stretch) => {
+    (sample, percentile, now, usual) => {
+      const is = (words: string) => (one: Interval) => {
         const [fromUs, toUs] = one.map((sec) => Math.floor(sec) * US_PER_S);
-        const [{ p50Ms, p99Ms }] = signalsIn(heard.session, {}, [{ fromUs, toUs }]);
+        const [{ p50Ms, p99Ms }] = signalsIn(sample.session, {}, [{ fromUs, toUs }]);
         return words === formatLatency(percentile === 'p50' ? p50Ms : p99Ms);
       };
-      return is(now)([nowOf(heard) - 1, nowOf(heard)]) && before(heard).some(is(usual));
+      return is(now)([nowOf(sample) - 1, nowOf(sample)]) && before(sample).some(is(usual));
     },
   ],
   [
     `answers may take ${TIME}`,
-    (heard, words) =>
-      before(heard).some((one) =>
-        isTime(words, 1.2 * viewOf(heard.session).quantile('responseTimeMs', 0.99, ...one)),
+    (sample, words) =>
+      before(sample).some((one) =>
+        isTime(words, 1.2 * runViewOf(sample.session).quantile('responseTimeMs', 0.99, ...one)),
       ),
   ],
   [
     String.raw`(the copies of )?(\S+) gets? (${NUMBER}) requests a second instead of (${NUMBER})`,
-    (heard, copies, card, now, usual) => {
+    (sample, copies, card, now, usual) => {
       const name = copies ? `${card}-replicas` : card;
-      const is = (n: string) => (one: Stretch) => Math.abs(arrivals(heard, name, one) - numberOf(n)) <= 0.501;
-      return lately(heard, 5).some(is(now)) && before(heard).some(is(usual));
+      const is = (n: string) => (one: Interval) =>
+        Math.abs(arrivals(sample, name, one) - numberOf(n)) <= 0.501;
+      return lately(sample, 5).some(is(now)) && before(sample).some(is(usual));
     },
   ],
   [
@@ -218,29 +226,31 @@ const CLAIMS: readonly Claim[] = [
   ],
   [
     `after ${TIME}`,
-    (heard, words) =>
-      heard.session.marks.some(
+    (sample, words) =>
+      sample.session.marks.some(
         ({ kind, atUs }) =>
-          kind === 'mode' && beginnings(heard).some((sec) => isTime(words, atUs / 1000 - sec * 1000)),
+          kind === 'mode' && faultStartTimes(sample).some((sec) => isTime(words, atUs / 1000 - sec * 1000)),
       ),
   ],
 ];
 
 /** Claims about the kinds' impact metrics: a gauge now, or a counter over all nodes of the kind since a fault began. */
-function impactClaims({ session }: Heard): Claim[] {
+function impactClaims({ session }: NarrationSample): Claim[] {
   const { nodes, catalog } = session.model;
   const impacts = nodes.flatMap((node) =>
     (node.kind.narration?.impact ?? []).map((impact) => ({ node, ...impact })),
   );
-  const sizesOf = (heard: Heard, { node, metric }: (typeof impacts)[number]): number[] => {
+  const sizesOf = (sample: NarrationSample, { node, metric }: (typeof impacts)[number]): number[] => {
     const place = catalog.places.get(`${node.id}.${metric}`);
     if (place?.type === 'gauge') return [session.sim.world.metrics.gauges[place.index]];
     const names = place
       ? nodes.filter(({ kind }) => kind === node.kind).map(({ id }) => `${id}.${metric}`)
       : [metric];
-    const ends = /since the fault began/.test(heard.text) ? [nowOf(heard)] : [nowOf(heard), ...edges(heard)];
-    return beginnings(heard).flatMap((from) =>
-      ends.map((to) => sum(names.map((name) => viewOf(session).count(name, from, to)))),
+    const ends = /since the fault began/.test(sample.text)
+      ? [nowOf(sample)]
+      : [nowOf(sample), ...faultBoundaries(sample)];
+    return faultStartTimes(sample).flatMap((from) =>
+      ends.map((to) => sum(names.map((name) => runViewOf(session).count(name, from, to)))),
     );
   };
   const phrases = [...new Set(impacts.flatMap(({ one, many }) => [one, many]))].sort(
@@ -248,21 +258,21 @@ function impactClaims({ session }: Heard): Claim[] {
   );
   return phrases.map((phrase) => [
     String.raw`(${NUMBER}) ${phrase}(?: at ([\w-]+))?`,
-    (heard, n, id) =>
+    (sample, n, id) =>
       impacts
         .filter(({ node, one, many }) => [one, many].includes(phrase) && (!id || id === node.id))
-        .some((impact) => sizesOf(heard, impact).map(Math.round).includes(numberOf(n))),
+        .some((impact) => sizesOf(sample, impact).map(Math.round).includes(numberOf(n))),
   ]);
 }
 
 /** The phrases of a narration whose numbers are wrong, or that this file cannot parse. */
-export function wrongFigures(heard: Heard): string[] {
+export function wrongFigures(sample: NarrationSample): string[] {
   const wrong: string[] = [];
   // An HTTP status code is a name, not a quantity.
-  let rest = heard.text.replace(/(answers|passes on the) [45]\d\d/, '');
-  for (const [pattern, holds] of [...CLAIMS, ...impactClaims(heard)])
+  let rest = sample.text.replace(/(answers|passes on the) [45]\d\d/, '');
+  for (const [pattern, holds] of [...CLAIMS, ...impactClaims(sample)])
     for (const [piece, ...words] of rest.matchAll(new RegExp(pattern, 'gi'))) {
-      if (!holds(heard, ...words)) wrong.push(`wrong: ${piece}`);
+      if (!holds(sample, ...words)) wrong.push(`wrong: ${piece}`);
       rest = rest.replace(piece, '');
     }
   const unread = new RegExp(String.raw`\b\d.*|${SHARE}`, 'i').exec(rest);

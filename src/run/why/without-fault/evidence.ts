@@ -3,7 +3,7 @@ import type { ModelNode } from '../../../kernel/model';
 import { isCall, wiresOf, type Wire } from '../../../scenario/wiring';
 import { machinesOf } from '../../cards/summaries';
 import { countOf, hasMetric } from '../../metrics/metrics-of';
-import { nodeOf } from '../acts';
+import { nodeOf } from '../user-actions';
 import type { Scan } from '../scan';
 
 export class Evidence {
@@ -34,21 +34,21 @@ export class Evidence {
   }
 
   /** The current state of a node's first state machine; null when the node is not running. */
-  modeOf({ id }: ModelNode): string | null {
+  stateOf({ id }: ModelNode): string | null {
     const { sim } = this.scan.traced;
     const node = sim.world.nodes[sim.indexOf(id)];
     return node.up && node.present ? (machinesOf(sim, node).at(0)?.mode ?? '') : null;
   }
 
   /** The nodes on the shortest call cycle through a node; null when there is none. */
-  circleThrough(start: ModelNode): ModelNode[] | null {
-    const ways = new Map([[start, [start]]]);
-    for (const [node, way] of ways) {
+  cycleThrough(start: ModelNode): ModelNode[] | null {
+    const paths = new Map([[start, [start]]]);
+    for (const [node, path] of paths) {
       for (const next of this.wiresFrom(node)
         .filter(isCall)
         .flatMap(({ to }) => to)) {
-        if (next === start) return way;
-        if (!ways.has(next)) ways.set(next, [...way, next]);
+        if (next === start) return path;
+        if (!paths.has(next)) paths.set(next, [...path, next]);
       }
     }
     return null;

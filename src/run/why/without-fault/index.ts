@@ -6,60 +6,62 @@ import { withCardNames } from '../../../builder/card-names';
 import { isGood, type Status } from '../../../kernel/message';
 import { US_PER_S } from '../../../kernel/time';
 import type { Scenario } from '../../../scenario/types';
-import type { Traced } from '../../history/past';
+import type { TraceSource } from '../../history/past';
 import { countOf } from '../../metrics/metrics-of';
-import { causeWords } from '../cause';
-import { crowdAt } from '../crowd';
-import { messageOf, scanRun, type Followed, type Scan } from '../scan';
-import { capital, withLinks } from '../../narration/parts';
+import { describeCause } from '../cause';
+import { contentionAt } from '../contention';
+import { messageOf, scanRun, type ScannedRequest, type Scan } from '../scan';
+import { capitalizeSentence, withLinks } from '../../narration/parts';
 import type { NarrationPart } from '../../narration/narration';
-import { causeOf } from './cause';
+import { findFailureCause } from './cause';
 import { Evidence } from './evidence';
 
 /** The intervals to scan. The second is for requests that take longer to fail than the first one lasts. */
-const STRETCHES = [
+const SCAN_WINDOWS = [
   { us: 10 * US_PER_S, events: 30_000 },
   { us: 120 * US_PER_S, events: 240_000 },
 ];
 /** Failures older than this no longer count as ongoing. */
-export const LATELY_US = 5 * US_PER_S;
+export const RECENT_FAILURE_US = 5 * US_PER_S;
 /** The most failed requests that are diagnosed. */
-const SAMPLE = 40;
+const SAMPLE_SIZE = 40;
 
 const VERBS: Partial<Record<Status, string>> = { rejected: 'are refused', timedOut: 'time out' };
 
-export function hasFailedLately({ model, sim: { world } }: Traced, nowUs: number): boolean {
-  return countOf(model, world.metrics, 'errorsPerSec', Math.max(0, nowUs - LATELY_US), nowUs, nowUs) > 0;
+export function hasFailedLately({ model, sim: { world } }: TraceSource, nowUs: number): boolean {
+  return (
+    countOf(model, world.metrics, 'errorsPerSec', Math.max(0, nowUs - RECENT_FAILURE_US), nowUs, nowUs) > 0
+  );
 }
 
-const hasFailed = ({ end }: Followed): boolean =>
+const hasFailed = ({ end }: ScannedRequest): boolean =>
   end !== null && !isGood(end.status) && end.status !== 'cancelled';
 
 /**
  * A sentence such as `All writes are refused: pg has no primary.` Null when no request has failed recently.
  * @param drawing the builder's diagram, whose cards are named in place of the groups inside them
  */
-export function whyFailing(traced: Traced, nowUs: number, drawing?: Scenario): NarrationPart[] | null {
+export function whyFailing(traced: TraceSource, nowUs: number, drawing?: Scenario): NarrationPart[] | null {
   if (!hasFailedLately(traced, nowUs)) return null;
-  for (const { us, events } of STRETCHES) {
+  for (const { us, events } of SCAN_WINDOWS) {
     const lengthUs = Math.min(us, nowUs, Math.ceil((events * nowUs) / traced.sim.world.events));
     const scan = scanRun(traced, nowUs - lengthUs, nowUs);
     const failed = [...scan.requests.values()].filter(hasFailed);
     if (failed.length === 0) continue;
-    const sentence = `${whatFails(scan, failed)}: ${usualCause(scan, failed)}.`;
+    const sentence = `${describeFailing(scan, failed)}: ${mostCommonCause(scan, failed)}.`;
     // Only a node can be a link, so other names lose their braces.
     const plain = (drawing ? withCardNames(drawing, sentence) : sentence).replace(
       /\{(.*?)\}/g,
       (all, name: string) => (traced.model.nodeIndex.has(name) ? all : name),
     );
-    return capital(withLinks(plain));
+    return capitalizeSentence(withLinks(plain));
   }
   return null;
 }
 
 /** Only the cause, for the requests that some sources send in an interval. Undefined when none of them fails. */
 export function whyFailed(
-  traced: Traced,
+  traced: TraceSource,
   sources: readonly string[],
   fromUs: number,
   toUs: number,
@@ -68,47 +70,50 @@ export function whyFailed(
   const failed = [...scan.requests.values()].filter(
     (one) => hasFailed(one) && sources.includes(one.start.node),
   );
-  return failed.length > 0 ? usualCause(scan, failed).replace(/[{}]/g, '') : undefined;
+  return failed.length > 0 ? mostCommonCause(scan, failed).replace(/[{}]/g, '') : undefined;
 }
 
-function usualCause(scan: Scan, failed: readonly Followed[]): string {
+function mostCommonCause(scan: Scan, failed: readonly ScannedRequest[]): string {
   const evidence = new Evidence(scan);
-  const every = Math.ceil(failed.length / SAMPLE);
-  const found = failed.filter((_, i) => i % every === 0).map((one) => causeOf(evidence, one));
-  const causes = found.map((cause) => ({ ...cause, says: causeWords(cause) }));
-  const times = ({ says }: { says: string }): number => causes.filter((other) => other.says === says).length;
-  const usual = causes.reduce((best, one) => (times(one) >= times(best) ? one : best));
-  const held = usual.crowded && crowdAt(scan.traced, usual.crowded)?.heldBy;
-  const says = held ? `${usual.says}. Its workers wait for {${evidence.node(held.node).group}}` : usual.says;
-  const others = causes.filter((one) => one.part !== usual.part && one.says !== usual.says);
-  const second = others.find((one) => times(one) >= causes.length / 5);
+  const stride = Math.ceil(failed.length / SAMPLE_SIZE);
+  const found = failed.filter((_, i) => i % stride === 0).map((one) => findFailureCause(evidence, one));
+  const causes = found.map((cause) => ({ ...cause, says: describeCause(cause) }));
+  const frequency = ({ says }: { says: string }): number =>
+    causes.filter((other) => other.says === says).length;
+  const commonest = causes.reduce((best, one) => (frequency(one) >= frequency(best) ? one : best));
+  const held = commonest.crowded && contentionAt(scan.traced, commonest.crowded)?.heldBy;
+  const says = held
+    ? `${commonest.says}. Its workers wait for {${evidence.node(held.node).group}}`
+    : commonest.says;
+  const others = causes.filter((one) => one.part !== commonest.part && one.says !== commonest.says);
+  const second = others.find((one) => frequency(one) >= causes.length / 5);
   return second ? `${says}. Also, ${second.says}` : says;
 }
 
 /** The value that all elements share; undefined if they differ. */
-function only<T>(values: readonly T[]): T | undefined {
+function soleValue<T>(values: readonly T[]): T | undefined {
   return new Set(values).size === 1 ? values[0] : undefined;
 }
 
-function typeOf({ entries }: Followed): string | undefined {
+function typeOf({ entries }: ScannedRequest): string | undefined {
   return entries.length > 0 ? messageOf(entries[0])?.type : undefined;
 }
 
 /** `All writes are refused`, `40 % of the requests of robot time out`. */
-function whatFails({ requests, untilUs }: Scan, failed: readonly Followed[]): string {
+function describeFailing({ requests, untilUs }: Scan, failed: readonly ScannedRequest[]): string {
   // Of the newest requests only the fast ones have ended, so they are left out to avoid bias.
   const longestUs = failed.reduce((us, { start, end }) => Math.max(us, (end?.atUs ?? 0) - start.atUs), 0);
   let all = [...requests.values()].filter(({ start, end }) => end && start.atUs <= untilUs - longestUs);
   /** Narrows `all` to an attribute that the failed requests share, unless they could share it by coincidence. */
-  const narrowed = (by: (one: Followed) => string | undefined): string | undefined => {
-    const value = only(failed.map(by));
+  const narrowBy = (by: (one: ScannedRequest) => string | undefined): string | undefined => {
+    const value = soleValue(failed.map(by));
     const alike = all.filter((one) => by(one) === value);
     if (value === undefined || (failed.length / alike.length) * (all.length - alike.length) < 5) return;
     all = alike;
     return value;
   };
-  const source = narrowed(({ start }) => start.node);
-  const type = narrowed((one) => ['read', 'write'].find((name) => name === typeOf(one)));
+  const source = narrowBy(({ start }) => start.node);
+  const type = narrowBy((one) => ['read', 'write'].find((name) => name === typeOf(one)));
   const share = all.filter(hasFailed).length / all.length;
   const amount =
     share === 1
@@ -118,6 +123,6 @@ function whatFails({ requests, untilUs }: Scan, failed: readonly Followed[]): st
         : share < 0.01
           ? 'a few'
           : `${Math.round(share * 100)} % of the`;
-  const verb = VERBS[only(failed.map(({ end }) => end?.status)) ?? 'failed'] ?? 'fail';
+  const verb = VERBS[soleValue(failed.map(({ end }) => end?.status)) ?? 'failed'] ?? 'fail';
   return `${amount} ${type ?? 'request'}s${source === undefined ? '' : ` of {${source}}`} ${verb}`;
 }

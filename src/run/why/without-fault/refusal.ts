@@ -3,16 +3,16 @@ import type { ModelNode } from '../../../kernel/model';
 import type { ServiceTables } from '../../../nodes/serving/operations';
 import { neededRefs } from '../../../scenario/lacks';
 import { NEEDS, TAKE_NO_REQUESTS } from '../../../scenario/needs';
-import { isReason, type Cause } from '../cause';
-import type { Followed } from '../scan';
-import { arrivalOf } from '../trouble';
+import { isReason, type FailureCause } from '../cause';
+import type { ScannedRequest } from '../scan';
+import { arrivalOf } from '../diagnosis';
 import type { Hop } from '../../trace/hop';
 import type { Evidence } from './evidence';
 
-type Reason = Omit<Cause, 'part'>;
+type Reason = Omit<FailureCause, 'part'>;
 
 /** Counters whose growth identifies a reason. */
-const COUNTED = {
+const REASON_BY_COUNTER = {
   failedHandshakes: 'noCertificate',
   withoutConnection: 'noConnection',
   unavailable: 'noQuorum',
@@ -22,51 +22,63 @@ const COUNTED = {
 } as const;
 
 /** A misconfiguration: the node cannot serve such a request, whatever its load. */
-export function misfitOf(evidence: Evidence, node: ModelNode, hop: Hop | undefined): Cause | null {
+export function findMisconfiguration(
+  evidence: Evidence,
+  node: ModelNode,
+  hop: Hop | undefined,
+): FailureCause | null {
   const { group: part, kind } = node;
   if (hop?.arrivedUs === null || evidence.hasCounted(node, 'requests.completed')) return null;
   if (hop) {
     const isPlain = ['read', 'write'].includes(hop.type);
-    const isForeign = NEEDS[kind.kind]
+    const isUnsupported = NEEDS[kind.kind]
       ? TAKE_NO_REQUESTS.includes(kind.kind) || (!isPlain && hop.end === 'failed' && kind.takes === 'data')
       : kind.takes === undefined && NEEDS[evidence.node(hop.from).kind.kind] !== undefined;
-    if (isForeign) return { reason: 'foreign', part, what: kind.kind };
+    if (isUnsupported) return { reason: 'foreign', part, what: kind.kind };
   }
   const empty = neededRefs(node).at(0);
   return empty === undefined ? null : { reason: 'noCallee', part, what: `${part}.${empty}` };
 }
 
 /** @param hop undefined when the request has not left its source */
-export function refusalOf(evidence: Evidence, node: ModelNode, one: Followed, hop?: Hop): Reason {
-  for (const { node: id, policy, to } of one.refusals.toReversed())
+export function findRejectionReason(
+  evidence: Evidence,
+  node: ModelNode,
+  request: ScannedRequest,
+  hop?: Hop,
+): Reason {
+  for (const { node: id, policy, to } of request.refusals.toReversed())
     if (id === node.id && isReason(policy)) return { reason: policy, others: [evidence.node(to).group] };
   const { queueCapacity, atOnce } = node.params;
-  const isRefused = hop?.end === 'rejected';
-  const crowded = isRefused && hop.answeredUs === hop.arrivedUs && arrivalOf(one, hop);
+  const isRejected = hop?.end === 'rejected';
+  const crowded = isRejected && hop.answeredUs === hop.arrivedUs && arrivalOf(request, hop);
   const isFull = crowded && crowded.ahead >= Number(queueCapacity) && atOnce !== 0;
-  const unserved = withoutServer(evidence, node, hop);
-  return unserved ?? (isFull ? { reason: 'fullQueue', crowded } : ownReason(evidence, node, isRefused));
+  const unserved = findMissingServer(evidence, node, hop);
+  return (
+    unserved ?? (isFull ? { reason: 'fullQueue', crowded } : findLocalReason(evidence, node, isRejected))
+  );
 }
 
 /** The reason when the node, or the group that it forwards requests to, has no leader or is not running. */
-function withoutServer(evidence: Evidence, node: ModelNode, hop?: Hop): Reason | undefined {
+function findMissingServer(evidence: Evidence, node: ModelNode, hop?: Hop): Reason | undefined {
   const wires = evidence.wiresFrom(node);
   for (const { name, to } of hop?.type === 'read' ? [] : wires) {
     const what = to[0].kind.narration?.leads?.mode;
     if (what === undefined) continue;
-    if (!to.some((one) => evidence.modeOf(one) === what)) return { reason: 'noLeader', others: [name], what };
-    if (to.includes(node) && evidence.modeOf(node) !== what)
+    if (!to.some((one) => evidence.stateOf(one) === what))
+      return { reason: 'noLeader', others: [name], what };
+    if (to.includes(node) && evidence.stateOf(node) !== what)
       return { reason: 'notLeader', others: [name], what };
   }
-  const gone = wires.find(({ to }) => to.every((one) => evidence.modeOf(one) === null));
+  const gone = wires.find(({ to }) => to.every((one) => evidence.stateOf(one) === null));
   return gone && { reason: 'down', others: [gone.name] };
 }
 
-function ownReason(evidence: Evidence, node: ModelNode, isRefused: boolean): Reason {
+function findLocalReason(evidence: Evidence, node: ModelNode, isRejected: boolean): Reason {
   const { params, kind, tables } = node;
-  const counted = Object.entries(COUNTED).find(([counter]) => evidence.hasCounted(node, counter));
+  const counted = Object.entries(REASON_BY_COUNTER).find(([counter]) => evidence.hasCounted(node, counter));
   if (counted) return { reason: counted[1] };
-  if (!isRefused) {
+  if (!isRejected) {
     const what = ['failureRatio', 'writeFailureRatio', 'hangRatio'].find((name) => Number(params[name]) > 0);
     if (what !== undefined && 'workers' in params) return { reason: 'setErrors', what };
     const hasDropped = ['dropped', 'timedOut'].some((end) => evidence.hasCounted(node, `requests.${end}`));

@@ -21,7 +21,7 @@ export const useChosen = create<{ message: MessageRef | null; at: Point | null }
 export async function chooseMessage({ link, number }: MessageRef, at: Point | null = null): Promise<void> {
   const seen = controller.playing ? controller.frames.latest?.position : undefined;
   controller.pause();
-  if (seen && !(await controller.look('message', { link, number })))
+  if (seen && !(await controller.tryRequest('message', { link, number })))
     await controller.seek(seen.us, seen.events);
   const message = { kind: 'message', link, number } as const;
   useChosen.setState({ message, at });

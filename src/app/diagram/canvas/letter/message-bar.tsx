@@ -7,7 +7,7 @@ import { messageActions } from '../../../state/actions/actions';
 import { formatSpan } from '../../../../ui/format';
 import { PlainText, PlainTree } from '../../inspect/plain-tree';
 import { select, useLab } from '../../../state/run/store';
-import { THUMB } from '../../../state/sheet';
+import { TOUCH_SCREEN } from '../../../state/sheet';
 import { useMedia } from '../../../../ui/use-media';
 import { Bar } from '../action-buttons';
 import type { Point } from '../geometry';
@@ -43,7 +43,7 @@ function Opened({
   const { from, to, letter } = details;
   const card = useRef<HTMLDivElement>(null);
   const [isWhole, setWhole] = useState(details.text !== undefined);
-  const isThumb = useMedia(THUMB);
+  const isThumb = useMedia(TOUCH_SCREEN);
   const isLetter = useLab(({ step }) => isSame(message, step?.next?.letter));
   const waitUs = useLab(({ position }) => details.arrivesAtUs - position.us);
   const ask = useCallback(() => {

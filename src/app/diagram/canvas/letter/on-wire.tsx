@@ -1,5 +1,5 @@
 import { useMemo, useRef } from 'react';
-import type { LetterView } from '../../../../protocol/messages';
+import type { MessageLabel } from '../../../../protocol/messages';
 import { useSize } from '../../../../ui/use-size';
 import { placeOnTrack, type Box, type Point } from '../geometry';
 import { chooseMessage } from './choose';
@@ -13,7 +13,7 @@ const UNMOVED = [0, 0, 1] as const;
 const NO_BOXES: readonly Box[] = [];
 
 /** The letter, its wire and their places. Pan and zoom move the letter, and it keeps its size. */
-export function OnWire({ letter, ...picture }: LetterProps & { letter: LetterView }) {
+export function OnWire({ letter, ...picture }: LetterProps & { letter: MessageLabel }) {
   const { scene, boxes, avoid = NO_BOXES, transform = UNMOVED } = picture;
   const layer = useRef<HTMLDivElement>(null);
   const card = useRef<HTMLDivElement>(null);

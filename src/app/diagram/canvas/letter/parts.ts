@@ -1,9 +1,11 @@
 /** The code of letters, which is loaded when it is first needed. */
-import { part } from '../../../state/loading/part';
+import { lazyComponent } from '../../../state/loading/lazy-component';
 
-export const OnWire = part('The letter', async () => (await import('./on-wire')).OnWire, { waiting: null });
+export const OnWire = lazyComponent('The letter', async () => (await import('./on-wire')).OnWire, {
+  waiting: null,
+});
 
-export const MessageBar = part(
+export const MessageBar = lazyComponent(
   'The bar of the message',
   async () => (await import('./message-bar')).MessageBar,
   {

@@ -1,7 +1,7 @@
-import type { LetterView } from '../../../../protocol/messages';
+import type { MessageLabel } from '../../../../protocol/messages';
 import styles from './letter.module.css';
 
-export type Written = Pick<LetterView, 'title' | 'fields' | 'from' | 'to'>;
+export type Written = Pick<MessageLabel, 'title' | 'fields' | 'from' | 'to'>;
 
 /** What stands on a letter: its name, its ends and its fields. */
 export function Sheet({ letter: { title, from, to, fields } }: { letter: Written }) {

@@ -11,7 +11,7 @@ export function useMessage({ link, number }: MessageRef): MessageDetails | null 
   const log = useLab((state) => state.log);
   useEffect(() => {
     let ended = false;
-    void controller.look('message', { link, number }).then((details) => {
+    void controller.tryRequest('message', { link, number }).then((details) => {
       if (!ended) setKnown({ link, number, details });
     });
     return () => {

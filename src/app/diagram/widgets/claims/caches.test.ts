@@ -1,7 +1,7 @@
 /** At each paused step of the labs about caches and data, the followed case shows what the narration claims. */
 import { describe, expect, it } from 'vitest';
 import { openLab, testedLabs } from '../../../../labs/testing/open-lab';
-import { gaugeOf } from '../../../../run/lesson/figure';
+import { sumOfGauges } from '../../../../run/lesson/figure';
 import type { Named } from '../drawers';
 import { pausedStep, pressesOf } from '../testing/steps';
 
@@ -32,7 +32,7 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
     expect(cured.cards.db?.said?.value).toBe(1);
     expect(price.arrow('app', 'db')?.fate).toBe('lost');
     expect(price.phone('clients').verdict?.text).toBe('Waits far too long.');
-    const waiting = [1, 2, 3].reduce((sum, n) => sum + gaugeOf(price.session, `app${n}.inProgress`), 0);
+    const waiting = [1, 2, 3].reduce((sum, n) => sum + sumOfGauges(price.session, `app${n}.inProgress`), 0);
     const dots = price.slots('apps').slots.map((slot) => slot.dots?.[0]?.count);
     expect([price.cards.apps?.said?.value, ...dots]).toEqual([waiting, waiting - 1, 1]);
   },

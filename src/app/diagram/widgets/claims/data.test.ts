@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { openLab, testedLabs } from '../../../../labs/testing/open-lab';
 import { runFor } from '../../../../labs/testing/runs';
 import type { Widget } from '../../../../protocol/messages';
-import { viewOf } from '../../../../run/metrics/view';
+import { runViewOf } from '../../../../run/metrics/view';
 import { askOf, detailsAt } from '../testing/look';
 import { pausedStep, pressesOf } from '../testing/steps';
 
@@ -23,7 +23,7 @@ async function stepOf(id: string, index: number) {
     phones: of('screen'),
     verdicts: of('screen').map(({ verdict }) => verdict?.text),
     rows: of('log').flatMap((log) => (log.form === 'row' ? log.rows : [])),
-    count: (metric: string) => viewOf(session).count(metric, press.atSec),
+    count: (metric: string) => runViewOf(session).count(metric, press.atSec),
   };
 }
 

@@ -1,8 +1,8 @@
 /** At each paused step of the labs about messages, the followed case shows what the narration claims. */
 import { describe, expect, it } from 'vitest';
 import { openLab, testedLabs } from '../../../../labs/testing/open-lab';
-import { gaugeOf } from '../../../../run/lesson/figure';
-import { viewOf } from '../../../../run/metrics/view';
+import { sumOfGauges } from '../../../../run/lesson/figure';
+import { runViewOf } from '../../../../run/metrics/view';
 import type { Named } from '../drawers';
 import { pausedStep, pressesOf } from '../testing/steps';
 
@@ -12,8 +12,8 @@ async function stepOf(id: string, index: number, press: ReturnType<typeof presse
   return {
     ...details,
     all,
-    gauge: (metric: string) => gaugeOf(session, metric),
-    count: (metric: string) => viewOf(session).count(metric, press.atSec),
+    gauge: (metric: string) => sumOfGauges(session, metric),
+    count: (metric: string) => runViewOf(session).count(metric, press.atSec),
     phone: (card: string) => all(card)[0] as Named<'screen'>,
     pile: (card: string, at = 0) => all(card).at(at) as Named<'vessel'>,
     rows: (card: string) => (all(card)[0] as Extract<Named<'log'>, { form: 'row' }>).rows,

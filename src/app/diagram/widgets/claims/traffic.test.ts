@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { openLab, testedLabs } from '../../../../labs/testing/open-lab';
 import type { Widget } from '../../../../protocol/messages';
-import { viewOf } from '../../../../run/metrics/view';
+import { runViewOf } from '../../../../run/metrics/view';
 import { pausedStep, pressesOf } from '../testing/steps';
 
 async function stepOf(id: string, index: number) {
@@ -20,7 +20,7 @@ async function stepOf(id: string, index: number) {
     verdict: (card: string) => of('screen', card)[0].verdict?.text,
     parts: (card: string) => of('attempts', card).flatMap((one) => (one.form === 'parts' ? one.rows : [])),
     shares: (card: string) => of('attempts', card).flatMap((one) => (one.form === 'shares' ? one.rows : [])),
-    count: (metric: string, afterSec = 0) => viewOf(session).count(metric, press.atSec + afterSec),
+    count: (metric: string, afterSec = 0) => runViewOf(session).count(metric, press.atSec + afterSec),
   };
 }
 

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { loadLesson } from '../../../../labs/lessons';
 import { openLab } from '../../../../labs/testing/open-lab';
-import { play } from '../../../../run/lesson/play';
+import { playLessonRun } from '../../../../run/lesson/play';
 import { lessonStepsOf } from '../../../../scenario/lesson';
 import { builtIn } from '../../../../scenario/parts';
 import type { Named } from '../drawers';
@@ -14,7 +14,12 @@ async function seenIn(id: string, index: number, toSec?: number) {
   if (!lesson) throw new Error(`${id} has no beats.`);
   const { now } = lessonStepsOf(lesson)[index];
   const figure = { ...now.figure, toSec: toSec ?? now.figure.toSec };
-  const { session, value } = play(builtIn, lab, { ...now, figure }, { seed: lab.scenario.seed, atSec: 6 });
+  const { session, value } = playLessonRun(
+    builtIn,
+    lab,
+    { ...now, figure },
+    { seed: lab.scenario.seed, atSec: 6 },
+  );
   const { cards } = await detailsAt(session, askOf(lab, session, lab.opening?.opened ?? []));
   const of = (card: string) => cards[card]?.widgets[0] as Named<'slots'>;
   return { cards, of, value };

@@ -1,13 +1,13 @@
 /** The picture of a run with opened cards, without a page: its flaws, and those of its still picture. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { DetailsAsk } from '../../../../protocol/messages';
+import type { DetailsRequest } from '../../../../protocol/messages';
 import { drawRun, ROOMS, type DrawnRun } from '../../../../build/stories/picture';
 import { viewOfSummary } from '../../../../run/cards/summaries';
 import type { Session } from '../../../../run/session';
 import type { Lab, OpenedCard } from '../../../../scenario/types';
 import { detailsOf } from '../../../../worker/details';
-import { openedOf } from '../../../../worker/opened';
+import { describeRun } from '../../../../worker/opened';
 import { cardSummary } from '../../canvas/group-summary';
 import { sceneOf } from '../../canvas/scene';
 import { SvgPen } from '../../../features/export/svg-pen';
@@ -35,11 +35,11 @@ export function svgOf({ draw, width, height, alt }: DrawnRun): string {
   return pen.file({ x: 0, y: 0, width, height }, alt);
 }
 
-export function askOf(lab: Lab, session: Session, opened: readonly OpenedCard[]): DetailsAsk {
-  return { cards: openedNodes(openedOf(session.model, []).nodes, opened), names: lab.names ?? {} };
+export function askOf(lab: Lab, session: Session, opened: readonly OpenedCard[]): DetailsRequest {
+  return { cards: openedNodes(describeRun(session.model, []).nodes, opened), names: lab.names ?? {} };
 }
 
-export async function detailsAt(session: Session, ask: DetailsAsk) {
+export async function detailsAt(session: Session, ask: DetailsRequest) {
   const details = await detailsOf(session, ask, () => undefined);
   await loadDrawers(details);
   return details;
@@ -49,7 +49,7 @@ export async function detailsAt(session: Session, ask: DetailsAsk) {
 export async function lookAt(lab: Lab, session: Session) {
   const { sim, playheadUs, model } = session;
   const { opening = {} } = lab;
-  const { nodes, links } = openedOf(model, []);
+  const { nodes, links } = describeRun(model, []);
   const details = await detailsAt(session, askOf(lab, session, opening.opened ?? []));
   const summaries = sim.world.nodes.map((node) => viewOfSummary(sim, node, playheadUs));
   const wish = {

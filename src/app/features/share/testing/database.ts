@@ -1,10 +1,10 @@
 /** A database in memory with the functions that the drafts need, and a storage beside it. */
-import type { Kept } from '../../../state/storage/drafts';
+import type { StoredDraft } from '../../../state/storage/drafts';
 
 type Range = readonly [from: readonly unknown[], to: readonly unknown[]];
 
 export class Database {
-  readonly drafts = new Map<string, Kept>();
+  readonly drafts = new Map<string, StoredDraft>();
   /** The reason why the database cannot be opened. */
   refusal: Error | null = null;
 
@@ -16,7 +16,7 @@ export class Database {
   get store() {
     return {
       get: (id: string) => Promise.resolve(structuredClone(this.drafts.get(id))),
-      put: (kept: Kept) => Promise.resolve(void this.drafts.set(kept.id, structuredClone(kept))),
+      put: (kept: StoredDraft) => Promise.resolve(void this.drafts.set(kept.id, structuredClone(kept))),
       delete: (id: string) => this.delete('drafts', id),
       index: () => ({ getAllKeys: (range: Range) => Promise.resolve(this.byAge(range)) }),
     };
@@ -25,7 +25,7 @@ export class Database {
   /** The ids of the drafts of a version and a lab, in the order of the index `age`. */
   private byAge([[version, lab]]: Range): string[] {
     const own = [...this.drafts.values()].filter((one) => one.version === version && one.lab === lab);
-    const rank = ({ changed = 0, savedAtMs }: Kept): number => changed * 1e15 + savedAtMs;
+    const rank = ({ changed = 0, savedAtMs }: StoredDraft): number => changed * 1e15 + savedAtMs;
     return own.sort((a, b) => rank(a) - rank(b)).map(({ id }) => id);
   }
 
@@ -33,11 +33,11 @@ export class Database {
     return { store: this.store, done: Promise.resolve() };
   }
 
-  getAll(): Promise<Kept[]> {
+  getAll(): Promise<StoredDraft[]> {
     return Promise.resolve([...this.drafts.values()]);
   }
 
-  getAllFromIndex(_store: string, _index: string, lab: string): Promise<Kept[]> {
+  getAllFromIndex(_store: string, _index: string, lab: string): Promise<StoredDraft[]> {
     return Promise.resolve([...this.drafts.values()].filter((one) => one.lab === lab));
   }
 

@@ -10,7 +10,7 @@ import { builtIn } from '../../../../scenario/parts';
 import { ENGINE_REVISION, labRevision } from '../../../../scenario/revision';
 import type { Lab, Scenario } from '../../../../scenario/types';
 import { linkOf } from '../link';
-import { startOf, type Home } from '../../../state/run/start';
+import { startOfMoment, type OriginalLab } from '../../../state/run/start';
 
 const US_PER_MS = 1_000;
 
@@ -26,7 +26,7 @@ export function sampleText(name: string): string {
   return readFileSync(join(import.meta.dirname, '..', 'released', name), 'utf8');
 }
 
-async function homeOf(id: string): Promise<Home> {
+async function homeOf(id: string): Promise<OriginalLab> {
   const lab = await loadLab(id);
   if (!lab) throw new Error(`There is no lab called ${id}.`);
   return { id, lab, revision: labRevision(lab) };
@@ -37,7 +37,7 @@ async function homeOf(id: string): Promise<Home> {
  * @returns the position of its run, and whether its scenario is known
  */
 export async function openMoment(moment: Moment): Promise<{ stand: Stand; known: boolean }> {
-  const { spec, at, known } = await startOf(moment, await homeOf(moment.lab));
+  const { spec, at, known } = await startOfMoment(moment, await homeOf(moment.lab));
   const session = new Session(builtIn, spec, { clockMs: () => 0, recorded: false });
   session.returnTo(at.events, at.us);
   return { stand: standOf(session), known };

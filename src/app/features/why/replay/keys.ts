@@ -1,18 +1,18 @@
 /** The keys of a replay. They come before the keys of the page. */
 import { keyName } from '../../../state/actions/keys';
 import { usePrefs } from '../../../state/storage/prefs';
-import { back, goTo, setPlaying, usePlayer } from '../../../state/why/player';
+import { leaveReplay, goToCaption, setPlaying, usePlayer } from '../../../state/why/player';
 
 function toggle(): void {
   setPlaying(!usePlayer.getState().isPlaying);
 }
 
 function step(by: number): void {
-  goTo(usePlayer.getState().index + by);
+  goToCaption(usePlayer.getState().index + by);
 }
 
 function actionOf(key: string | null, focus: Element | null): (() => unknown) | null {
-  if (key === 'Escape') return back;
+  if (key === 'Escape') return leaveReplay;
   if (key === 'ArrowRight' || key === 'ArrowLeft') return step.bind(null, key === 'ArrowRight' ? 1 : -1);
   if (key === 'Space') return focus?.matches('button, a, summary') ? null : toggle;
   return key === 'k' && usePrefs.getState().singleKeys ? toggle : null;

@@ -9,7 +9,14 @@ import { Button, IconButton } from '../../../../ui/button';
 import { classes } from '../../../../ui/classes';
 import { formatMoment, formatSince } from '../../../../ui/format';
 import { listenToKeys } from './keys';
-import { another, back, goTo, setPlaying, showDetails, usePlayer } from '../../../state/why/player';
+import {
+  replayAnother,
+  leaveReplay,
+  goToCaption,
+  setPlaying,
+  showDetails,
+  usePlayer,
+} from '../../../state/why/player';
 import styles from '../../../diagram/replay/replay.module.css';
 import { Rows } from './rows';
 import { Says } from '../../../diagram/replay/says';
@@ -17,8 +24,8 @@ import { Says } from '../../../diagram/replay/says';
 export function Panel({ replay }: { replay: Replay }) {
   const { captions, question, request } = replay;
   const index = usePlayer((state) => state.index);
-  const isOnPicture = usePlayer((state) => state.isOnPicture);
-  const leftUs = usePlayer(({ left }) => left?.position.us ?? 0);
+  const isOnPicture = usePlayer((state) => state.isOnDiagram);
+  const leftUs = usePlayer(({ origin: left }) => left?.position.us ?? 0);
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(listenToKeys, []);
   useEffect(() => {
@@ -46,13 +53,13 @@ export function Panel({ replay }: { replay: Replay }) {
         ))}
       </ol>
       <div className={styles.buttons}>
-        <Button look={next ? 'plain' : 'primary'} onClick={() => void back()}>
+        <Button look={next ? 'plain' : 'primary'} onClick={() => void leaveReplay()}>
           <X size={16} aria-hidden="true" /> Back to {formatSince(leftUs)}
         </Button>
         <Button
           look={next ? 'primary' : 'plain'}
           onClick={() => {
-            if (next) goTo(index + 1);
+            if (next) goToCaption(index + 1);
             else setPlaying(true);
           }}
         >
@@ -63,7 +70,7 @@ export function Panel({ replay }: { replay: Replay }) {
       <Rows replay={replay} />
       <div className={styles.others}>
         {request && (
-          <Button look="ghost" onClick={() => void another(false)}>
+          <Button look="ghost" onClick={() => void replayAnother(false)}>
             <Shuffle size={15} aria-hidden="true" />{' '}
             {isFailed
               ? 'Another request that failed'
@@ -72,7 +79,7 @@ export function Panel({ replay }: { replay: Replay }) {
                 : 'Another harmed request'}
           </Button>
         )}
-        <Button look="ghost" onClick={() => void another(true)}>
+        <Button look="ghost" onClick={() => void replayAnother(true)}>
           <Check size={15} aria-hidden="true" /> One that was answered
         </Button>
         <Button look="ghost" onClick={() => void showDetails()}>
@@ -104,7 +111,7 @@ function Clock({ count }: { count: number }) {
         refusal={index === 0 ? 'This is the first one.' : null}
         icon={<StepBack size={16} />}
         onClick={() => {
-          goTo(index - 1);
+          goToCaption(index - 1);
         }}
       />
       <IconButton
@@ -114,7 +121,7 @@ function Clock({ count }: { count: number }) {
         refusal={index === count - 1 ? 'This is the last one.' : null}
         icon={<StepForward size={16} />}
         onClick={() => {
-          goTo(index + 1);
+          goToCaption(index + 1);
         }}
       />
     </div>

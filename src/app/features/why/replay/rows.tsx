@@ -1,10 +1,10 @@
 import { useRef } from 'react';
-import type { Bar, Replay } from '../../../../protocol/messages';
+import type { TimeBar, Replay } from '../../../../protocol/messages';
 import { classes } from '../../../../ui/classes';
 import { widthOf } from '../../../../ui/text-width';
 import { useSize } from '../../../../ui/use-size';
 import { formatMoment, formatSince } from '../../../../ui/format';
-import { goTo, usePlayer } from '../../../state/why/player';
+import { goToCaption, usePlayer } from '../../../state/why/player';
 import styles from '../../../diagram/replay/replay.module.css';
 
 /** About the width of a mark without its label. */
@@ -24,7 +24,7 @@ function spread(wanted: readonly number[], widths: readonly number[], room: numb
 /** The captions, the request and the user's act on one time axis. */
 export function Rows({ replay: { captions, request, tries, act } }: { replay: Replay }) {
   const { atUs, index } = usePlayer();
-  const isOfReport = usePlayer(({ left }) => left?.isOfReport);
+  const isOfReport = usePlayer(({ origin: left }) => left?.isOfReport);
   const axis = useRef<HTMLDivElement>(null);
   const width = useSize(axis)?.width ?? 0;
   const fromUs = captions[0]?.atUs ?? 0;
@@ -35,7 +35,7 @@ export function Rows({ replay: { captions, request, tries, act } }: { replay: Re
     captions.map(({ label }) => MARK_PX + widthOf(label, BOLD)),
     width + 12,
   );
-  const bar = (one: Bar, i: number) => {
+  const bar = (one: TimeBar, i: number) => {
     const [left, right] = [xOf(one.fromUs), xOf(one.toUs)];
     const done = Math.max(0, xOf(atUs) - left);
     const style = { left, width: Math.max(3, right - left - 2), ['--done' as string]: `${done}px` };
@@ -58,7 +58,7 @@ export function Rows({ replay: { captions, request, tries, act } }: { replay: Re
             style={{ left: places[i] }}
             aria-current={i === index ? 'step' : undefined}
             onClick={() => {
-              goTo(i);
+              goToCaption(i);
             }}
           >
             <span className={styles.number}>{i + 1}</span> {label}

@@ -63,13 +63,13 @@ export async function openPage() {
     await settle();
     return doing;
   };
-  const hash = async () => (await done(controller.ask('summary', {})))?.traceHash;
+  const hash = async () => (await done(controller.request('summary', {})))?.traceHash;
   const notices = () => state().notices.map(({ text }) => text);
   return { controller, steps, state, worker, done, hash, notices };
 }
 
 /** Installs fake timers, animation frames and workers for each test of a file. */
-export function withoutBrowser(): void {
+export function installFakeBrowser(): void {
   beforeEach(() => {
     vi.useFakeTimers();
     vi.stubGlobal('document', { addEventListener: () => undefined, querySelector: () => null });

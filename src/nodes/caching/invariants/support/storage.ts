@@ -100,6 +100,6 @@ export function clientAnswer(world: SeenWorld, entry: TraceEntry): ClientAnswer 
   const call = findCall(node, message.callSlot, message.call);
   const version = body?.version;
   if (call === null || version === undefined) return null;
-  const { key, atLeast } = call.asked.data as { key: number; atLeast: number };
+  const { key, atLeast } = call.payload.data as { key: number; atLeast: number };
   return { type, key, version, atLeast };
 }

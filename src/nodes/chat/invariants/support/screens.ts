@@ -1,6 +1,6 @@
 /** Invariants about what devices show. Each message is judged once, when a device takes it. */
 import { changedNodes, defineInvariant, diskOf } from '../../../../kernel/index';
-import type { AnyInvariant, Blamed } from '../../../../kernel/index';
+import type { AnyInvariant, BlamedEvent } from '../../../../kernel/index';
 import type { LineView } from '../../../../patterns/chat/index';
 import type { Device } from '../../chat-devices/state';
 import { CHAT_DEVICES } from '../../kinds';
@@ -11,7 +11,7 @@ type Finding = { says: string; earlier: LineView | undefined };
 /** @param room all devices of the room, with this one */
 type Judge = (taken: LineView, device: Device, room: readonly Device[]) => Finding | null;
 
-type Memo = { judged: Map<string, number[]>; broken: string; blamed: Blamed[] };
+type Memo = { judged: Map<string, number[]>; broken: string; blamed: BlamedEvent[] };
 
 function judgeAll(memo: Memo, judged: number[], devices: readonly Device[], judge: Judge): void {
   devices.forEach((device, place) => {

@@ -1,6 +1,6 @@
 /** What invariants see of the requests at gateways. They judge the messages, and not what a gateway says of itself. */
 import { diskOf } from '../../../../kernel/index';
-import type { LifeEntry, Message, SeenNode, SeenWorld, TraceEntry } from '../../../../kernel/index';
+import type { LifecycleEntry, Message, SeenNode, SeenWorld, TraceEntry } from '../../../../kernel/index';
 import type { HttpRequest } from '../../../../patterns/edge/index';
 import {
   ALL_CHECKS,
@@ -35,7 +35,10 @@ export function follow(
   entry: TraceEntry,
   world: SeenWorld,
 ): { reply: Message; asked: Message | null; askedAtUs: number } | null {
-  if (entry.kind === 'node' && ['crashes', 'dies', 'leaves'].includes((entry.subject as LifeEntry).change))
+  if (
+    entry.kind === 'node' &&
+    ['crashes', 'dies', 'leaves'].includes((entry.subject as LifecycleEntry).change)
+  )
     for (const [name, { message }] of open) if (message.to === world.nodes[entry.node].id) open.delete(name);
   const message = messageAtGateway(entry, world);
   // A reset or a refusal comes from the machine of a killed gateway, and is no answer of the gateway.

@@ -1,5 +1,5 @@
 /** A failure as the picture, the steps and *Why?* need it. */
-import type { Blamed, Finding } from '../../../../kernel/index';
+import type { BlamedEvent, Finding } from '../../../../kernel/index';
 import { oneLine } from '../../words';
 import type { Memo } from './memo';
 
@@ -36,7 +36,7 @@ export function finding({ found, foundAt }: Memo): Finding | null {
 }
 
 /** The fate of the message that explains it, and the earlier events that took part. */
-export function blames({ found }: Memo): Blamed[] {
+export function blames({ found }: Memo): BlamedEvent[] {
   const passage = found?.passage;
   const fates = passage
     ? [{ event: passage.ended, link: passage.message.link, number: passage.message.number }]

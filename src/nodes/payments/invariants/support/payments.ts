@@ -25,5 +25,5 @@ export function paymentAnswered(world: SeenWorld, entry: TraceEntry): Answered |
   if (message.role !== 'reply' || message.type !== 'payment' || message.body === null) return null;
   const call = findCall(world.nodes[entry.node], message.callSlot, message.call);
   if (call === null) return null;
-  return { payment: call.asked.body as Payment, answer: message.body };
+  return { payment: call.payload.body as Payment, answer: message.body };
 }

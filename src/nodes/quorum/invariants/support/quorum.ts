@@ -112,7 +112,7 @@ export function answered(
   if (call === null) return null;
   const { type, request, from, body } = message;
   const { versions, forgotten = [] } = body;
-  const exchange = exchangeOf(type, request, call.asked.body as ClientBody, client.id);
+  const exchange = exchangeOf(type, request, call.payload.body as ClientBody, client.id);
   return { exchange, versions: versions.length > 0 ? versions : forgotten, from };
 }
 

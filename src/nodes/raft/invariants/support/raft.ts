@@ -7,7 +7,7 @@ import {
   logItem,
   stateOf,
 } from '../../../../kernel/index';
-import type { AppendLog, Occasion, SeenNode, SeenWorld } from '../../../../kernel/index';
+import type { AppendLog, CheckTrigger, SeenNode, SeenWorld } from '../../../../kernel/index';
 import { entryAt, type Durable, type Entry } from '../../../../patterns/raft/index';
 import { type Trail } from '../../../serving/invariants/support/trail';
 import { RAFT_SERVER } from '../../kinds';
@@ -17,7 +17,7 @@ import type { RaftNodeState } from '../../raft-server/index';
  * Terms, logs, roles and commit indices change only when a server reports it, or when a server starts or stops. Most
  * heartbeats change none of them.
  */
-export const WHEN_SERVERS_CHANGE: readonly Occasion[] = ['state', 'node'];
+export const WHEN_SERVERS_CHANGE: readonly CheckTrigger[] = ['state', 'node'];
 
 /** The disk of a Raft server, whether it is up or down; null for other nodes. */
 export function diskOf(node: SeenNode): Durable | null {

@@ -1,5 +1,5 @@
 /** The earlier events that an invariant names when it breaks. */
-import type { Blamed, SeenWorld } from '../../../../kernel/index';
+import type { BlamedEvent, SeenWorld } from '../../../../kernel/index';
 
 /** The thing that an event was about, such as an order or a term. */
 type Key = number | string;
@@ -10,7 +10,7 @@ export interface Trail {
   events: number[];
   noted: number;
   /** The events that took part in the first violation; null before it. */
-  blamed: Blamed[] | null;
+  blamed: BlamedEvent[] | null;
 }
 
 /** Every checkpoint copies the ring, so older events are forgotten. */
@@ -42,6 +42,6 @@ export function blameTimes(trail: Trail, ...timesUs: number[]): void {
 }
 
 /** The `blames` of an invariant with a trail. */
-export function blames({ trail }: { trail: Trail }): Blamed[] {
+export function blames({ trail }: { trail: Trail }): BlamedEvent[] {
   return trail.blamed?.slice(0, MOST_BLAMED) ?? [];
 }

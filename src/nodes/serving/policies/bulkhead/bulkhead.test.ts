@@ -1,7 +1,7 @@
 /** Tests the bulkhead for the calls of a node: permits, waiting, and changes of parameters. */
 import { describe, expect, it } from 'vitest';
 import type { ParamValues } from '../../../../kernel/params';
-import { findImpurities } from '../../../../kernel/plain';
+import { findNonPlainData } from '../../../../kernel/plain';
 import { conservationProblems } from '../../../../kernel/testing/conservation';
 import { at, nodeIn } from '../../../../kernel/testing/tiny';
 import { runPlan, type Ask, type PlannedRun } from '../../../testing/plan';
@@ -34,7 +34,7 @@ function run(
     { untilMs: 20_000, inputs: inputs.map((one) => at(...one)) },
   );
   expect(conservationProblems(ran.sim)).toEqual([]);
-  expect(findImpurities(ran.sim.world)).toEqual([]);
+  expect(findNonPlainData(ran.sim.world)).toEqual([]);
   const { pool, untilUs } = bulkheadIn(ran);
   expect({ taken: pool.taken, line: pool.line, waits: untilUs.size }).toEqual({
     taken: 0,

@@ -2,7 +2,13 @@
  * A bulkhead: limits the concurrent calls with one key to a number of permits, so that they cannot exhaust the caller's
  * resources.
  */
-import { definePolicy, REFUSE, US_PER_MS, type Before, type PolicyContext } from '../../../../kernel/index';
+import {
+  definePolicy,
+  REJECT,
+  US_PER_MS,
+  type PolicyDecision,
+  type PolicyContext,
+} from '../../../../kernel/index';
 import {
   createPool,
   giveBack,
@@ -33,7 +39,7 @@ type BulkheadContext = PolicyContext<typeof bulkheadParams>;
 /** A remaining wait that is too short for a timer. With a drifting clock the timer would be set again and again. */
 const NO_REST_US = 100;
 
-function before(ctx: BulkheadContext, state: BulkheadState, call: number): Before {
+function before(ctx: BulkheadContext, state: BulkheadState, call: number): PolicyDecision {
   const { pool, memo, untilUs } = state;
   if (take(pool, call)) {
     untilUs.delete(call);
@@ -52,7 +58,7 @@ function before(ctx: BulkheadContext, state: BulkheadState, call: number): Befor
     return { do: 'pass', memo };
   }
   leaveLine(pool, call);
-  return REFUSE;
+  return REJECT;
 }
 
 /** Gives free permits to waiting calls. Calls that were given up are removed from the queue. */

@@ -2,7 +2,7 @@
  * A circuit breaker for the calls of a node. A call that the caller cancels (`cancelled`) is ignored, because it says
  * nothing about the callee. Every other unsuccessful outcome counts as a failure.
  */
-import { definePolicy, isGood, NO_EVENT, REFUSE } from '../../../../kernel/index';
+import { definePolicy, isGood, NO_EVENT, REJECT } from '../../../../kernel/index';
 import type { EventHandle, PolicyContext } from '../../../../kernel/index';
 import {
   admitCall,
@@ -82,9 +82,9 @@ export const policy = definePolicy({
   before: (ctx, state, { to }) => {
     const { breaker } = state;
     const { letThrough, change } = admitCall(breaker, ctx.nowUs);
-    if (ctx.isHeard) ctx.step(sayAdmission, { breaker, letThrough, change, to, last: ctx.lastChange });
+    if (ctx.isStepping) ctx.step(sayAdmission, { breaker, letThrough, change, to, last: ctx.lastChange });
     show(ctx, state, change);
-    return letThrough ? { do: 'pass', memo: breaker.generation } : REFUSE;
+    return letThrough ? { do: 'pass', memo: breaker.generation } : REJECT;
   },
   after: (ctx, state, attempt, status) => {
     const { breaker } = state;
@@ -93,7 +93,7 @@ export const policy = definePolicy({
       return null;
     }
     const tookUs = ctx.nowUs - attempt.attemptAtUs;
-    const before = ctx.isHeard ? viewBreaker(breaker) : null;
+    const before = ctx.isStepping ? viewBreaker(breaker) : null;
     const { ignored, change } = countResult(breaker, attempt.memo, !isGood(status), tookUs, ctx.nowUs);
     if (before) ctx.step(sayResult, { breaker, before, ignored, change, to: attempt.to, status, tookUs });
     if (ignored)

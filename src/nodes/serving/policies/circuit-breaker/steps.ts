@@ -1,6 +1,6 @@
 /** The decisions of a circuit breaker in words, from what the algorithm has returned. */
 import { isGood } from '../../../../kernel/index';
-import type { NodeId, SeenNode, Status, ProtocolStep, Wording } from '../../../../kernel/index';
+import type { NodeId, SeenNode, Status, ProtocolStep, StepFormatter } from '../../../../kernel/index';
 import {
   viewBreaker,
   type Admission,
@@ -25,7 +25,7 @@ function percent(ratio: number): string {
 }
 
 /** A timer or a user has changed the state. */
-export const sayChanged: Wording<{ breaker: Breaker; change: Change }> = ({ breaker, change }, me) => {
+export const sayChanged: StepFormatter<{ breaker: Breaker; change: Change }> = ({ breaker, change }, me) => {
   const { openTimeUs, maxHalfOpenUs } = breaker.settings;
   const its = `The breaker of {${me}}`;
   const says: Readonly<Record<string, string>> = {
@@ -45,7 +45,7 @@ interface Asked extends Admission {
   last: Change | null;
 }
 
-export const sayAdmission: Wording<Asked> = (asked, me) => {
+export const sayAdmission: StepFormatter<Asked> = (asked, me) => {
   const { breaker, letThrough, change, to } = asked;
   if (!letThrough) return refusal(asked, `The breaker of {${me}}`);
   if (change === null) return null;
@@ -87,7 +87,7 @@ interface Result extends Counted {
   tookUs: number;
 }
 
-export const sayResult: Wording<Result> = (result, me, nodes) => {
+export const sayResult: StepFormatter<Result> = (result, me, nodes) => {
   const { breaker, before, ignored, to, status, tookUs } = result;
   const { countSlowCalls, slowAfterUs } = breaker.settings;
   const isSlow = countSlowCalls && tookUs > slowAfterUs;

@@ -1,6 +1,6 @@
 /** Hedged requests: sends a second attempt when the first has no response after a delay. The first success wins. */
-import { definePolicy, PASS, REFUSE, US_PER_MS } from '../../../../kernel/index';
-import type { Before, PolicyContext } from '../../../../kernel/index';
+import { definePolicy, PASS, REJECT, US_PER_MS } from '../../../../kernel/index';
+import type { PolicyDecision, PolicyContext } from '../../../../kernel/index';
 import {
   createHedging,
   mayHedge,
@@ -27,7 +27,7 @@ export type HedgePolicyState = {
 const IS_COPY = -1;
 
 /** The verdicts for a copy. */
-const COPY = [false, true].map((tellsCallee): Before => ({ do: 'pass', tellsCallee, memo: IS_COPY }));
+const COPY = [false, true].map((tellsCallee): PolicyDecision => ({ do: 'pass', tellsCallee, memo: IS_COPY }));
 
 export const policy = definePolicy({
   id: 'hedge',
@@ -46,7 +46,7 @@ export const policy = definePolicy({
     }
     if (!mayHedge(hedging, settings)) {
       state.held++;
-      return REFUSE;
+      return REJECT;
     }
     state.copies++;
     return COPY[Number(tellsCallee)] ?? PASS;

@@ -1,5 +1,5 @@
 /** A client-side rate limit on the calls of a node. Calls above the limit wait, or are not sent. */
-import { definePolicy, PASS, REFUSE, type PolicyContext } from '../../../../kernel/index';
+import { definePolicy, PASS, REJECT, type PolicyContext } from '../../../../kernel/index';
 import {
   admit,
   createLimiter,
@@ -38,7 +38,7 @@ export const policy = definePolicy({
   before: ({ nowUs, params }, state, { call }) => {
     if (state.turns.delete(call)) return PASS;
     const { allowed, delayUs, retryAfterUs } = admit(state.limiter, state.settings, nowUs);
-    if (!allowed) return params.whenFull === 'wait' ? { do: 'wait', forUs: retryAfterUs } : REFUSE;
+    if (!allowed) return params.whenFull === 'wait' ? { do: 'wait', forUs: retryAfterUs } : REJECT;
     if (delayUs === 0) return PASS;
     forgetMissed(state.turns, nowUs);
     state.turns.set(call, nowUs + delayUs);

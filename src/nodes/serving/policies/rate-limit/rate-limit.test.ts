@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { at } from '../../../../kernel/testing/tiny';
 import { conservationProblems } from '../../../../kernel/testing/conservation';
-import { findImpurities } from '../../../../kernel/plain';
+import { findNonPlainData } from '../../../../kernel/plain';
 import type { ParamValue } from '../../../../kernel/params';
 import { read, runPlan, type Ask, type PlannedRun } from '../../../testing/plan';
 
@@ -19,7 +19,7 @@ function run(
   };
   const ran = runPlan(nodes, asks, { untilMs: 20_000, ...options });
   expect(conservationProblems(ran.sim)).toEqual([]);
-  expect(findImpurities(ran.sim.world)).toEqual([]);
+  expect(findNonPlainData(ran.sim.world)).toEqual([]);
   return ran;
 }
 

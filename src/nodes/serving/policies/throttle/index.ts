@@ -1,5 +1,5 @@
 /** Client-side throttling: rejects a share of calls locally while few of them succeed. */
-import { definePolicy, isGood, PASS, REFUSE, US_PER_S, type PolicyContext } from '../../../../kernel/index';
+import { definePolicy, isGood, PASS, REJECT, US_PER_S, type PolicyContext } from '../../../../kernel/index';
 import {
   countAccept,
   countRequest,
@@ -29,7 +29,7 @@ export const policy = definePolicy({
     countRequest(state.throttle, ctx.nowUs);
     if (ratio === 0 || ctx.uniform() >= ratio) return PASS;
     state.heldBack++;
-    return REFUSE;
+    return REJECT;
   },
   after: (ctx, { throttle }, _attempt, status) => {
     if (isGood(status)) countAccept(throttle, ctx.nowUs);

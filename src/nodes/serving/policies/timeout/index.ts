@@ -1,9 +1,9 @@
 /** A timeout: abandons an attempt that gets no response in time. The callee keeps working unless it is notified. */
-import { definePolicy, US_PER_MS, type Before, type ParamsOf } from '../../../../kernel/index';
+import { definePolicy, US_PER_MS, type PolicyDecision, type ParamsOf } from '../../../../kernel/index';
 import { timeoutParams } from './params';
 
 /** The verdict for every attempt. It is made only once, because busy callers need it often. */
-function limit({ timeoutMs, tellsCallee }: ParamsOf<typeof timeoutParams>): Before {
+function limit({ timeoutMs, tellsCallee }: ParamsOf<typeof timeoutParams>): PolicyDecision {
   return { do: 'pass', giveUpAfterUs: timeoutMs * US_PER_MS, tellsCallee };
 }
 

@@ -75,6 +75,6 @@ export function acknowledgedBy(world: SeenWorld, { node: index, subject }: Trace
   const call = findCall(node, callSlot, id);
   const versions = body !== null && 'versions' in body ? body.versions : [];
   if (call === null) return [];
-  const { key } = call.asked.data as { key: number };
+  const { key } = call.payload.data as { key: number };
   return versions.map((version, place) => [key + place, version]);
 }

@@ -1,0 +1,207 @@
+/**
+ * Writes the narration of a lesson step at a given time. It quotes the numbers of the step's run and its comparison run
+ * at that time, and reveals no outcome early. In the lesson data, `cure` is the fix, `price` its trade-off, and
+ * `trouble` the fault. A lesson without `impact` is about a protocol.
+ */
+import type { StagedLessonStep, Narration, NarrationPart, LessonRunSeries } from '../../../protocol/messages';
+import {
+  lessonStepsOf,
+  countedOf,
+  isCost,
+  type LessonStep,
+  type Lesson,
+  type Figure,
+} from '../../../scenario/lesson';
+import { counted } from '../../../scenario/wording';
+import { formatSince } from '../../../ui/format';
+
+/** The labels of a step's two runs, worded to follow a number. */
+export function runLabelsOf(lesson: Lesson, lessonStep: LessonStep): { before: string; now: string } {
+  const own = 'impact' in lesson ? lesson.cure.words : undefined;
+  const cure = ('impact' in lesson && lesson.cure.setting) || 'the cure';
+  const isPitfall = 'impact' in lesson && lessonStep.id === 'price' && lesson.price.pitfall !== undefined;
+  const [before, now] = isPitfall
+    ? ['done right', 'done this way']
+    : (RUN_LABELS[lessonStep.claim] ?? [own?.before ?? `without ${cure}`, own?.now ?? 'with it']);
+  return { before: lessonStep.words?.before ?? before, now: lessonStep.words?.now ?? now };
+}
+
+const RUN_LABELS: Partial<Record<LessonStep['claim'], readonly [before: string, now: string]>> = {
+  harms: ['when calm', 'now'],
+  goesOn: ['when calm', 'now'],
+  stops: ['with one fault', 'now'],
+  isUnsafe: ['with the rule', 'without it'],
+};
+
+/** The fault of a step in a few words. A step that repeats the first step's fault reuses its label. */
+export function faultLabelOfStep(lesson: Lesson, { index, trouble }: StagedLessonStep): string {
+  const all = lessonStepsOf(lesson);
+  const [first, lessonStep] = [all[0], all[index]];
+  if (!first || !lessonStep || lessonStep.now.inputs.length === 0) return '';
+  const { words, button } = lessonStep.now.inputs.join() === first.now.inputs.join() ? first : lessonStep;
+  return lessonStep.words?.trouble ?? words?.trouble ?? (trouble || button);
+}
+
+/** The value of a recorded series of one run at a simulated time; NaN when it has none then. */
+export function numberAt(
+  { now, everyUs }: StagedLessonStep,
+  track: LessonRunSeries,
+  name: string,
+  us: number,
+): number {
+  const values = track.numbers[name] ?? [];
+  return values[Math.min(values.length - 1, Math.floor((us - now.atUs) / everyUs))] ?? NaN;
+}
+
+/** Formats a number for the narration and the chart. */
+export function formatLessonNumber(value: number): string {
+  if (Number.isNaN(value)) return '–';
+  return Math.abs(value) < 10
+    ? String(Number(value.toPrecision(2)))
+    : counted(Math.round(value), '', '').trim();
+}
+
+/** The narration at a time; null where the run's general narration says more. */
+export function lessonStepSentence(lesson: Lesson, staged: StagedLessonStep, us: number): Narration | null {
+  const lessonStep = lessonStepsOf(lesson)[staged.index];
+  if (!lessonStep) return null;
+  const phase =
+    us < staged.now.atUs ? 'early' : us < staged.toldUs ? 'during' : us <= staged.endUs ? 'told' : 'after';
+  const sentence = templateOf(lesson, lessonStep, staged, phase);
+  if (sentence === null) return null;
+  return {
+    parts: fillTemplate(sentence, lesson, lessonStep, staged, us),
+    rule: 'lessonStep',
+    tone: 'calm',
+    aboutInput: `${lessonStep.id} ${phase}`,
+    action: faultLabelOfStep(lesson, staged),
+    answer: null,
+  };
+}
+
+/** The sentence after the numbers, for when they support the step's claim and for when they do not. */
+const VERDICTS: Readonly<Record<LessonStep['claim'], readonly [held: string, failed: string]>> = {
+  harms: ['', 'At this moment it does little harm.'],
+  cures: ['', 'At this moment the cure does not help much.'],
+  costs: ['', 'At this moment it costs little.'],
+  remains: ['The cure does not help here.', 'At this moment it does no harm.'],
+  goesOn: ['The protocol holds.', 'At this moment the protocol has not recovered yet.'],
+  stops: ['The protocol stops, and stays safe.', 'At this moment the protocol has not stopped.'],
+  isUnsafe: [
+    'Without the rule, a promise of safety breaks. With it, the same trouble breaks none.',
+    'At this moment the rule makes no difference.',
+  ],
+};
+
+function templateOf(
+  lesson: Lesson,
+  lessonStep: LessonStep,
+  staged: StagedLessonStep,
+  phase: string,
+): string | null {
+  const { words, claim, id } = lessonStep;
+  const { held, now, endUs } = staged;
+  const head = firstSentenceOf(lesson, lessonStep, staged);
+  if (phase === 'early') return `${head} This begins at ${formatSince(now.atUs)}.`;
+  const isProtocol = !('impact' in lesson);
+  if (phase === 'during') {
+    if (words?.during !== undefined) return words.during;
+    const [was, is] = [lessonStep.before, lessonStep.now].map(({ figure }) => countedOf(lesson, id, figure));
+    return isProtocol
+      ? null
+      : was && is
+        ? `${head} ${comparisonTemplate(lesson, lessonStep, 'total', was, is)}`
+        : head;
+  }
+  if (phase === 'told' && held && words?.outcome !== undefined) return words.outcome;
+  if (phase === 'after' && (id === 'break' || isProtocol)) return null;
+  const verdict = VERDICTS[claim][held ? 0 : 1];
+  const { figure } = lessonStep.now;
+  const figures =
+    figure.stat === 'broken'
+      ? ''
+      : comparisonTemplate(lesson, lessonStep, 'figure', lessonStep.before.figure, figure);
+  if (phase === 'after' && figures) return `${head} Until ${formatSince(endUs)}: ${uncapitalize(figures)}`;
+  if (figures) return `${head} ${figures} ${verdict}`.trim();
+  return `${head} ${isProtocol || !held ? verdict : 'A promise breaks that holds when it is done right.'}`;
+}
+
+/** The first sentence: what was done. */
+function firstSentenceOf(lesson: Lesson, { id, button, now }: LessonStep, staged: StagedLessonStep): string {
+  const trouble = faultLabelOfStep(lesson, staged);
+  if (!('impact' in lesson) || id === 'break') return `${id === 'break' ? trouble : button}.`;
+  const { cure, price } = lesson;
+  if (id === 'cure') return `${cure.rival ? `${trouble}. ${button}` : fixTitle(cure)}.`;
+  if (button.endsWith('?')) return price.inputs && trouble ? `${trouble}.` : 'The cure has a price.';
+  if (price.pitfall) return `A pitfall: ${uncapitalize(button)}.`;
+  if (price.isLimit) return `A limit: ${uncapitalize(button)}.`;
+  return price.inputs && now.inputs.length > 0
+    ? `The price shows when you ${uncapitalize(button)}.`
+    : 'The cure has a price.';
+}
+
+/** The names of the three steps. */
+export function stepTitles(lesson: Lesson): readonly string[] {
+  if (!('impact' in lesson)) return [lesson.holds, lesson.limit, lesson.rule].map(({ title }) => title);
+  const { pitfall, isLimit } = lesson.price;
+  return ['Break', 'Cure', pitfall ? 'Pitfall' : isLimit ? 'Limit' : 'Price'];
+}
+
+/** The label of the button that applies the fix. */
+export function fixTitle({ button, setting, rival }: Extract<Lesson, { impact: unknown }>['cure']): string {
+  if (rival) return button;
+  return setting === undefined ? `Same moment: ${uncapitalize(button)}` : `Same moment, with ${setting}`;
+}
+
+/** A template that compares a number in both runs, with the comparison run first. */
+function comparisonTemplate(
+  lesson: Lesson,
+  lessonStep: LessonStep,
+  name: string,
+  was: Figure,
+  is: Figure,
+): string {
+  const { before, now } = runLabelsOf(lesson, lessonStep);
+  if (was.says !== is.says) return `{#${name}.before ${was.says}}, {#${name} ${is.says}}.`;
+  // Words such as "ms at p95" cannot stand before their number.
+  const [label, unit] = /^(ms|s|of) /.test(is.says) ? ['', ` ${is.says}`] : [`${capitalize(is.says)}: `, ''];
+  if (lessonStep.id === 'break') return `${label}{#${name}${unit}}.`;
+  return `${label}{#${name}.before${unit} ${before}}, {#${name} ${now}}.`;
+}
+
+function capitalize(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
+function uncapitalize(text: string): string {
+  return text.charAt(0).toLowerCase() + text.slice(1);
+}
+
+/**
+ * Fills in a template. `{#name unit}` is a number of the step's run, `{#name.before unit}` one of its comparison run,
+ * and any other `{name}` links to a node. A unit can be `singular|plural`.
+ */
+function fillTemplate(
+  sentence: string,
+  lesson: Lesson,
+  { id, claim, now }: LessonStep,
+  staged: StagedLessonStep,
+  us: number,
+): NarrationPart[] {
+  return sentence.split(/[{}]/).flatMap((text, i): NarrationPart[] => {
+    if (i % 2 === 0) return text === '' ? [] : [{ text }];
+    const [, name, other, words = ''] = /^#(\w+)(\.before)?(?: (.*))?$/.exec(text) ?? [];
+    if (name === undefined) {
+      const node = staged.roles[text] ?? text;
+      return [{ text: node, link: { node } }];
+    }
+    const found = numberAt(staged, other ? staged.before : staged.now, name, us);
+    // A count whose window has not begun has counted nothing.
+    const value = Number.isNaN(found) && now.figure.stat === 'count' ? 0 : found;
+    const [one = '', many = one] = words.split('|');
+    const isDamage =
+      value > 0 && ['harms', 'costs', 'remains'].includes(claim) && /^(total|figure)$/.test(name);
+    const mark = other ? 'before' : !isDamage ? 'now' : isCost(lesson, id) ? 'cost' : 'harm';
+    return [{ text: `${formatLessonNumber(value)} ${value === 1 ? one : many}`.trim(), mark }];
+  });
+}

@@ -1,0 +1,24 @@
+/** Chooses the invariant violations that the top bar shows. */
+import { lessonStepsOf, type Lesson } from '../../../scenario/lesson';
+
+interface InvariantStatus {
+  id: string;
+  brokenAtUs: number;
+}
+
+/**
+ * The violated invariants, the main one first: in the lesson's order, and otherwise the newest first. During a lesson
+ * step, only the one that the step is about.
+ * @param step index of the step that is playing or has just paused; null for none
+ */
+export function violationsToShow<T extends InvariantStatus>(
+  all: readonly T[],
+  lesson: Lesson | null,
+  step: number | null,
+): T[] {
+  const broken = all.filter(({ brokenAtUs }) => brokenAtUs >= 0);
+  if (lesson && step !== null)
+    return broken.filter(({ id }) => id === lessonStepsOf(lesson)[step]?.words?.breaks);
+  const order = Object.keys(lesson?.broken ?? {}).reverse();
+  return broken.sort((a, b) => order.indexOf(b.id) - order.indexOf(a.id) || b.brokenAtUs - a.brokenAtUs);
+}

@@ -1,0 +1,76 @@
+/** Runs parameter sweeps on a pool of background workers. Starting a sweep cancels the previous one. */
+import type { ChartRange, SweepPlan, SweptRun } from '../../../protocol/messages';
+import { runCount } from '../../../run/sweep/sweep-plan';
+import type { SignalFigure } from '../../../scenario/signal-figures';
+import type { ChartSpec } from '../../../scenario/types';
+import { maxWorkers, WorkerPool, poolSize } from './worker-pool';
+import { notify } from './store';
+
+/** The runs to make, and the receivers of their results. */
+export interface SweepJob {
+  plan: SweepPlan;
+  charts: readonly ChartSpec[];
+  /** The ranges of the charts that are needed from every run. */
+  lines: readonly ChartRange[];
+  /** Receives the result of each run, in any order. */
+  take: (swept: SweptRun, index: number) => void;
+}
+
+/** The results of one run as a row: the chosen signals (such as p99 latency), then the charts' summary values. */
+export function valuesOf(signals: readonly SignalFigure[], swept: SweptRun): number[] {
+  return [...signals.map(({ signal }) => swept.signals?.[signal] ?? NaN), ...swept.figures];
+}
+
+let pool: WorkerPool | null = null;
+
+/** Cancels the current job, if there is one. */
+export function cancelSweeps(): void {
+  pool?.end();
+  pool = null;
+}
+
+/**
+ * Makes the runs of some jobs, one job after the other. A job in progress is cancelled first.
+ * @returns whether all runs were made. They are not if the jobs were cancelled or a job is invalid. The user is told
+ * about an invalid job
+ */
+export async function runSweeps(jobs: readonly SweepJob[]): Promise<boolean> {
+  cancelSweeps();
+  const workers = new WorkerPool(Math.min(poolSize(), maxWorkers(jobs[0]?.plan.scenario)), (problem) => {
+    notify(`The runs in the background stopped: ${problem}`, 'bad', undefined, 'background');
+  });
+  pool = workers;
+  const reported = new Set<string>();
+  const reportRejections = ({ refusals }: SweptRun): void => {
+    for (const sentence of refusals) if (!reported.has(sentence)) notify(sentence, 'warn');
+    for (const sentence of refusals) reported.add(sentence);
+  };
+  const makeAll = async (): Promise<boolean> => {
+    for (const job of jobs) await runSweep(workers, job, reportRejections);
+    return true;
+  };
+  const isDone = await workers.run(makeAll, (problem) => {
+    notify(problem, 'bad');
+  });
+  return isDone ?? false;
+}
+
+/** Makes the runs of one job with these workers. */
+export async function runSweep(
+  workers: WorkerPool,
+  job: SweepJob,
+  reportRejections?: (swept: SweptRun) => void,
+): Promise<void> {
+  const threads = await workers.open('sweep', { ...job.plan, charts: job.charts, lines: job.lines });
+  const runs = runCount(job.plan);
+  let nextIndex = 0;
+  const drainQueue = async (thread: (index: number) => Promise<SweptRun>): Promise<void> => {
+    while (nextIndex < runs) {
+      const index = nextIndex++;
+      const swept = await thread(index);
+      reportRejections?.(swept);
+      job.take(swept, index);
+    }
+  };
+  await Promise.all(threads.map(drainQueue));
+}

@@ -1,0 +1,170 @@
+/** Describes trace entries for the user: one sentence per entry, in the terms of the simulated system. */
+import { reportsFindings } from '../kernel/invariant';
+import type { CallTimer } from '../kernel/events';
+import type { StateChange, Tone } from '../kernel/contract';
+import type { InputEdge } from '../kernel/faults';
+import { RESTART_TIMER, type LifecycleEntry } from '../kernel/lifecycle';
+import type { LossReason, LostMessage, Message, Named } from '../kernel/message';
+import type { Model } from '../kernel/model';
+import type { Note, TraceEntry } from '../kernel/trace';
+import { moveWords, spell, withArticle } from '../scenario/wording';
+import { inputWords } from '../scenario/words';
+
+/** The name by which an input targets a message: `lb->s1#17`. */
+export function messageName(message: Message): string {
+  return `${message.from}->${message.to}#${message.number}`;
+}
+
+/** A noun phrase for a message, such as `read of request 412`. For a reply it gives the status. */
+export function messagePhrase(message: Message): string {
+  const request = message.request > 0 ? ` of request ${message.request}` : '';
+  if (message.connection) return `“connection ${message.connection}”${request}`;
+  if (message.role === 'reply') return `${STATUS_ADJECTIVES[message.status ?? 'completed']} reply${request}`;
+  return `${message.type}${request}`;
+}
+
+const STATUS_ADJECTIVES = {
+  completed: 'good',
+  degraded: 'fallback',
+  failed: 'failed',
+  rejected: 'refusing',
+  timedOut: 'timed-out',
+  cancelled: 'cancelled',
+  dropped: 'dropped',
+  lost: 'lost',
+} as const;
+
+export const LOSS_REASON_TEXT: Readonly<Record<LossReason, string>> = {
+  cut: 'the link is cut',
+  down: 'nobody is there',
+  loss: 'the link loses messages',
+  input: 'dropped by hand',
+};
+
+/** Describes the message of an entry as the user's own code sent it. Null for other entries and built-in nodes. */
+export function quoteUserMessage({ nodes, nodeIndex }: Model, { kind, subject }: TraceEntry) {
+  if (kind !== 'deliver' && kind !== 'send' && kind !== 'drop') return null;
+  const message = kind === 'drop' ? (subject as LostMessage).message : (subject as Message);
+  return nodes[nodeIndex.get(message.from) ?? 0].kind.steps?.quote?.(message) ?? null;
+}
+
+/** The sentence, tone and node of a trace entry. Null for entries that are not shown. */
+export function describeEntry(
+  model: Model,
+  entry: TraceEntry,
+): { text: string; tone: Tone; node: string | null } | null {
+  const node =
+    entry.node >= 0 && entry.kind !== 'drop' && entry.kind !== 'send' ? model.nodes[entry.node].id : null;
+  const id = node ?? '';
+  const quoted = quoteUserMessage(model, entry);
+  switch (entry.kind) {
+    case 'deliver': {
+      const message = entry.subject as Message;
+      return {
+        text: quoted
+          ? `${quoted.to} gets ${quoted.what} from ${quoted.from}`
+          : `${id} gets ${withArticle(messagePhrase(message))} from ${message.from}`,
+        tone: toneOf(message),
+        node,
+      };
+    }
+    case 'send': {
+      const message = entry.subject as Message;
+      return {
+        text: quoted
+          ? `${quoted.from} sends ${quoted.what} to ${quoted.to}${quoted.where}`
+          : `${message.from} sends ${message.to} ${withArticle(messagePhrase(message))}`,
+        tone: 'muted',
+        node: message.from,
+      };
+    }
+    case 'drop': {
+      const { message, why } = entry.subject as LostMessage;
+      const { what, from, to, where } = quoted ?? {
+        ...message,
+        what: `the ${messagePhrase(message)}`,
+        where: '',
+      };
+      const text = `${what} from ${from}${where} to ${to} is lost: ${LOSS_REASON_TEXT[why]}`;
+      return { text, tone: 'bad', node: message.to };
+    }
+    case 'timer':
+    case 'work':
+    case 'call': {
+      const subject = entry.subject as Named | CallTimer;
+      const text = describeLocalEvent(model, entry.node, subject).replaceAll('{me}', id);
+      return { text, tone: 'purpose' in subject && subject.purpose === 'giveUp' ? 'bad' : 'calm', node };
+    }
+    case 'input':
+      return describeInput(model, entry.subject as InputEdge);
+    case 'mode':
+      return describeTransition(id, entry.subject as { machine: string; change: StateChange }, node);
+    case 'log':
+      return { text: prefixWithNode(id, (entry.subject as Note).text), tone: 'warn', node };
+    case 'node':
+      return { text: `${id} ${(entry.subject as LifecycleEntry).what}`, tone: 'warn', node };
+    case 'invariant': {
+      const { title, says } = entry.subject as { title: string; says: string };
+      return { text: reportsFindings(model) ? says : `${title}: broken. ${says}`, tone: 'bad', node: null };
+    }
+    case 'span':
+      return null;
+  }
+}
+
+/** Prefixes a node's log message with the node's id, unless the message already begins with it. */
+function prefixWithNode(id: string, text: string): string {
+  return text.startsWith(`${id} `) ? text : `${id}: ${text}`;
+}
+
+function toneOf(message: Message): Tone {
+  if (message.role !== 'reply' || message.status === 'completed') return 'calm';
+  return message.status === 'degraded' ? 'warn' : 'bad';
+}
+
+/**
+ * Describes a timer that fires or work that completes, as the node's kind or call policy words it. `{me}` is a
+ * placeholder for the node.
+ */
+export function describeLocalEvent(model: Model, node: number, subject: Named | CallTimer): string {
+  const { name } = subject;
+  if (name === RESTART_TIMER) return '{me} restarts';
+  const general = `{me} is done with its ${spell(name)}`;
+  const { steps } = model.nodes[node].kind;
+  if (!('purpose' in subject)) return steps?.timer?.(subject) ?? steps?.events?.[name] ?? general;
+  const policy = subject.policy.replaceAll('-', ' ');
+  return {
+    giveUp: '{me} gives a call up: no answer in time',
+    refused: `{me} makes no call: ${policy === '' ? 'it has nobody to ask' : `its ${policy} refuses`}`,
+    retry: '{me} tries a call again',
+    hedge: '{me} sends a second copy',
+    wait: '{me} asks to call again',
+    policy: model.policies.get(subject.policy)?.events?.[name] ?? general,
+  }[subject.purpose];
+}
+
+function describeInput(model: Model, edge: InputEdge): { text: string; tone: Tone; node: string | null } {
+  const words = inputWords(edge.input);
+  const { target } = edge.input;
+  const node = model.nodeIndex.has(target) ? target : null;
+  const [begins, ends] = reportsFindings(model)
+    ? ['a fault: ', 'a fault is over: ']
+    : ['you: ', 'you: end of '];
+  return { text: (edge.ends ? ends : begins) + words, tone: 'chosen', node };
+}
+
+function describeTransition(
+  id: string,
+  { machine, change }: { machine: string; change: StateChange },
+  node: string | null,
+): { text: string; tone: Tone; node: string | null } {
+  const key = machine.split('/')[0];
+  const who = key === '' || key === 'downstream' ? id : `${id} on ${key}`;
+  if (change.from === change.to) {
+    const refused = change.refused.map((one) => spell(one.guard)).join(', ');
+    const text = `${who} stays ${spell(change.from, '-')} at ${spell(change.event)}`;
+    return { text: refused === '' ? text : `${text}: refused by ${refused}`, tone: 'muted', node };
+  }
+  const why = [change.event, change.guard].filter((name) => name !== '').map((name) => spell(name));
+  return { text: `${who}: ${moveWords(change)} (${why.join(', ')})`, tone: 'warn', node };
+}

@@ -1,0 +1,76 @@
+/** Describes the trade-offs of a fix: cost, latency, errors without any fault, and other failures that get worse. */
+import { cardsOf } from '../../builder/cards';
+import { US_PER_MS } from '../../kernel/time';
+import type { Scenario } from '../../scenario/types';
+import { describeSideEffect, rangeOf, impactShare, type TrialComparison } from '../resilience/comparing';
+import { faultOf } from '../resilience/failures';
+import type { Report } from '../resilience/findings';
+import type { Fault } from '../resilience/jobs';
+import { formatAmountRange, formatPercentRange } from '../resilience/report-words';
+import type { TrialRunner } from './trial-runner';
+
+/** A failure has got worse when one run's impact is this far above the range in the report. */
+const REGRESSION_MARGIN = 0.1;
+/** Smaller increases than these, in relative latency and in the share of failed or slow requests, may be noise. */
+const NOISE = { longer: 0.05, harmed: 0.003 };
+
+export const mean = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0) / values.length;
+
+export function formatMonthlyCost(euros: number): string {
+  return euros === 0 ? 'Free.' : `${euros > 0 ? '+' : '−'}${Math.abs(euros).toLocaleString('en')} € a month.`;
+}
+
+/**
+ * Describes what the fix makes worse when there is no fault.
+ * @param baselines the runs of the modified system without a fault, each compared with the original system
+ */
+export function describeBaselineTradeOffs(baselines: readonly TrialComparison[]): string[] {
+  const meansBeforeAndAfter = (read: (one: TrialComparison['baseline']) => number): number[] =>
+    (['baseline', 'tried'] as const).map((which) => mean(baselines.map((one) => read(one[which]))));
+  const [[impacted, impactedNow], [ms, msNow]] = [
+    meansBeforeAndAfter(impactShare),
+    meansBeforeAndAfter(({ meanUs }) => meanUs / US_PER_MS),
+  ];
+  const formatPercent = (share: number): string => `${(100 * share).toFixed(1)} %`;
+  const also = baselines.map((one) => describeSideEffect(one)).find((words) => words !== null);
+  return [
+    impactedNow > impacted + NOISE.harmed &&
+      `Without a failure, ${formatPercent(impactedNow)} of requests are harmed, not ${formatPercent(impacted)}.`,
+    msNow > ms * (1 + NOISE.longer) &&
+      `Answers take ${formatAmountRange([msNow, msNow])} ms, not ${formatAmountRange([ms, ms])}.`,
+    also !== undefined && `Without a failure, ${also}.`,
+  ].filter((words) => words !== false);
+}
+
+/**
+ * Finds regressions: reruns each other failure that can get worse with its worst seed, and crashes each new
+ * component.
+ */
+export async function findRegressions(
+  runner: TrialRunner,
+  { failures, seeds, calm: baseline }: Report,
+  [before, after]: readonly Scenario[],
+  fixedTitle: string,
+): Promise<string[]> {
+  const old = cardsOf(before).map(({ name }) => name);
+  const rows = failures
+    .filter(
+      ({ title, fault, harmed: impacted }) =>
+        title !== fixedTitle && fault !== 'kill' && impacted[1] < 1 - REGRESSION_MARGIN,
+    )
+    .map(async (row) => {
+      const { run } = await runner.runSeed(after, faultOf(row), seeds.indexOf(row.run.seed));
+      const change = `${formatPercentRange(row.harmed)} → ${formatPercentRange(run.share)}`;
+      return run.share > row.harmed[1] + REGRESSION_MARGIN ? `It is worse when ${row.title}: ${change}.` : [];
+    });
+  const added = cardsOf(after)
+    .filter(({ name }) => !old.includes(name))
+    .map(async ({ name }) => {
+      const fault: Fault = { action: 'crash', part: name };
+      const impacted = rangeOf((await runner.runAllSeeds(after, fault)).map(({ run }) => run.share));
+      return impacted[0] > baseline.harmed[1] + REGRESSION_MARGIN
+        ? `A crash of the new part ${name} harms ${formatPercentRange(impacted)}.`
+        : [];
+    });
+  return (await Promise.all([...rows, ...added])).flat();
+}

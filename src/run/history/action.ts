@@ -1,0 +1,25 @@
+/** Turns a user action into an input, and adds it to the input log. */
+import type { Input } from '../../kernel/input';
+import type { Model } from '../../kernel/model';
+import type { ParamValue } from '../../kernel/params';
+import { onNodes } from '../../scenario/targets';
+import { addInput, freshInputId, type InputLog } from './log';
+
+/** A user action, such as crashing a node. It becomes an input once it has a time and an id. */
+export interface ActionRequest {
+  action: string;
+  target: string;
+  args: readonly ParamValue[];
+  lastsUs?: number;
+}
+
+/** Returns the log with the action added as an input one microsecond after the playhead. */
+export function logWithAction(
+  { model, log, playheadUs }: { model: Model; log: InputLog; playheadUs: number },
+  { action, target, args, lastsUs }: ActionRequest,
+): { input: Input; log: InputLog; forked: boolean } {
+  const atUs = playheadUs + 1;
+  const untilUs = lastsUs === undefined ? null : atUs + lastsUs;
+  const input: Input = { id: freshInputId(log), atUs, untilUs, action, target, args, muted: false };
+  return { input, ...addInput(log, input, playheadUs, onNodes(model, [input])) };
+}

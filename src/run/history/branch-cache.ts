@@ -1,0 +1,37 @@
+/** Keeps the cached checkpoints and marks of inactive branches within a memory budget. */
+import { bytesOf, thinCheckpoints, type Checkpoint } from './checkpoints';
+import { limitMarks, type MarkList } from './marks';
+
+/** What a session caches for a branch: its checkpoints (`list`), the first at time 0, and its timeline marks. */
+export interface BranchCache {
+  list: readonly Checkpoint[];
+  marks: MarkList;
+}
+
+/** The maximum number of marks of all inactive branches together. */
+const MAX_INACTIVE_MARKS = 20_000;
+
+/**
+ * Shrinks the caches of inactive branches to the budget. Nothing is lost, since their inputs suffice to run them again.
+ * A branch's last checkpoint is removed last, because switching to a branch shows its end.
+ */
+export function shrinkInactiveCaches(
+  caches: ReadonlyMap<string, BranchCache>,
+  currentId: string,
+  budget: number,
+): void {
+  const others = [...caches].filter(([id]) => id !== currentId).map(([, one]) => one);
+  for (const one of others) {
+    one.list = thinCheckpoints(one.list, Infinity, budget / others.length, 0);
+    one.marks = limitMarks(one.marks, MAX_INACTIVE_MARKS / others.length);
+  }
+  let bytes = others.reduce((sum, { list }) => sum + bytesOf(list), 0);
+  const lastOf = ({ list }: BranchCache): number => list[list.length - 1].events;
+  // Branches that are fast to run again lose their checkpoints first.
+  for (const one of others.sort((a, b) => lastOf(a) - lastOf(b))) {
+    if (bytes <= budget) return;
+    const [start] = one.list;
+    bytes -= bytesOf(one.list) - bytesOf([start]);
+    one.list = [start];
+  }
+}

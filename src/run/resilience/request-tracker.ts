@@ -1,0 +1,104 @@
+/** Records the start, end and outcome of every client request of a run, for exact counts and latencies. */
+import { isGood, type Message } from '../../kernel/message';
+import type { Simulation } from '../../kernel/simulation';
+import { RunStopped } from '../../kernel/stopped';
+import { createRecorder, ENTRY, type Recorder } from '../../kernel/trace';
+import { SLICE_EVENTS } from './simulation-factory';
+import type { Sliced } from './jobs';
+
+export interface TrackedRequest {
+  source: number;
+  /** The type of its first message. */
+  type: string;
+  sentUs: number;
+  /** Infinity while the request is pending. */
+  endedUs: number;
+  isGood: boolean;
+}
+
+export class RequestTracker {
+  readonly requests: TrackedRequest[] = [];
+  /** Called for each trace entry, with its index in the recorder's ring buffer. */
+  onEntry: ((recorder: Recorder, at: number) => void) | null = null;
+  mostEvents: number;
+  private hasStopped = false;
+  private readonly sim: Simulation;
+  private readonly recorder = createRecorder(16 * SLICE_EVENTS);
+  private readonly firstRequestId: number;
+  private readonly firstEvent: number;
+  private readonly hasOneSource: boolean;
+
+  constructor(sim: Simulation, mostEvents: number) {
+    this.sim = sim;
+    this.firstRequestId = sim.world.requests + 1;
+    this.firstEvent = sim.world.events;
+    this.mostEvents = mostEvents;
+    const sources = sim.model.nodes.filter(({ kind, present }) => kind.isSource && present);
+    this.hasOneSource = new Set(sources.map(({ group }) => group)).size === 1;
+    sim.recorder = this.recorder;
+    sim.onRequest = (source, sentUs, status) => {
+      if (status === null) this.requests.push({ source, type: '', sentUs, endedUs: Infinity, isGood: false });
+      else this.end(source, sentUs, isGood(status));
+    };
+  }
+
+  /** The kernel identifies a finished request only by its source and send time, so it is found by binary search. */
+  private end(source: number, sentUs: number, good: boolean): void {
+    const { requests } = this;
+    let low = 0;
+    for (let high = requests.length; low < high;) {
+      const middle = (low + high) >> 1;
+      if (requests[middle].sentUs < sentUs) low = middle + 1;
+      else high = middle;
+    }
+    for (; low < requests.length && requests[low].sentUs === sentUs; low++) {
+      const request = requests[low];
+      if (request.source !== source || request.endedUs < Infinity) continue;
+      request.endedUs = this.sim.world.nowUs;
+      request.isGood = good;
+      return;
+    }
+  }
+
+  requestOf({ request }: Message): TrackedRequest | undefined {
+    return request >= this.firstRequestId ? this.requests[request - this.firstRequestId] : undefined;
+  }
+
+  /** The class of a request: `reads`, `writes of buyers`. */
+  classOf({ source, type }: TrackedRequest): string {
+    const what = type === 'read' ? 'reads' : type === 'write' ? 'writes' : 'requests';
+    return this.hasOneSource ? what : `${what} of ${this.sim.model.nodes[source].group}`;
+  }
+
+  /** @returns false when the run exceeds its limit on events, or is stopped, before that time */
+  *runTo(us: number): Sliced<boolean> {
+    const { sim } = this;
+    try {
+      while (!this.hasStopped && sim.world.events < this.firstEvent + this.mostEvents) {
+        const handled = sim.advance(us, SLICE_EVENTS);
+        this.read();
+        if (handled < SLICE_EVENTS) return true;
+        yield;
+      }
+    } catch (error) {
+      if (!(error instanceof RunStopped)) throw error;
+      this.hasStopped = true;
+    }
+    return false;
+  }
+
+  /** Consumes the trace entries of the last slice of the run. */
+  read(): void {
+    const { recorder } = this;
+    for (let i = recorder.first; i < recorder.written; i++) {
+      const at = i % recorder.size;
+      if (recorder.kinds[at] === ENTRY.send) {
+        const message = recorder.subjects[at] as Message;
+        const request = this.requestOf(message);
+        if (request?.type === '') request.type = message.type;
+      }
+      this.onEntry?.(recorder, at);
+    }
+    recorder.first = recorder.written = 0;
+  }
+}

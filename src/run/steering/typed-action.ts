@@ -1,0 +1,90 @@
+/**
+ * Parses a user action typed in the command line's input syntax, to be performed now. A role, such as "the leader", may
+ * be used in place of a node id.
+ */
+import type { SimNode } from '../../kernel/world';
+import { readInput, readValue } from '../../scenario/typed-input';
+import { viewOfSummary } from '../cards/summaries';
+import type { ActionRequest, Session } from '../session';
+
+/** `isVacant`: no node has the role right now, so a retry may succeed. */
+export type ParsedAction =
+  { ok: true; value: ActionRequest } | { ok: false; problem: string; isVacant?: true };
+
+const MAX_LENGTH = 400;
+const NOW = '0s';
+const ROLE = /(?<![\w-])(?:the\s+|an?\s+)?\$?(leader|primary|follower)(?!\w|-\w)/gi;
+
+/** Reads `crash s5`, `crash the leader`, `0s..5s cut leader<->s1` or `lb.strategy=powerOfTwo`. */
+export function parseTypedAction(session: Session, typed: string): ParsedAction {
+  if (typed.length > MAX_LENGTH)
+    return { ok: false, problem: `An input has at most ${MAX_LENGTH} characters.` };
+  const given = typed.trim();
+  const words = resolveRoles(session, given.replace(/^([\w$-]+\.\w+)\s*=\s*/, 'set $1 '));
+  if (typeof words !== 'string')
+    return {
+      ok: false,
+      problem: `There is no ${words.vacant} now, so "${given}" was not done.`,
+      isVacant: true,
+    };
+  const { model } = session;
+  const text = /^[\d.]/.test(words) ? words : `${NOW} ${words}`;
+  const read = readInput(model, text, 'typed', (target, word) => readValue(model, target, word));
+  if (!read.ok)
+    return {
+      ok: false,
+      problem: read.problem.replace(/"[^"]*"/, (quote) => restoreQuote(quote, text, given)),
+    };
+  const { atUs, untilUs, action, target, args } = read.value;
+  if (atUs === 0)
+    return { ok: true, value: { action, target, args, ...(untilUs !== null && { lastsUs: untilUs }) } };
+  return {
+    ok: false,
+    problem: `The input "${given}" happens now: leave out its time, or begin with 0s..5s to say how long it lasts.`,
+  };
+}
+
+/** Makes an error message quote what the user typed, not the rewritten text that was parsed. */
+function restoreQuote(quote: string, text: string, given: string): string {
+  return text.startsWith(quote.slice(1, -1)) ? `"${given}"` : quote;
+}
+
+/** Replaces roles with node ids. If a node or group is named like a role, that name takes precedence. */
+function resolveRoles(session: Session, words: string): string | { vacant: string } {
+  const { model } = session;
+  const vacant: string[] = [];
+  const replaced = words.replace(ROLE, (all: string, role: string, at: number) => {
+    const isName = model.groups.has(role) && !all.includes('$');
+    if (isName || isArgument(words.slice(0, at))) return all;
+    const node = role.toLowerCase() === 'follower' ? followerOf(session) : leaderOf(session);
+    if (!node) vacant.push(role);
+    return node?.id ?? all;
+  });
+  return vacant.length > 0 ? { vacant: vacant[0] } : replaced;
+}
+
+/** Whether the next word is a knob's name or value, or the argument of `do`, and so not a role. */
+function isArgument(before: string): boolean {
+  return /(?:^|\s)(?:set|do)\s+\S+\s|\w\.$/i.test(before);
+}
+
+/** The leader. If several nodes believe that they lead, the one whose state changed last. */
+function leaderOf({ sim, playheadUs, marks }: Session): SimNode | undefined {
+  const changed = ({ id }: SimNode): number =>
+    marks.findLastIndex(
+      ({ kind, node, event }) => kind === 'mode' && node === id && event <= sim.world.events,
+    );
+  return sim.world.nodes
+    .filter((node) => node.up && viewOfSummary(sim, node, playheadUs).leads === true)
+    .sort((a, b) => changed(b) - changed(a))
+    .at(0);
+}
+
+/** The first running node of the leader's kind that does not lead. */
+function followerOf(session: Session): SimNode | undefined {
+  const { sim, playheadUs } = session;
+  const kind = leaderOf(session)?.kind;
+  return sim.world.nodes.find(
+    (node) => node.up && node.kind === kind && viewOfSummary(sim, node, playheadUs).leads !== true,
+  );
+}

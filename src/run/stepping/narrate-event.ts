@@ -1,0 +1,116 @@
+/**
+ * Narrates a single event. It uses the protocol steps that the node reported, or else generic sentences. Node ids are
+ * in braces, and later become links.
+ */
+import { reportsFindings } from '../../kernel/invariant';
+import type { StateChange } from '../../kernel/contract';
+import type { CallTimer, NextEvent } from '../../kernel/events';
+import type { InputEdge } from '../../kernel/faults';
+import type { LostMessage, Message, Named } from '../../kernel/message';
+import type { Model } from '../../kernel/model';
+import { escapeBraces } from '../../kernel/steps';
+import type { TraceEntry } from '../../kernel/trace';
+import { describeInput, describeHealing } from '../narration/action-words';
+import { spell } from '../../scenario/wording';
+import { describeEntry, LOSS_REASON_TEXT, describeLocalEvent } from '../describe-trace';
+import { describeArrival, describeMessage } from './describe-message';
+import type { ObservedEvent } from './step-observer';
+
+/** A clause for what triggers an event: an input, a message, a timer or completed work. */
+export function describeTrigger(model: Model, trigger: NonNullable<NextEvent>): string {
+  if (trigger.kind === 'input')
+    return `the run reaches ${reportsFindings(model) ? 'this' : 'what you did'}: ${describeAction(model, trigger)}`;
+  if (trigger.kind === 'deliver') return describeArrival(model, trigger.subject as Message, false);
+  const own = describeLocalEvent(model, trigger.node, trigger.subject as Named | CallTimer);
+  return own.replaceAll('{me}', `{${model.nodes[trigger.node].id}}`);
+}
+
+/** Kinds of effects, the most important one first. */
+const EFFECTS: readonly TraceEntry['kind'][] = ['mode', 'node', 'drop', 'log', 'send'];
+
+/** The sentences for an event: its protocol steps, or else its trigger and its most important effect. */
+export function narrateEvent(model: Model, observed: ObservedEvent): string[] {
+  const { trigger, steps, entries } = observed;
+  const broken = entries.filter(({ kind }) => kind === 'invariant').map((one) => narrateEntry(model, one));
+  // A restart reports steps for many operations. Only those of the first one are narrated.
+  const first = steps.find(({ of }) => of !== undefined)?.of;
+  const own = steps.flatMap(({ says, of }) => (of === undefined || of === first ? [says] : []));
+  // The protocol step of a `do` action already says what was done.
+  if (trigger.kind === 'input' && (trigger.input.action !== 'do' || own.length === 0))
+    return [describeAction(model, trigger), ...own, ...broken];
+  if (own.length > 0) return [...own, ...broken];
+  // A lost message never arrived, so there is no arrival to narrate.
+  if (entries.at(0)?.kind === 'drop') return [narrateEntry(model, entries[0])];
+  const triggerClause =
+    trigger.kind === 'deliver'
+      ? describeArrival(model, trigger.subject as Message, true)
+      : describeTrigger(model, trigger);
+  const effects = EFFECTS.flatMap((kind) =>
+    entries.filter((entry) => entry.kind === kind && isWorthNarrating(entry)),
+  );
+  return [
+    triggerClause,
+    ...effects.slice(0, 1).map((effect) => describeEffect(model, effect, observed)),
+    ...broken,
+  ];
+}
+
+/** The fault that each healing action ends. */
+const FAULT_ENDED_BY: Partial<Record<string, string>> = { restart: 'crash', resume: 'pause', restore: 'cut' };
+
+function describeAction(model: Model, { input, ends }: Pick<InputEdge, 'input' | 'ends'>): string {
+  if (input.action === 'heal') return 'all faults are healed';
+  const ended = ends ? input.action : FAULT_ENDED_BY[input.action];
+  const parts =
+    ended === undefined ? describeInput(model, input) : describeHealing({ ...input, action: ended });
+  return parts.map(({ text, link }) => (link ? `{${text}}` : escapeBraces(text))).join('');
+}
+
+/** False for a self-transition of a state machine, which is not worth narrating. */
+function isWorthNarrating({ kind, subject }: TraceEntry): boolean {
+  if (kind !== 'mode') return true;
+  const { from, to } = (subject as { change: StateChange }).change;
+  return from !== to;
+}
+
+function describeEffect(model: Model, effect: TraceEntry, { entries, modes }: ObservedEvent): string {
+  if (effect.kind === 'mode') return describeTransition(model, effect, modes);
+  const more = effect.kind === 'send' ? entries.filter(({ kind }) => kind === 'send').length - 1 : 0;
+  const others = more > 0 ? `, and sends ${more} more ${more === 1 ? 'message' : 'messages'}` : '';
+  return narrateEntry(model, effect) + others;
+}
+
+function narrateEntry(model: Model, entry: TraceEntry): string {
+  if (entry.kind === 'send') return describeMessage(model, entry.subject as Message).says;
+  if (entry.kind === 'drop') {
+    const { message, why } = entry.subject as LostMessage;
+    return `the message from {${message.from}} to {${message.to}} is lost: ${why === 'down' ? `{${message.to}} is down` : LOSS_REASON_TEXT[why]}`;
+  }
+  if (entry.kind === 'invariant') {
+    const { title, says } = entry.subject as { title: string; says: string };
+    if (reportsFindings(model)) return escapeBraces(says);
+    return escapeBraces(`“${title}” no longer holds. ${says}`);
+  }
+  return escapeBraces(describeEntry(model, entry)?.text ?? '');
+}
+
+function describeTransition(
+  model: Model,
+  { node, subject }: TraceEntry,
+  modes: ObservedEvent['modes'],
+): string {
+  // `machine` is empty for the node itself, `key/policy` for a policy, and else what the machine is about.
+  const { machine, change } = subject as { machine: string; change: StateChange };
+  const me = `{${model.nodes[node].id}}`;
+  const [about, policy] = machine.split('/') as [string, string?];
+  const [was, is] = [change.from, change.to].map(
+    (mode) => modes.find(({ id }) => id === mode)?.title.toLowerCase() ?? spell(mode, '-'),
+  );
+  if (model.nodeIndex.has(about) && policy === undefined)
+    return `${me} now counts {${about}} as ${is}, no longer as ${was}`;
+  const whose =
+    about === ''
+      ? me
+      : `the ${model.policies.get(policy ?? '')?.title.toLowerCase() ?? escapeBraces(policy ?? about)} of ${me}`;
+  return `${whose} goes from “${was}” to “${is}”`;
+}

@@ -1,0 +1,111 @@
+/**
+ * Merges the outputs of a sharded sweep. Each shard writes one JSON line per run, tagged with the sweep's id and the
+ * run's number, so that foreign, duplicate and missing lines can be detected.
+ */
+import { murmur3 } from '../../kernel/hash';
+import { ENGINE_REVISION } from '../../scenario/revision';
+import { runCount, type SweepPlan } from './sweep-plan';
+import type { RunSummary } from '../metrics/view';
+
+/** Shard number `part` out of `of` shards. */
+export interface Shard {
+  part: number;
+  of: number;
+}
+
+/** The tag that a shard adds to each line, beside the run's summary. */
+export interface ShardTag {
+  /** The id of the sweep. All its shards have the same id; other sweeps and other versions have different ones. */
+  id: string;
+  /** Number of the run in the sweep, from 1, and the number of all runs. */
+  run: number;
+  runs: number;
+  /** The shard that made the run, such as `2/8`. */
+  shard: string;
+}
+
+/** A run as one line of a shard. */
+export type ShardLine = RunSummary & { sweep: ShardTag };
+
+/** Returns a function that makes the tag for a run, given the run's index in the sweep, from 0. */
+export function createShardTagger(plan: SweepPlan, { part, of }: Shard): (run: number) => ShardTag {
+  const text = JSON.stringify([ENGINE_REVISION, plan]);
+  const id = [1, 2].map((seed) => murmur3(text, seed).toString(16).padStart(8, '0')).join('');
+  const runs = runCount(plan);
+  return (run) => ({ id, run: run + 1, runs, shard: `${part}/${of}` });
+}
+
+/** Reads a line; null when it is not a line of a shard. */
+export function parseShardLine(text: string): ShardLine | null {
+  let line: unknown;
+  try {
+    line = JSON.parse(text);
+  } catch {
+    return null;
+  }
+  return isShardLine(line) ? line : null;
+}
+
+function isShardLine(line: unknown): line is ShardLine {
+  if (typeof line !== 'object' || line === null || !('sweep' in line)) return false;
+  const { sweep } = line;
+  if (typeof sweep !== 'object' || sweep === null) return false;
+  const { id, run, runs, shard } = sweep as Partial<Record<keyof ShardTag, unknown>>;
+  const whole =
+    Number.isInteger(run) && Number.isInteger(runs) && Number(run) >= 1 && Number(run) <= Number(runs);
+  return whole && typeof id === 'string' && typeof shard === 'string' && /^\d+\/[1-9]\d*$/.test(shard);
+}
+
+/** The line as an unsharded sweep would have written it, without the tag. */
+export function untaggedLine({ sweep: _, ...summary }: ShardLine): string {
+  return JSON.stringify(summary);
+}
+
+/** Collects the lines of shards from any number of files, and reports problems. */
+export class ShardMerger<P extends { name: string }> {
+  private first: ShardTag | null = null;
+  private readonly found = new Map<number, P>();
+
+  /**
+   * Records a line.
+   * @param place the position of the line, and the name of its file
+   * @returns an error message, or null
+   */
+  note(line: ShardLine | null, place: P): string | null {
+    if (!line) return `A line is not of a shard of a sweep: ${place.name}.`;
+    const { sweep } = line;
+    this.first ??= sweep;
+    if (sweep.id !== this.first.id || sweep.runs !== this.first.runs) {
+      return `A line is of another sweep than those before it: ${place.name}.`;
+    }
+    const before = this.found.get(sweep.run);
+    if (before) return `Two lines are the same run: ${before.name} and ${place.name}.`;
+    this.found.set(sweep.run, place);
+    return null;
+  }
+
+  /** Called after the last line. @returns an error message if runs are missing, or null */
+  problem(): string | null {
+    if (!this.first) return 'There is no line in any of the files.';
+    const { runs, shard } = this.first;
+    const missing = runs - this.found.size;
+    if (missing === 0) return null;
+    const of = Number(shard.split('/')[1]);
+    const parts = new Set<number>();
+    for (let run = 1; run <= runs; run++) if (!this.found.has(run)) parts.add(((run - 1) % of) + 1);
+    const named = [...parts]
+      .sort((a, b) => a - b)
+      .slice(0, 5)
+      .map((part) => `${part}/${of}`);
+    const others = parts.size > named.length ? [`${parts.size - named.length} more`] : [];
+    return `Of ${runs} runs ${missing} are missing, all from shard ${[...named, ...others].join(', ')}.`;
+  }
+
+  /** The positions of the lines, in the order of the whole sweep. */
+  *places(): Generator<P> {
+    for (let run = 1; run <= this.found.size; run++) {
+      const place = this.found.get(run);
+      if (place) yield place;
+    }
+  }
+}

@@ -1,0 +1,56 @@
+/** Measures the contention that a request meets at a node: the other requests in its queue and on its workers. */
+import type { Message } from '../../kernel/message';
+import type { Station } from '../../nodes/serving/station';
+import type { TraceSource } from '../history/past';
+import { worldAfter, type Arrival } from './scan';
+
+export interface Contention {
+  /** All workers are busy, and the queue is at its capacity. */
+  isFull: boolean;
+  /** Of the queued requests: how many are retries, and how many have a caller that has timed out. */
+  retries: number;
+  abandoned: number;
+  /** The other requests in the node, queued or in service, of the same type and for the same key. */
+  sameKey: number;
+  /** The callee for whose responses more than half of the workers are waiting. */
+  heldBy: { node: string; workers: number; of: number } | null;
+}
+
+function keyOf({ body }: Message): unknown {
+  return (body as { key?: unknown } | null)?.key;
+}
+
+/** @returns null for a node without workers and queue */
+export function contentionAt(
+  traced: TraceSource,
+  { event, node, message, atUs, ahead }: Arrival,
+): Contention | null {
+  const { state, params, calls } = worldAfter(traced, event).nodes[traced.model.nodeIndex.get(node) ?? 0];
+  const station = (state as { station?: Station } | null)?.station;
+  if (!station) return null;
+  const isOwn = (one: Message): boolean => one.link === message.link && one.number === message.number;
+  const others = (jobs: Station['queue']): Message[] =>
+    jobs.flatMap((job) => (job && !isOwn(job.message) ? job.message : []));
+  const [waiting, inService] = [others(station.queue.slice(station.head)), others(station.workers)];
+  const open = calls.filter(({ id, request }) => id !== 0 && request !== 0);
+  const blockers = [...new Set(open.map(({ to }) => to))]
+    .map((to) => ({
+      node: to,
+      workers: inService.filter(({ request }) =>
+        open.some((call) => call.to === to && call.request === request),
+      ).length,
+      of: station.workers.length,
+    }))
+    .sort((a, b) => b.workers - a.workers)
+    .filter(({ workers, of }) => workers > of / 2);
+  const key = keyOf(message);
+  const isSame = (one: Message): boolean =>
+    key !== undefined && keyOf(one) === key && one.type === message.type;
+  return {
+    isFull: station.idle.length === 0 && ahead >= Number(params.queueCapacity),
+    retries: waiting.filter(({ attempt }) => attempt > 1).length,
+    abandoned: waiting.filter(({ deadlineUs }) => deadlineUs > 0 && deadlineUs <= atUs).length,
+    sameKey: [...waiting, ...inService].filter(isSame).length,
+    heldBy: blockers.at(0) ?? null,
+  };
+}

@@ -1,0 +1,200 @@
+/** Diagnoses a request: finds the call at which it failed or was delayed, and the user action that caused that. */
+import { isGood, type Message } from '../../kernel/message';
+import { US_PER_S } from '../../kernel/time';
+import { createRecorder, ENTRY, writeEntry } from '../../kernel/trace';
+import type { Hop } from '../trace/hop';
+import { hopsOf } from '../trace/hops';
+import type { Clip } from '../history/log';
+import { touchesLink } from '../trace/reasons';
+import { actionBehindLoss, targetsNode, nodeOf, overlaps } from './user-actions';
+import type { Arrival, ScannedRequest, Scan } from './scan';
+import { isStale } from './anomalies';
+
+type Loss = Scan['losses'][number];
+
+/** A user action, and how it affected the request. `lost`: it lost a message of the request. `link`: it slowed one. */
+export type Blame = { act: Clip } & (
+  | { how: 'lost' | 'link' }
+  /** The action targets this node. */
+  | { how: 'node'; node: string }
+  /** The action lost other messages between the node and these nodes, as in a partition. */
+  | { how: 'apart'; others: string[]; loss: Loss }
+);
+
+export interface Diagnosis {
+  hops: Hop[];
+  /** The deepest call that failed or took the time; null when the request never left its source. */
+  hop: Hop | null;
+  /** The node that had the request then. */
+  node: string;
+  arrival: Arrival | undefined;
+  /** The loss of that call's request or response. */
+  loss: Loss | undefined;
+  refusal: ScannedRequest['refusals'][number] | undefined;
+  blame: Blame | undefined;
+}
+
+/** How long before a request reaches a node the node's lost messages still count as a cause. */
+const LOSS_LOOKBACK_US = US_PER_S;
+
+/** The last moment that the explanation of a request covers. */
+export function requestEndUs({ end, wrong }: ScannedRequest, { untilUs }: Scan): number {
+  return wrong ? Math.max(wrong.atUs, end?.atUs ?? 0) : (end?.atUs ?? untilUs);
+}
+
+export function hopSucceeded({ end }: Hop): boolean {
+  return end !== 'open' && end !== 'lost' && end !== 'unneeded' && isGood(end);
+}
+
+/** Whether a message is the request or the response of a hop. */
+export function belongsToHop(hop: Hop, { from, to, role, call, attempt }: Message): boolean {
+  return hop.from === (role === 'reply' ? to : from) && hop.call === call && hop.attempt === attempt;
+}
+
+export const arrivalOf = ({ arrivals }: ScannedRequest, hop: Hop): Arrival | undefined =>
+  arrivals.find(({ message }) => belongsToHop(hop, message));
+
+/** Of several attempts, diagnoses the first that a user action explains; else the longest. */
+export function diagnose(scan: Scan, actions: readonly Clip[], request: ScannedRequest): Diagnosis {
+  const untilUs = requestEndUs(request, scan);
+  const recorder = createRecorder(request.entries.length + 1);
+  for (const { kind, event, cause, atUs, node, subject } of request.entries)
+    if (atUs <= untilUs) writeEntry(recorder, ENTRY[kind], event, cause, atUs, node, subject);
+  const hops = hopsOf(recorder, request.number, untilUs);
+  const durationUs = (hop: Hop | null): number => (hop ? (hop.endedUs ?? untilUs) - hop.sentUs : 0);
+  const attempts = hops.filter(({ parent }) => parent < 0);
+  const bad = attempts.filter((hop) => !hopSucceeded(hop));
+  const isStaleRead = isStale(request.wrong?.name);
+  const candidates =
+    isStaleRead || request.wrong?.name === 'lostWrites'
+      ? attempts.slice(-1)
+      : bad.length > 0
+        ? bad
+        : attempts;
+  const deepest = (hop: Hop): Hop => {
+    const children = hops.filter(({ parent }) => hops[parent] === hop);
+    const isLost = scan.losses.some(
+      ({ message }) => message.request === request.number && belongsToHop(hop, message),
+    );
+    const next = isStaleRead
+      ? children.findLast((child) => hopSucceeded(child) && ['read', 'get'].includes(child.type))
+      : request.wrong?.name === 'lostWrites'
+        ? children.findLast((child) => hopSucceeded(child) && child.type === 'write')
+        : (children.find(
+            (child) => !hopSucceeded(child) && child.end !== 'unneeded' && matters(child, hop),
+          ) ?? children.find((child) => durationUs(child) > durationUs(hop) / 2));
+    return next && !(isLost && !isStaleRead) ? deepest(next) : hop;
+  };
+  // A call that began just before its caller timed out is not what took the time.
+  const matters = (child: Hop, hop: Hop): boolean =>
+    child.end !== 'open' && child.end !== 'cancelled' ? true : durationUs(child) > durationUs(hop) / 2;
+  const ends = candidates.length > 0 ? candidates.map(deepest) : [null];
+  const diagnoses = ends.map((hop) => diagnoseHop(scan, actions, request, hops, hop));
+  return (
+    diagnoses.find(({ blame }) => blame) ?? diagnoses.sort((a, b) => durationUs(b.hop) - durationUs(a.hop))[0]
+  );
+}
+
+function diagnoseHop(
+  scan: Scan,
+  actions: readonly Clip[],
+  request: ScannedRequest,
+  hops: Hop[],
+  hop: Hop | null,
+): Diagnosis {
+  const node = hop?.to ?? request.start.node;
+  const untilUs = requestEndUs(request, scan);
+  const diagnosis = {
+    hops,
+    hop,
+    node,
+    arrival: request.arrivals.find(
+      ({ message, atUs }) => hop && belongsToHop(hop, message) && atUs <= untilUs,
+    ),
+    loss: scan.losses.find(
+      ({ message, atUs }) =>
+        hop &&
+        !hopSucceeded(hop) &&
+        message.request === request.number &&
+        belongsToHop(hop, message) &&
+        atUs <= untilUs,
+    ),
+    refusal: request.refusals.find((each) => each.node === node && each.atUs <= untilUs),
+  };
+  return { ...diagnosis, blame: blameOf(scan, actions, request, diagnosis) };
+}
+
+function blameOf(
+  scan: Scan,
+  actions: readonly Clip[],
+  request: ScannedRequest,
+  { hop, node, loss, refusal }: Omit<Diagnosis, 'blame'>,
+): Blame | undefined {
+  if (loss) {
+    const act = actionBehindLoss(actions, loss);
+    return act && { how: 'lost', act };
+  }
+  const fromUs = hop?.sentUs ?? request.start.atUs;
+  const isLostWrite = request.wrong?.name === 'lostWrites';
+  const toUs = isLostWrite ? requestEndUs(request, scan) : (hop?.endedUs ?? requestEndUs(request, scan));
+  const open = actions.filter((clip) => overlaps(clip, fromUs, toUs));
+  const suspect = refusal?.to ?? node;
+  const nodeFault = open.findLast(
+    ({ input }) =>
+      ['crash', 'kill', 'pause', 'slow'].includes(input.action) &&
+      (input.action !== 'slow' || Number(input.args[0]) > 1) &&
+      targetsNode(scan.traced.model, input, suspect),
+  );
+  if (nodeFault) return { how: 'node', act: nodeFault, node: suspect };
+  const slowed = open.findLast(
+    ({ input: { action, target } }) =>
+      action === 'latency' &&
+      hop &&
+      (touchesLink(action, target, hop.from, node) || touchesLink(action, target, node, hop.from)),
+  );
+  if (slowed) return { how: 'link', act: slowed };
+  const isStaleRead = isStale(request.wrong?.name);
+  // If the request was queued, the node's lost messages are not what delayed it.
+  if (!isStaleRead && !isLostWrite && request.arrivals.some((each) => each.node === node && each.isQueued))
+    return;
+  return blameLostMessages(
+    scan,
+    actions,
+    node,
+    isStaleRead,
+    isStaleRead ? scan.fromUs : fromUs - LOSS_LOOKBACK_US,
+    toUs,
+    refusal?.to,
+  );
+}
+
+/**
+ * Blames the action that made a node lose messages in an interval.
+ * @param incoming whether messages to the node count, or messages from it
+ * @param only if given, only messages exchanged with this peer count
+ */
+function blameLostMessages(
+  { losses, traced: { model } }: Scan,
+  actions: readonly Clip[],
+  node: string,
+  incoming: boolean,
+  fromUs: number,
+  toUs: number,
+  only: string | undefined,
+): Blame | undefined {
+  const peerOf = ({ message }: Loss): string => (incoming ? message.from : message.to);
+  const lost = losses.filter(
+    (loss) =>
+      (incoming ? loss.message.to : loss.message.from) === node &&
+      loss.atUs >= fromUs &&
+      loss.atUs <= toUs &&
+      (only ?? peerOf(loss)) === peerOf(loss) &&
+      !nodeOf(model, peerOf(loss)).kind.isSource &&
+      actionBehindLoss(actions, loss),
+  );
+  const loss = lost.at(-1);
+  const act = loss && actionBehindLoss(actions, loss);
+  if (!loss || !act) return undefined;
+  const alike = lost.filter((each) => actionBehindLoss(actions, each)?.input.action === act.input.action);
+  return { how: 'apart', act, loss, others: [...new Set(alike.map(peerOf))].sort() };
+}

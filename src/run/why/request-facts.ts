@@ -1,0 +1,25 @@
+/** The input from which the captions of a *Why?* replay are written. Types only. */
+import type { Model } from '../../kernel/model';
+import type { Clip } from '../history/log';
+import type { Contention } from './contention';
+import type { ScannedRequest, Scan } from './scan';
+import type { RequestOutcome } from './types';
+import type { Diagnosis } from './diagnosis';
+
+/** All that is known about the request that is being explained. */
+export interface RequestFacts {
+  model: Model;
+  scan: Scan;
+  actions: readonly Clip[];
+  request: ScannedRequest;
+  fate: RequestOutcome;
+  endUs: number;
+  diagnosis: Diagnosis;
+  contention: Contention | null;
+  /** The cache that the request missed. */
+  missed: string | null;
+  /** The median latency before the user's actions; null when it is unknown. */
+  usualUs: number | null;
+  /** Whether some requests ended before a time, and none of them had this outcome. */
+  isNewSince: (us: number) => boolean;
+}

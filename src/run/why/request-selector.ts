@@ -1,0 +1,149 @@
+/** Classifies the outcomes of the scanned requests, and selects the one that *Why?* explains. */
+import { US_PER_MS } from '../../kernel/time';
+import { victimOf } from '../../scenario/signals';
+import type { Clip } from '../history/log';
+import { messageOf, type ScannedRequest, type Scan } from './scan';
+import type { RequestOutcome, ReplayQuery } from './types';
+import { diagnose } from './diagnosis';
+import { isStale } from './anomalies';
+
+/** A request is slow when it exceeds all of: a multiple of the baseline median, a baseline percentile, and a floor. */
+const SLOW = { medians: 3, share: 0.95, leastUs: 20 * US_PER_MS };
+/** How many of the latest requests of each outcome are examined for one that leads to a user action. */
+const MAX_EXAMINED = 30;
+
+interface BaselineLatency {
+  medianUs: number;
+  slowUs: number;
+}
+
+export class RequestSelector {
+  private readonly scan: Scan;
+  private readonly actions: readonly Clip[];
+  private readonly all: ScannedRequest[];
+  private readonly latencyBySource = new Map<string, BaselineLatency | null>();
+  /** The time of the first action in the scanned interval, or else the start of the interval. */
+  private readonly firstActionUs: number;
+  private readonly hasBaseline: boolean;
+
+  constructor(scan: Scan, actions: readonly Clip[]) {
+    this.scan = scan;
+    this.actions = actions;
+    // Records that travel in the batch of another request have no trace of their own, so they are left out.
+    this.all = [...scan.requests.values()].filter((one) => one.entries.length + one.refusals.length > 0);
+    this.firstActionUs = actions.find(({ input }) => input.atUs >= scan.fromUs)?.input.atUs ?? scan.fromUs;
+    this.hasBaseline =
+      this.firstActionUs === scan.fromUs || this.all.some(({ end }) => end && end.atUs < this.firstActionUs);
+  }
+
+  /** The latency of a request's source before the first action, or over the whole scan if nothing ended before it. */
+  baselineLatency({ start: { node } }: ScannedRequest): BaselineLatency | null {
+    if (!this.latencyBySource.has(node)) {
+      const good = this.all.filter(({ start, end }) => start.node === node && end?.status === 'completed');
+      const baseline = good.filter(({ end }) => (end?.atUs ?? 0) < this.firstActionUs);
+      const times = (baseline.length > 0 ? baseline : good)
+        .map((one) => this.latencyUs(one))
+        .sort((a, b) => a - b);
+      const [medianUs, highUs] = [0.5, SLOW.share].map((share) => times[Math.floor(times.length * share)]);
+      const slowUs = Math.max(SLOW.medians * medianUs, highUs, SLOW.leastUs);
+      this.latencyBySource.set(node, times.length > 0 ? { medianUs, slowUs } : null);
+    }
+    return this.latencyBySource.get(node) ?? null;
+  }
+
+  /** @returns null when it is too early to tell, or when the end of the request was not observed */
+  outcomeOf(one: ScannedRequest): RequestOutcome | null {
+    if (one.wrong) return 'wrong';
+    // Without a success before the action there is no baseline latency, so a lost message marks a request as late.
+    const isLate =
+      this.latencyUs(one) > (this.baselineLatency(one)?.slowUs ?? Infinity) ||
+      (!this.hasBaseline && one.entries.some(({ kind }) => kind === 'drop'));
+    if (one.end) return one.end.status !== 'completed' ? 'failed' : isLate ? 'slow' : 'answered';
+    const isAnswered = one.entries.some((entry) => {
+      const { to, status } = messageOf(entry) ?? {};
+      return entry.kind === 'deliver' && to === one.start.node && status === 'completed';
+    });
+    return isLate && !isAnswered && !this.hasSourceEnded(one) ? 'open' : null;
+  }
+
+  isNewSince(fate: RequestOutcome, us: number): boolean {
+    const before = this.all.filter(({ end }) => end && end.atUs < us);
+    return before.length > 0 && before.every((one) => this.outcomeOf(one) !== fate);
+  }
+
+  /** The request that best answers a query; undefined when none fits. */
+  select({ about, isAnswered, not = [], impact }: ReplayQuery): ScannedRequest | undefined {
+    if (about?.about === 'request') {
+      const asked = this.all.find(({ number }) => number === about.request);
+      return asked && (asked.end || !this.hasSourceEnded(asked)) ? asked : undefined;
+    }
+    const left = this.all.filter(({ number }) => !not.includes(number)).reverse();
+    const matching = left.filter((one) =>
+      about?.about === 'node'
+        ? one.start.node === about.node ||
+          one.refusals.some(({ to }) => to === about.node) ||
+          one.entries.some((entry) => messageOf(entry)?.to === about.node)
+        : about?.about !== 'lost' || (one.start.atUs >= about.fromUs && one.start.atUs < about.toUs),
+    );
+    if (isAnswered) return matching.find((one) => this.outcomeOf(one) === 'answered');
+    if (about?.about === 'event' && this.scan.broken.some(({ event }) => event === about.event))
+      return left.find(({ wrong }) => wrong?.event === about.event) ?? this.groupBySeverity(left)[0].at(0);
+    const ranks = this.groupBySeverity(matching);
+    // The user clicked on a count of failed requests, so a failed one is preferred.
+    if (about?.about === 'lost' && ranks[1].length > 0) return this.best([ranks[1]]);
+    const victim = victimOf(impact?.metric);
+    return this.best([ranks[1].filter(({ start }) => start.node === victim)]) ?? this.best(ranks);
+  }
+
+  /**
+   * The affected requests since the first action, in classes of falling severity: corrupted data, failed, stale,
+   * slow, pending.
+   */
+  private groupBySeverity(some: readonly ScannedRequest[]): ScannedRequest[][] {
+    const since = some.filter((one) => (one.wrong?.atUs ?? one.end?.atUs ?? Infinity) >= this.firstActionUs);
+    const having = (fate: RequestOutcome): ScannedRequest[] =>
+      since.filter((one) => this.outcomeOf(one) === fate);
+    const wrong = having('wrong');
+    const slow = having('slow');
+    const longestUs = slow.reduce((most, one) => Math.max(most, this.latencyUs(one)), 0);
+    return [
+      wrong.filter((one) => !isStale(one.wrong?.name)),
+      having('failed'),
+      wrong.filter((one) => isStale(one.wrong?.name)),
+      slow.filter((one) => this.latencyUs(one) > longestUs / 2),
+      having('open').reverse(),
+    ];
+  }
+
+  /**
+   * Prefers a request that leads to a user action, then one whose outcome is new, since any run has a few slow ones.
+   */
+  private best(ranks: readonly ScannedRequest[][]): ScannedRequest | undefined {
+    const isNew = (one: ScannedRequest): boolean => {
+      const fate = this.outcomeOf(one);
+      if (fate !== 'slow' && fate !== 'open') return true;
+      return this.latencyUs(one) > 2 * (this.baselineLatency(one)?.slowUs ?? 0);
+    };
+    const examined = ranks.map((rank) => rank.slice(0, MAX_EXAMINED));
+    for (const rank of examined) {
+      const blamed = rank.find((one) => diagnose(this.scan, this.actions, one).blame);
+      const fate = rank.length > 0 ? this.outcomeOf(rank[0]) : null;
+      const found =
+        blamed ?? (fate && this.isNewSince(fate, this.firstActionUs) ? rank.find(isNew) : undefined);
+      if (found) return found;
+    }
+    return examined.flat().find(isNew);
+  }
+
+  private latencyUs({ start, end }: ScannedRequest): number {
+    return (end?.atUs ?? this.scan.untilUs) - start.atUs;
+  }
+
+  /** Whether the source went down after it sent the request, and so forgot it. */
+  private hasSourceEnded({ start }: ScannedRequest): boolean {
+    return this.scan.traced.marks.some(
+      ({ node, life, atUs }) =>
+        node === start.node && life === 'ends' && atUs >= start.atUs && atUs <= this.scan.untilUs,
+    );
+  }
+}

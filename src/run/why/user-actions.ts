@@ -1,0 +1,108 @@
+/** The user's actions as *Why?* needs them: which of them affect a node or link, and how a caption describes them. */
+import { parseLinkTarget, parseMessageTarget, parseParamTarget, type Input } from '../../kernel/input';
+import type { LostMessage } from '../../kernel/message';
+import type { Model, ModelNode } from '../../kernel/model';
+import { clipsOf, type Clip } from '../history/log';
+import type { TraceSource } from '../history/past';
+import { touchesLink } from '../trace/reasons';
+import { numberWord } from '../narration/quantities';
+
+const HEALING_ACTIONS: readonly string[] = ['heal', 'restore', 'resume', 'restart'];
+
+/** The user's actions up to a time, each with its duration, except those that heal a fault. The oldest first. */
+export function actionsUntil({ branch, marks }: TraceSource, untilUs: number): Clip[] {
+  return clipsOf(branch.inputs, marks).filter(
+    ({ input }) => input.atUs <= untilUs && !HEALING_ACTIONS.includes(input.action),
+  );
+}
+
+/** Whether an action was in effect at any time in an interval. */
+export function overlaps({ input, endsAtUs }: Clip, fromUs: number, toUs: number): boolean {
+  return input.atUs <= toUs && (endsAtUs ?? Infinity) >= fromUs;
+}
+
+/** Whether an action targets a node, its group, or a knob of either. */
+export function targetsNode(model: Model, { action, target }: Input, id: string): boolean {
+  const name = action === 'set' ? (parseParamTarget(target)?.node ?? '') : target;
+  return name === id || model.groups.get(name)?.some((index) => model.nodes[index].id === id) === true;
+}
+
+/** For each reason why a message can be lost, the actions that cause it. */
+const ACTIONS_BY_LOSS_REASON = {
+  cut: ['cut', 'isolate', 'partition'],
+  loss: ['loss'],
+  down: ['crash', 'kill', 'leave'],
+};
+
+/** The action that caused the loss of a message. */
+export function actionBehindLoss(
+  actions: readonly Clip[],
+  lost: LostMessage & { atUs: number },
+): Clip | undefined {
+  const { message, why, atUs } = lost;
+  const { from, to, number } = message;
+  return actions.findLast((clip) => {
+    const { action, target } = clip.input;
+    if (why === 'input') return action === 'drop' && target === `${from}->${to}#${number}`;
+    if (!ACTIONS_BY_LOSS_REASON[why].includes(action) || !overlaps(clip, atUs, atUs)) return false;
+    return why === 'down' ? target === to : touchesLink(action, target, from, to);
+  });
+}
+
+const VERBS: Readonly<Partial<Record<string, string>>> = {
+  crash: 'crashed %',
+  kill: 'killed %',
+  pause: 'paused %',
+  skew: 'moved the clock of %',
+  drift: 'changed the clock of %',
+  memory: 'limited the memory of %',
+  isolate: 'cut % off',
+  partition: 'split the network',
+  join: 'added %',
+  leave: 'removed %',
+  cut: 'cut %',
+  latency: 'slowed %',
+  loss: 'made % lose messages',
+  duplicate: 'made % repeat messages',
+  reorder: 'made % reorder messages',
+  drop: 'dropped %',
+  delay: 'delayed %',
+  deliver: 'delivered % early',
+  copy: 'duplicated %',
+};
+
+/**
+ * What the user did, as a phrase that follows "you": `crashed {s2}`.
+ * @param alreadyNamed a node id, or `link`, that the caption has named already, so that the phrase can be shorter
+ */
+export function describeAction(model: Model, input: Input, alreadyNamed = ''): string {
+  const { action, target, args } = input;
+  const value = Number(args[0]);
+  const object = describeTarget(model, target, alreadyNamed);
+  if (action === 'slow') return value < 1 ? `sped ${object} up` : `slowed ${object} down`;
+  if (action === 'spike')
+    return value < 1 ? 'lowered the traffic' : `sent ${numberWord(value)} times the traffic`;
+  if (action === 'set') {
+    const { node = target, param = '' } = parseParamTarget(target) ?? {};
+    const { params } = nodeOf(model, node).kind;
+    const title = model.groups.has(node) && param in params && params[param].title;
+    return `changed ${title ? `“${title}”` : 'a setting'} of ${describeTarget(model, node, '')}`;
+  }
+  if (action === 'do') {
+    const title = nodeOf(model, target).kind.actions?.[String(args[0])]?.title ?? String(args[0]);
+    return `told ${object}: “${title}”`;
+  }
+  return (VERBS[action] ?? 'changed %').replace('%', object);
+}
+
+/** The node with a name. For the name of a group, its first member. */
+export const nodeOf = ({ groups, nodes }: Model, name: string): ModelNode =>
+  nodes[groups.get(name)?.[0] ?? 0];
+
+function describeTarget(model: Model, target: string, alreadyNamed: string): string {
+  if (parseMessageTarget(target)) return 'a message';
+  const link = parseLinkTarget(target);
+  if (link) return alreadyNamed === 'link' ? 'the link' : `the link {${link.from}}–{${link.to}}`;
+  if (target === alreadyNamed) return 'it';
+  return model.nodeIndex.has(target) ? `{${target}}` : target;
+}
