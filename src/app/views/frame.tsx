@@ -1,4 +1,4 @@
-/** Common parts of all views: a sentence when there is nothing to show, and an explanation of the marks. */
+/** Layout components that all views share: the empty and loading states, a titled side panel, and the legend. */
 import type { ReactNode } from 'react';
 import styles from './frame.module.css';
 
@@ -15,7 +15,7 @@ export function Loading() {
   return <p className={styles.empty}>Loading…</p>;
 }
 
-/** A view that stands beside the cards of a first picture: a title, and little else. */
+/** A titled panel, for a view that is shown beside the node diagram in a lab's default layout. */
 export function Aside({ label, title, children }: { label: string; title: string; children: ReactNode }) {
   return (
     <section className={styles.aside} aria-label={label} tabIndex={0}>
@@ -25,7 +25,7 @@ export function Aside({ label, title, children }: { label: string; title: string
   );
 }
 
-/** The meaning of the marks, as list items. */
+/** The legend of a view. The children are its list items. */
 export function KeyList({ children }: { children: ReactNode }) {
   return (
     <ul className={styles.key} aria-label="Key">

@@ -1,3 +1,4 @@
+/** The badge that reports violated invariants. A click on it seeks to the violation and shows its causes. */
 import { CircleAlert } from 'lucide-react';
 import { formatSince } from '../../ui/format';
 import { violationsToShow } from '../state/lesson/violations';
@@ -15,7 +16,7 @@ interface Moment {
   brokenAtEvent: number;
 }
 
-/** Goes to the moment at which an invariant broke, and lights all that took part. */
+/** Seeks to the event that violated an invariant and highlights its causal chain. A notification offers to go back. */
 async function showBreak({ brokenAtUs, brokenAtEvent }: Moment): Promise<void> {
   const { us } = useLab.getState().position;
   notify('This is the moment at which the promise broke.', 'calm', {
@@ -26,7 +27,7 @@ async function showBreak({ brokenAtUs, brokenAtEvent }: Moment): Promise<void> {
   await showChain({ about: 'event', event: brokenAtEvent });
 }
 
-/** Says that invariants are violated, and shows how. */
+/** A button for one violation, or a menu for several. Hidden while a guide waits for the user's prediction. */
 export function InvariantBadge() {
   const known = useLab((state) => state.opened?.invariants) ?? NONE;
   const lesson = useLab(lessonFor);
@@ -55,7 +56,7 @@ export function InvariantBadge() {
         <span>
           Promise broken
           <span>
-            {/* The chart of a step shows when the damage was done. A check may find it later. */}
+            {/* A lesson step's chart shows when the damage was done. The check may detect it later. */}
             {step === null && ` at ${formatSince(main.brokenAtUs)}`}: {wordsOf(main.id)}
           </span>
         </span>

@@ -1,4 +1,4 @@
-/** The parts of a lab's first picture. */
+/** Decides which nodes the diagram shows in a lab's default layout (its `Opening`). */
 import { useEffect } from 'react';
 import type { Opening } from '../../scenario/types';
 import { useLesson } from '../state/lesson/store';
@@ -8,8 +8,9 @@ import { useLab } from '../state/run/store';
 import { useShownCards } from '../state/open-views';
 
 /**
- * The nodes that the first picture is limited to; null for all. Without another view beside them, a selected node that
- * the picture lacks brings all of them. So does a fault on such a node, unless a lesson or a guide lead the visitor.
+ * The ids of the nodes and groups that the default layout limits the diagram to; null for all. If the layout has no
+ * second view, selecting a hidden node reveals all nodes. So does a fault on a hidden node, unless a lesson or a guide
+ * is active.
  */
 export function useOpeningCards(opening: Opening | null): readonly string[] | null {
   const cards = opening?.cards ?? null;

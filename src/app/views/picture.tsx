@@ -1,4 +1,4 @@
-/** The open views beside each other. The page, the stage, embeds, films and the gallery all draw them with it. */
+/** Lays out the open views side by side or stacked. The lab page, the stage, embeds, films and the gallery use it. */
 import { Fragment, useCallback, useState, type ComponentProps } from 'react';
 import type { Opening } from '../../scenario/types';
 import { classes } from '../../ui/classes';
@@ -12,11 +12,11 @@ import { TOPOLOGY } from '../state/view-choice';
 import styles from './picture.module.css';
 import { VIEWS } from './views';
 
-/** From this width on two views stand side by side. */
+/** The minimum width, in pixels, at which two views are placed side by side. */
 const SIDE_BY_SIDE = 670;
-/** Below this width the canvas puts its cards in rows, and is as high as they are. */
+/** Below this width the canvas arranges its cards in rows, and takes the height that they need. */
 const ROWS = 560;
-/** The canvas keeps this much of its width free. */
+/** The horizontal padding of the canvas, in pixels. */
 const EDGES = 8;
 
 export interface DiagramContent {
@@ -27,7 +27,7 @@ export interface DiagramContent {
 }
 
 interface PictureProps extends DiagramContent {
-  /** With a width, the views reflow for it, and take more height where they need it. Without, they fill their room. */
+  /** With a width, the views reflow to it and grow in height as needed. Without one, they fill their container. */
   width?: number;
   /** The user can move the border between the views. */
   isResizable?: boolean;
@@ -35,9 +35,9 @@ interface PictureProps extends DiagramContent {
   canvas?: Pick<ComponentProps<typeof Canvas>, 'caption' | 'corner' | 'opens'>;
 }
 
-/** Style sheets find each view by `data-panel`, and the height that the cards ask for in `--picture`. */
+/** Style sheets select each view by `data-panel`, and read the height that the cards need from `--picture`. */
 export function Picture({ open, opening, cards, width, isResizable, className, canvas }: PictureProps) {
-  // Without a run, a view would say that the system lacks its parts.
+  // Until the run has opened, a view would wrongly report that the system lacks the nodes it shows.
   const isOpen = useLab(({ opened }) => opened !== null);
   const reflows = width !== undefined;
   const { height, asRows, onPlaced } = useAsked(
@@ -75,15 +75,15 @@ export function Picture({ open, opening, cards, width, isResizable, className, c
   );
 }
 
-/** The part of the width that a view has. */
+/** The fraction of the total width that a view gets. */
 function shareOf(id: string, opening: Opening | null): number {
   if (!opening?.view) return 1;
   return id === opening.view.id ? opening.view.share : 1 - opening.view.share;
 }
 
 /**
- * The room that the cards ask for: a height, and rows where columns are too wide.
- * @param about names what is reflowed, so that other content asks anew; null when nothing reflows
+ * The space that the diagram's cards need: a height, and whether to use rows because columns are too wide.
+ * @param contentKey identifies the reflowed content, so that new content is measured again; null when nothing reflows
  */
 function useAsked(about: string | null) {
   const [asked, setAsked] = useState({ about, height: 0, asRows: false });
@@ -94,7 +94,7 @@ function useAsked(about: string | null) {
         const inColumns = about !== null && room.width >= ROWS;
         if (inColumns && picture.width > room.width + 1) return { about, height: 0, asRows: true };
         if (inColumns && picture.height <= room.height + 1) return known;
-        // Columns that overflow have their lowest cards, in which too little fits.
+        // When columns overflow, the cards are already at their minimum height, which shows too little.
         const height = Math.max(Math.ceil(picture.height), inColumns ? GOOD_HEIGHT : 0);
         return height === known.height ? known : { ...known, height };
       });

@@ -1,4 +1,4 @@
-/** The views that a lab has, and those that are visible now: the choice of the user, else the lab's first picture. */
+/** Lists a lab's views and decides which are open: those that the user chose, or else the default layout. */
 import { useEffect } from 'react';
 import type { Opening } from '../../scenario/types';
 import { useLessonLayout } from '../state/lesson/layout';
@@ -21,10 +21,10 @@ import { VIEWS } from './views';
 export interface OpenViews {
   /** Ids of all views, in the order of their buttons. */
   all: readonly string[];
-  /** Those that add something to the first picture. */
+  /** Ids of the views that add something to the default layout. */
   others: readonly string[];
   open: readonly string[];
-  /** The first picture of the lab, as long as it is visible. */
+  /** The default layout while it is shown; null when the user has chosen other views. */
   opening: Opening | null;
   toggle: (id: string) => void;
   showFirst: () => void;
@@ -51,7 +51,7 @@ export function useShownViews(): OpenViews {
   const own = (isGuided ? ofStop : ofLesson) ?? lab?.opening;
   const first = (isStepping ? lab?.stepping : undefined) ?? own ?? {};
   const isFirst = mine.length === 0;
-  // The code of the first picture loads while the run opens.
+  // Preload the code of the default views while the run is opening.
   const firstIds = defaultViews(first).join(' ');
   const hasOpened = first.opened !== undefined;
   useEffect(() => {

@@ -1,3 +1,4 @@
+/** The main area of a lab's page: the open views, and the toolbar that switches between them. */
 import { useRef, type ComponentType, type ReactNode } from 'react';
 import { classes } from '../../ui/classes';
 import { ActionMenu } from '../diagram/canvas/action-menu';
@@ -29,7 +30,7 @@ const RunCaption = lazyComponent(
 
 interface ViewAreaProps {
   tools: ReactNode;
-  /** Stands at the right of the bar, in the width that the buttons leave. */
+  /** Rendered at the right end of the toolbar. `roomPx` is the width that the buttons leave free. */
   Settings?: ComponentType<{ roomPx?: number }>;
 }
 
@@ -50,7 +51,7 @@ export function ViewArea({ tools, Settings }: ViewAreaProps) {
       </main>
     );
   }
-  // The picture alone keeps its corner free for the bar. Other views end above it.
+  // The toolbar overlays a corner of the node diagram when that is the only view. Other views end above it.
   const isOver = wide && open.length === 1 && open[0] === TOPOLOGY;
   return (
     <main

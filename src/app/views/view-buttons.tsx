@@ -1,3 +1,4 @@
+/** The toolbar buttons that open and close views. */
 import { ArrowLeft, ChevronDown } from 'lucide-react';
 import type { MenuItem } from '../../ui/menu';
 import { MenuButton } from '../state/loading/menus';
@@ -6,10 +7,10 @@ import type { OpenViews } from './use-shown-views';
 import { viewTitle } from './views';
 import styles from './view-area.module.css';
 
-/** More views than these are folded into a menu. */
+/** With more additional views than this, their buttons collapse into a menu. */
 const MOST_NAMES = 2;
 
-/** The other views of the lab, and the way back to its first picture. */
+/** A toggle for each of the lab's views, and a button that restores the default layout. */
 export function ViewButtons({ all, others, open, opening, toggle, showFirst }: OpenViews) {
   const isOwn = (id: string): boolean => !COMPARISON_VIEWS.includes(id);
   const offered = opening ? others : all;

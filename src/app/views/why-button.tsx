@@ -1,9 +1,10 @@
+/** The *Why?* button, which views place beside an event, a state or a request. */
 import type { WhyQuery } from '../../protocol/messages';
 import { Button } from '../../ui/button';
 import { replayRequest } from '../state/why/ask-why';
 import { showChain } from '../state/why/store';
 
-/** The button *Why?*, which shows the causes of an event or a state. */
+/** Shows the causal chain of an event or a state, or replays a request. */
 export function WhyButton({
   ask,
   about,

@@ -1,3 +1,4 @@
+/** The list of elections below the role timeline. */
 import { formatMoment } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
 import { sayElection, type Election } from './elections';

@@ -1,10 +1,10 @@
-/** Elections, read from the marks of the run. Pure. */
+/** Reconstructs leader elections from the run's marks, its record of notable events such as transitions. Pure. */
 import type { Mark } from '../../../protocol/messages';
 
 export interface Election {
   /** The term of the election. */
   epoch: number;
-  /** The protocol's word for a term. */
+  /** What the protocol calls a term. The default is `term`. */
   word?: string;
   /** The time and event at which the first candidate started the election. */
   atUs: number;

@@ -94,7 +94,7 @@ function useLanes(): Lane[] | null {
   const marks = useLab((state) => state.marks);
   const nodes = useMemo(() => opened?.nodes.map(({ id }) => id) ?? NONE, [opened]);
   const glances = useWorkerQuery('glances', nodes.length > 0 ? { nodes, of: null } : null);
-  // The states are joined to a text, so that the lanes are computed again only when a state has changed.
+  // The states are serialised, so that the lanes are recomputed only when a state has changed.
   const modes = glances && JSON.stringify(glances.map(({ mode }) => mode?.id ?? ''));
   return useMemo(() => {
     if (!opened || modes === null) return null;

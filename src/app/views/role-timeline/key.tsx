@@ -1,3 +1,4 @@
+/** The legend of the role timeline. */
 import { KeyList } from '../frame';
 import { familyOf, lookOf } from '../../charts/roles/roles';
 import styles from './role-timeline.module.css';

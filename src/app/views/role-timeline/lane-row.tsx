@@ -1,3 +1,4 @@
+/** One lane of the role timeline: the name of a state machine, and a bar for each role that it has held. */
 import type { CSSProperties } from 'react';
 import { widthOf } from '../../../ui/text-width';
 import { placeOfMenu } from '../../diagram/canvas/hit';

@@ -1,3 +1,4 @@
+/** The chart of the role timeline: a lane for each state machine, the time axis, the playhead, and zoom and pan. */
 import { useEffect, useRef, useState, type KeyboardEvent, type MouseEvent, type RefObject } from 'react';
 import { useSize } from '../../../ui/use-size';
 import { formatMoment } from '../../../ui/format';
@@ -10,12 +11,12 @@ import styles from './role-timeline.module.css';
 import { changeBeside, laneName, spansIn, type Lane } from '../../charts/roles/spans';
 import { panned, tickText, ticksIn, windowOf, zoomed, type Chosen, type Window } from './window';
 
-/** The width of a name, the same as in the style sheet. */
+/** The width of the name column. It must match the style sheet. */
 const NAME_W = 64;
 const TICK_EVERY_PX = 90;
 const WHEEL = 0.0016;
 
-/** The lanes in rows, with the elections above them. A click goes to its time. */
+/** The lanes, with election markers above them. A click seeks to the time under the pointer. */
 export function Lanes({
   lanes,
   elections,

@@ -1,4 +1,4 @@
-/** Computes the time range of the lanes. Pure. */
+/** Computes the visible time range of the role timeline: zoom, pan and axis ticks. Pure. */
 
 export interface Window {
   fromUs: number;
@@ -54,7 +54,7 @@ export function panned(chosen: Chosen, playheadUs: number, share: number): Chose
 
 const STEPS = [1, 2, 5];
 
-/** Round times within the range. `about` is their approximate number. */
+/** Round times within the range, about `targetCount` of them. */
 export function ticksIn({ fromUs, toUs }: Window, about: number): number[] {
   const wanted = (toUs - fromUs) / Math.max(1, about);
   const power = 10 ** Math.floor(Math.log10(wanted));

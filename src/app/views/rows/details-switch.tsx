@@ -1,6 +1,7 @@
+/** The *Details* toggle of a view. */
 import styles from './rows.module.css';
 
-/** Shows and hides the parts of a view that a first look does not need. */
+/** Shows and hides the secondary information of a view. */
 export function DetailsSwitch({ isOn, onChange }: { isOn: boolean; onChange: (isOn: boolean) => void }) {
   return (
     <button

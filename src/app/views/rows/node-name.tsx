@@ -1,10 +1,11 @@
+/** A node's name as a button, for the headers of views. */
 import { openActionMenu } from '../../diagram/canvas/open-menu';
 import { useIsPointed } from '../../state/pointed';
 import { select, useLab, type LabState } from '../../state/run/store';
 import { downLabel } from '../../state/down-words';
 import styles from './rows.module.css';
 
-/** The name of a node in a view. Like its card, it shows a fault, and a click brings the actions. */
+/** Shows the node's current fault, as its card does. A click selects the node, and a right click opens its actions. */
 export function NodeName({ id }: { id: string }) {
   const fault = useLab((state) => faultOf(state, id));
   const isSelected = useLab(({ selection }) => selection?.kind === 'node' && selection.id === id);

@@ -1,18 +1,19 @@
 /**
- * Hooks for views with a row for each case, such as a saga or a transaction: which case the user is stepping through.
+ * Hooks for views with a row for each operation, such as a saga or a transaction. They track the *followed* operation:
+ * the one that the user is stepping through.
  */
 import { useEffect, type RefObject } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { useLab } from '../../state/run/store';
 
 export interface Followed {
-  /** The number of the case; null when none is followed. */
+  /** The number of the operation; null when none is followed. */
   id: number | null;
-  /** The node at which its next step happens; null when the next step is not one of this case. */
+  /** The node at which its next step happens; null when the next step belongs to another operation. */
   nextNode: string | null;
 }
 
-/** @param noun what the steps call a case: `trip` */
+/** @param noun the word before the number in a step's name for the operation, such as `trip` in `trip 7` */
 export function useFollowed(noun: string): Followed {
   return useLab(
     useShallow(({ step }) => {
@@ -24,7 +25,7 @@ export function useFollowed(noun: string): Followed {
   );
 }
 
-/** The followed case is the first row. Scrolls up to it when another one is followed. */
+/** Scrolls to the top when the followed operation changes, because it is always the first row. */
 export function useFollowedInSight(scroller: RefObject<HTMLElement | null>, id: number | null): void {
   useEffect(() => {
     if (id !== null) scroller.current?.scrollTo({ top: 0 });

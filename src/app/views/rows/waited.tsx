@@ -1,7 +1,8 @@
+/** A live counter of how long something has been waiting. */
 import { useLab } from '../../state/run/store';
 import styles from './rows.module.css';
 
-/** The seconds since a moment as a large number, and the word after it. */
+/** The simulated seconds since `sinceUs` as a large number, followed by a label. */
 export function Waited({ sinceUs, children }: { sinceUs: number; children: string }) {
   const tenths = useLab(({ position }) => Math.max(0, Math.round((position.us - sinceUs) / 100_000)));
   return (

@@ -1,7 +1,8 @@
+/** The icon and label that show the state of a saga's step. */
 import type { CellState } from './rows';
 import styles from './sagas.module.css';
 
-/** The mark for the state of a step, so that the colour is not the only sign. */
+/** The SVG path of each state's icon, so that colour is not the only cue. */
 const MARKS: Readonly<Record<CellState, string>> = {
   waiting: '',
   running: '',

@@ -1,3 +1,4 @@
+/** The scrolling grid of sagas, with virtualised rows and keyboard navigation. */
 import { useEffect, useRef, useState, type CSSProperties, type KeyboardEvent } from 'react';
 import type { StepView } from '../../../nodes/saga/view';
 import { useSize } from '../../../ui/use-size';
@@ -7,11 +8,11 @@ import { Row } from './row';
 import { momentOf, type SagaRow } from './rows';
 import styles from './sagas.module.css';
 
-/** Rows are at least so high, and grow until whole rows fill the grid. */
+/** The minimum height of a row. Rows grow so that a whole number of them fills the grid. */
 const LEAST_ROW = 27;
 /** The number of additional rows before and after the visible ones. */
 const BEYOND = 3;
-/** Rows wait for so long after the pointer has moved. A pointer that only lies there does not stop them. */
+/** How long new rows are held back after the pointer moves. A pointer at rest does not hold them back. */
 const AIMING_MS = 1200;
 
 /** The focused cell: a saga and a column. */
@@ -35,7 +36,7 @@ export function Grid({
   plan: readonly StepView[];
   rows: readonly SagaRow[];
   followed: Followed;
-  /** No rows may be added while the user aims at one, has the focus in them, or has scrolled down. */
+  /** Called with true while no rows may be added: the user is pointing at them, has focused one, or has scrolled. */
   onHold: (held: boolean) => void;
 }) {
   const box = useRef<HTMLDivElement>(null);

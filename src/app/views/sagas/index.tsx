@@ -39,7 +39,7 @@ const FILTERS: readonly { id: Filter; title: string }[] = [
   { id: 'person', title: 'Need a person' },
 ];
 
-/** The object of each step, after its verb. */
+/** The noun that follows a step's verb in the column header, by service. */
 const OBJECTS: Readonly<Record<string, string>> = {
   orders: 'order',
   payments: 'money',

@@ -1,3 +1,4 @@
+/** One row of the saga grid. It is memoised by content, because each snapshot creates new row objects. */
 import { memo } from 'react';
 import type { StepView } from '../../../nodes/saga/view';
 import { formatMoment } from '../../../ui/format';

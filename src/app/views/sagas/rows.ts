@@ -1,4 +1,4 @@
-/** Computes the rows of the view from the data of orchestrators and participants. Pure. */
+/** Computes a row for each saga from the snapshots of orchestrators and participants. Pure. */
 import type {
   OrchestratorPicture,
   ParticipantPicture,
@@ -26,9 +26,9 @@ export interface SagaRow {
   /** The end of the saga; −1 while it is in progress. */
   endedAtUs: number;
   cells: readonly Cell[];
-  /** The remaining steps, when the saga needs a person: `undo hold`. */
+  /** The remaining steps when the saga needs manual intervention (state `person`), such as `undo hold`. */
   left: readonly string[];
-  /** Only while it makes no progress: since when, and what the services hold for it. */
+  /** Set while the saga is stalled: since when, and which resources the services hold for it. */
   still?: { sinceUs: number; holds: string };
 }
 
@@ -41,7 +41,7 @@ const MODES: Readonly<Partial<Record<SagaView['mode'], RowState>>> = {
 
 export interface Sagas {
   plan: readonly StepView[];
-  /** The sagas that stand still, the oldest first; then the others, the newest first. */
+  /** Stuck sagas, oldest first; then the others, newest first. */
   rows: readonly SagaRow[];
 }
 
@@ -66,7 +66,7 @@ export function sagasOf(glances: readonly NodeSnapshot<Shown>[], nowUs: number):
   return { plan, rows: [...rows.filter(isStuck).reverse(), ...rows.filter((row) => !isStuck(row))] };
 }
 
-/** A saga stands still when none of its steps has ended for so long. */
+/** A saga counts as stalled when none of its steps has ended for this long. */
 const STILL_US = 1_000_000;
 const HELD: Readonly<Record<string, string>> = { payments: 'money', inventory: 'goods' };
 
@@ -80,7 +80,7 @@ function progressUs({ beganAtUs, cells }: SagaRow): number {
   return Math.max(beganAtUs, ...ended.map(({ atUs }) => atUs));
 }
 
-/** The row of a saga that stands still, with a mark at its next step. */
+/** Marks a saga as stalled. If it is running forwards, its next step gets the state `still`. */
 function stopped(row: SagaRow, parts: readonly ParticipantPicture[]): SagaRow {
   const sinceUs = progressUs(row);
   const held = parts.flatMap(({ service, held: ids }) => (ids.includes(row.id) ? (HELD[service] ?? []) : []));
@@ -119,7 +119,7 @@ function choreographedRows(plan: readonly StepView[], parts: readonly Participan
     const cells = plan.map((step): Cell => cellOf(step, books.get(step.at)?.get(begun.saga)));
     for (const { step, undo } of under.get(begun.saga) ?? [])
       markOpen(cells, step, undo ? 'undoing' : 'running');
-    // A participant may list a saga that has continued by itself, because only the answer was lost.
+    // A participant may list a saga as parked although it has continued, because only the response was lost.
     const stuck = begun.state === 'held' ? (parked.get(begun.saga) ?? []) : [];
     for (const { step } of stuck) markOpen(cells, step, 'stuck');
     const state = stuck.length > 0 ? 'person' : stateOf(begun, cells);
@@ -181,7 +181,7 @@ const FILTERS: Readonly<Record<Filter, (state: RowState) => boolean>> = {
   person: (state) => state === 'person',
 };
 
-/** The step of a saga that a node will work on next; −1 for none. An orchestrator waits for the step under way. */
+/** The step that a node will work on next; −1 for none. For an orchestrator, it is the step in progress. */
 export function nextColumn(
   { cells, state, still }: SagaRow,
   plan: readonly StepView[],
@@ -194,12 +194,12 @@ export function nextColumn(
     state === 'compensating'
       ? own.find((one) => cells[one]?.state !== 'waiting')
       : own.find((one) => cells[one]?.state !== 'done');
-  // A customer may look at an order that stands still. That moves none of its steps.
+  // A customer may read a stalled order. That advances none of its steps.
   const isAhead = still !== undefined && cells[step ?? -1]?.state === 'waiting';
   return step === undefined || isAhead ? -1 : step;
 }
 
-/** The rows that match a filter. While the user reads older rows, no new rows are added. */
+/** The rows that match a filter. `pinned` freezes the set of ids, so that no rows appear while the user reads. */
 export function shownRows(
   rows: readonly SagaRow[],
   filter: Filter,

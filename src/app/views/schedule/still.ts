@@ -1,4 +1,4 @@
-/** The schedule in a still picture, with the cells of the widget *log*. Pure. */
+/** Draws the schedule view for a static image, reusing the cells of the `log` widget. Pure. */
 import type { Fate, Schedule, ScheduleRow } from '../../../nodes/scheduling/view';
 import { widthOf } from '../../../ui/text-width';
 import type { Box } from '../../diagram/canvas/geometry';

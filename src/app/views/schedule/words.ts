@@ -1,8 +1,8 @@
-/** The words of the schedule board. Pure. */
+/** The labels and summaries of the schedule view, shared by the live view and its static image. Pure. */
 import type { Fate, Schedule } from '../../../nodes/scheduling/view';
 import { counted } from '../../../scenario/wording';
 
-/** `word` stands in the cell, and `sign` in one that is too narrow for it. */
+/** Labels for each outcome of a job run: `says` in full, `word` in the cell, and `sign` in a narrow cell. */
 export const FATES: Readonly<Record<Fate, { says: string; word?: string; sign?: string }>> = {
   ahead: { says: 'due', word: 'due' },
   waits: { says: 'due', word: 'due' },
@@ -16,7 +16,7 @@ export const FATES: Readonly<Record<Fate, { says: string; word?: string; sign?: 
   double: { says: 'ran twice', word: 'twice', sign: '2' },
 };
 
-/** The minutes up to now, joined where the same scheduler led. */
+/** The minutes up to now, merged into spans with the same leader. */
 export function leadSpans({ minutes, now }: Schedule['picture']): { leader: string; length: number }[] {
   const spans: { leader: string; length: number }[] = [];
   for (const { leader } of minutes.slice(0, now + 1)) {
@@ -45,7 +45,7 @@ export const CATCH_UP = {
   all: ['Catch-up', 'a new leader launches every overdue run'],
 } as const;
 
-/** The worst first. */
+/** The outcomes that get a summary, worst first: the outcome, its label, and whether it counts as a failure. */
 const TOLD: readonly (readonly [Fate, string, boolean])[] = [
   ['double', 'ran twice', true],
   ['lost', 'lost', true],
@@ -60,7 +60,7 @@ interface Bracket {
   from: number;
   to: number;
   says: string;
-  /** The words that follow where the board is wide. */
+  /** Extra text that is appended when the view is wide enough. */
   more: string;
   isDamage: boolean;
 }
@@ -74,13 +74,16 @@ function bracketOver(
   );
   if (found.length === 0) return [];
   const columns = found.map(({ column }) => column);
-  // A cell of several runs has only the fate of its worst.
+  // A cell with several runs records only the worst outcome, so those runs cannot be counted.
   const count = found.every(({ runs }) => runs === 1) ? counted(found.length, 'run') : 'Runs';
   const more = fate === 'missed' ? ': their work is never done' : '';
   return [{ from: Math.min(...columns), to: Math.max(...columns), says: `${count} ${what}`, more, isDamage }];
 }
 
-/** The columns with the worst fate on the board, and how many runs have met it. Late runs stand beside those that wait. */
+/**
+ * Brackets the columns that have the worst outcome, with a count of those runs. If the worst is `overdue`, earlier late
+ * runs may get a bracket of their own.
+ */
 export function bracketsOf(board: Schedule['picture']): Bracket[] {
   const all = TOLD.map((told) => ({ fate: told[0], brackets: bracketOver(board, told) }));
   const worst = all.find(({ brackets }) => brackets.length > 0);

@@ -1,10 +1,10 @@
-/** The texts in the table of stores. Pure. */
+/** Computes the cells of the table that compares stores under a network partition. Pure. */
 import type { SideScore, StoreScore } from '../../../nodes/quorum/view';
 
 /** The text of a cell, and whether the result is good. */
 export interface ScoreCell {
   text: string;
-  /** Small words below it. */
+  /** Smaller text below the main text. */
   detail?: string;
   tone: 'good' | 'bad' | 'warn' | 'muted';
 }
@@ -12,8 +12,8 @@ export interface ScoreCell {
 const NOT_YET: ScoreCell = { text: '–', tone: 'muted' };
 
 /**
- * A side counts as available if at least this share of its requests was answered. A few answers that were on their way
- * when the partition began are not sufficient.
+ * A side of the partition counts as available if at least this share of its requests succeeded. A few responses that
+ * were in flight when the partition began are not sufficient.
  */
 const AVAILABLE = 0.9;
 
@@ -27,16 +27,16 @@ export function wasSplit({ sides }: StoreScore): boolean {
   return sides.some(({ askedSplit }) => askedSplit > 0);
 }
 
-/** Tells whether all answers were consistent with a single copy of the data. */
+/** Whether all responses were consistent with a single copy of the data. */
 export function sayConsistent(score: StoreScore): ScoreCell {
   if (score.anomalies > 0) return { text: 'no', tone: 'bad' };
   return wasSplit(score) ? { text: 'yes', tone: 'good' } : NOT_YET;
 }
 
-/** Tells whether every side got answers during the partition. */
+/** Whether every side stayed available during the partition. */
 export function sayAvailable(score: StoreScore): ScoreCell {
   const asked = score.sides.filter(({ askedSplit }) => askedSplit > 0);
-  // The first answers were under way when the partition began.
+  // Too few requests prove nothing: the first responses were already in flight when the partition began.
   if (asked.reduce((sum, { askedSplit }) => sum + askedSplit, 0) < FEWEST) return NOT_YET;
   const good = asked.filter(isAvailable);
   if (good.length === asked.length) return { text: 'yes', tone: 'good' };
@@ -44,7 +44,7 @@ export function sayAvailable(score: StoreScore): ScoreCell {
   return { text: 'no', detail: `${good.map(({ side }) => side).join(', ')} only`, tone: 'bad' };
 }
 
-/** The share of answered operations on a side. */
+/** The success rate on one side of the partition. */
 export function saySide(side: SideScore | undefined): ScoreCell {
   if (side === undefined || side.askedSplit === 0) return NOT_YET;
   const detail = `${side.answeredSplit} of ${side.askedSplit}`;

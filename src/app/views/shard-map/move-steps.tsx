@@ -1,8 +1,9 @@
+/** The progress bar of a migration of keys between two shards. */
 import type { MoveView } from '../../../nodes/sharding/view';
 import { phasesOf } from './picture';
 import styles from './shard-map.module.css';
 
-/** The progress of a move of keys, or the result of the last one. */
+/** The phases of the current migration. Without one, it shows `note`, the result of the last. */
 export function MoveSteps({
   move,
   note,

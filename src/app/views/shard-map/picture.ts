@@ -1,4 +1,4 @@
-/** Combines the data of a planner and its shards about the owners of keys, and describes them in words. Pure. */
+/** Derives key ranges, load per shard and migration progress from snapshots of the planner and its shards. Pure. */
 import type { ShardMap, ShardMapPicture, ShardPicture, MoveView } from '../../../nodes/sharding/view';
 import type { NodeSnapshot } from '../../../protocol/messages';
 import { counted } from '../../../scenario/wording';
@@ -6,12 +6,12 @@ import { formatNumber } from '../../../ui/format';
 
 type MapGlance = NodeSnapshot<ShardMap>;
 
-/** The picture of a shard; null while it is down. */
+/** The view data of a shard; null while it is down. */
 function toldBy({ picture }: MapGlance): ShardPicture | null {
   return picture?.role === 'shard' ? picture : null;
 }
 
-/** Neighbouring keys with the same owner in the same epoch. Positions are shares of all keys, from 0 to 1. */
+/** A range of keys with the same owner and epoch. Its bounds are fractions of the key space, from 0 to 1. */
 export interface Stretch {
   from: number;
   to: number;
@@ -122,7 +122,7 @@ const PHASES = [
   { mode: 'telling', title: 'Tell' },
 ] as const;
 
-/** The phases of a move, with details about the current phase. */
+/** The phases of a migration, with details about the current phase. */
 export function phasesOf({ mode, total, copied, behind }: MoveView): Phase[] {
   const now = PHASES.findIndex((phase) => phase.mode === mode);
   const says: Readonly<Record<string, string>> = {

@@ -1,3 +1,4 @@
+/** The table of shards below the key strip. */
 import { formatNumber } from '../../../ui/format';
 import { select, useLab } from '../../state/run/store';
 import { HOT, type ShardRow } from './picture';
@@ -11,7 +12,7 @@ export function ShardTable({
 }: {
   rows: readonly ShardRow[];
   colours: ReadonlyMap<string, string>;
-  /** Shards that the router cannot ask. */
+  /** Shards that the router cannot reach. */
   out: readonly string[];
 }) {
   const selected = useLab((state) => (state.selection?.kind === 'node' ? state.selection.id : ''));

@@ -1,8 +1,9 @@
+/** The key space as a horizontal strip, coloured by the shard that owns each range. */
 import { cssPercent, formatNumber, formatPercent } from '../../../ui/format';
 import type { Recent, Stretch } from './picture';
 import styles from './shard-map.module.css';
 
-/** A part of the strip shows the name of its shard from this share of the strip on. */
+/** A range is labelled with its shard when it covers at least this fraction of the strip. */
 const NAMED = 0.07;
 
 /** All keys in their order, in the colours of their shards. The latest requests are shown above their keys. */
@@ -17,7 +18,7 @@ export function Strip({
   stretches: readonly Stretch[];
   recent: readonly Recent[];
   colours: ReadonlyMap<string, string>;
-  /** Shards that the router cannot ask. */
+  /** Shards that the router cannot reach. */
   out: readonly string[];
 }) {
   const named = stretches.filter(({ from, to }) => to - from >= NAMED);

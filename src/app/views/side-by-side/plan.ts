@@ -1,4 +1,4 @@
-/** The runs of a comparison of systems, and the table that comes of their counts. Pure. */
+/** Plans the background runs that compare several systems, and reduces their metrics to a table. Pure. */
 import type { MatrixCell, MatrixPicture } from '../../../nodes/serving/view';
 import type { SweptRun } from '../../../protocol/messages';
 import { experimentSetup } from '../../../scenario/experiment';
@@ -10,7 +10,7 @@ import { countsChart, WAITING } from '../matrix/plan';
 const US_PER_S = 1_000_000;
 const STEP_US = 100_000;
 
-/** The runs of each cell, row by row. */
+/** One sweep job for each cell, row by row. */
 export function jobsOf({ systems, rows, seeds }: SideBySide): Omit<SweepJob, 'take'>[] {
   return rows.flatMap(({ leader, knobs, inputs: words, fromSec, untilSec, metric }) =>
     systems.map(({ scenario, leadAction }) => {
@@ -42,7 +42,10 @@ export function jobsOf({ systems, rows, seeds }: SideBySide): Omit<SweepJob, 'ta
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
-/** The number that one run gives to its cell. */
+/**
+ * Reduces one run to a number, by `reads.as`. `runs`: 1 if the metric counted anything, else 0. `rise`: the count in
+ * the second half minus that in the first. `pause`: the longest time without a count, in seconds.
+ */
 export function valueOf({ reads }: Trial, { lines }: SweptRun): number {
   const counts = [...(lines[0]?.[0]?.lines[0]?.points ?? [])].filter((_, place) => place % 2 === 1);
   if (reads.as === 'runs') return Number(sum(counts) > 0);
@@ -72,7 +75,7 @@ function cellOf({ reads }: Trial, values: readonly number[]): MatrixCell {
   };
 }
 
-/** @param made the values of all runs of each finished cell, row by row */
+/** @param cellValues the value of each run, for each finished cell, row by row */
 export function pictureOf(comparison: SideBySide, made: readonly (readonly number[])[]): MatrixPicture {
   const { systems, rows, seeds, note } = comparison;
   return {

@@ -1,12 +1,10 @@
-/**
- * Draws faults and partitions as bands in the space-time diagram: on a lifeline, between two lifelines, or over all.
- */
+/** Draws faults as shaded bands in the sequence diagram: over one lifeline, between two, or across all. */
 import type { Clip } from '../../../protocol/messages';
 import type { Pen } from '../../../ui/pen';
 import { GUTTER_PX, HEAD_PX, sight, timeToY, type Lens } from './geometry';
 import type { Picture } from './picture';
 
-/** The horizontal range of a clip's band; null when its nodes are not shown. */
+/** The horizontal range of the band for a clip (an input and its duration); null when its nodes are hidden. */
 export function bandOf(
   lens: Lens,
   { input }: Clip,
@@ -26,7 +24,7 @@ export function drawBands(pen: Pen, lens: Lens, { clips, nodes, palette, nowUs }
   const { fromUs, toUs } = sight(lens);
   for (const clip of clips) {
     const { input, endsAtUs, words } = clip;
-    // A changed knob is no fault, and an input without a duration has no band.
+    // A change of a setting is not a fault, and an instantaneous input has no band.
     if (input.action === 'set' || endsAtUs === input.atUs || input.atUs > Math.min(toUs, nowUs)) continue;
     const endUs = Math.min(endsAtUs ?? nowUs, nowUs);
     const sides = bandOf(lens, clip, nodes);

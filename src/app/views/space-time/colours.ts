@@ -1,11 +1,11 @@
-/** Colours of the theme for the diagram. */
+/** Reads the theme's colours and fonts for the sequence diagram from CSS variables. */
 import { readPalette, type Palette } from '../../../ui/colours';
 
 export interface Ink extends Palette {
-  /** The colour of the horizontal lines at round times. */
+  /** The colour of the horizontal grid lines. */
   hair: string;
   good: string;
-  /** A faint background for the user's selection. */
+  /** The faint fill of the band that marks a fault. */
   you2: string;
   mono: string;
 }

@@ -1,3 +1,4 @@
+/** The canvas of the sequence diagram, with its keyboard navigation, tooltip and status messages. */
 import { useEffect, useRef, type KeyboardEvent } from 'react';
 import { formatMoment, formatSpan } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
@@ -54,8 +55,8 @@ export function Diagram() {
 }
 
 /**
- * Updates the canvas when the run or the user's settings change.
- * @returns a function that ends this
+ * Repaints the canvas and fetches data when the run, the size, the theme or the user's settings change.
+ * @returns a cleanup function
  */
 function drive(box: HTMLElement, canvas: HTMLCanvasElement): () => void {
   const painter = new Painter(canvas);
@@ -133,7 +134,7 @@ function onKey(event: KeyboardEvent): void {
   event.preventDefault();
 }
 
-/** The element under the pointer. */
+/** The tooltip for the event under the pointer. */
 function Tip() {
   const hover = useStage((stage) => stage.hover);
   if (!hover) return null;
@@ -178,7 +179,7 @@ function Told() {
   );
 }
 
-/** The missing part of the diagram, and the reason. */
+/** Explains why a part of the trace is not shown. */
 function Note() {
   const missing = useStage((stage) => stage.data?.missing ?? null);
   const rebuilding = useStage((stage) => stage.rebuilding);

@@ -1,4 +1,6 @@
-/** Draws a space-time diagram, on the screen and into a file. */
+/**
+ * Draws the sequence diagram, for the screen and for export. A *flight* is one message, from send to delivery or loss.
+ */
 import { FATE, type SpaceTimeData } from '../../../protocol/space-time';
 import type { Pen } from '../../../ui/pen';
 import { formatMoment } from '../../../ui/format';
@@ -13,7 +15,7 @@ import { flightAt, flightsIn, showsFlight, type Stop } from './rows';
 /** Above this number, messages are drawn as lines without heads, and overlapping ones as one. */
 const DENSE = 2_500;
 const DENSE_PX = 2.5;
-/** In narrower columns, names are smaller. */
+/** In columns narrower than this, node names use a smaller font. */
 const ROOMY_PX = 60;
 
 export function drawSpaceTime(pen: Pen, lens: Lens, picture: Picture): void {
@@ -148,7 +150,7 @@ function drawFlights(pen: Pen, lens: Lens, picture: Picture, data: SpaceTimeData
   }
 }
 
-/** Marks the time for which no data are loaded. */
+/** Dims the time ranges for which no data are loaded. */
 function drawRest(pen: Pen, lens: Lens, { data, palette, nowUs }: Picture): void {
   if (!data) return;
   const { fromUs, toUs } = sight(lens);

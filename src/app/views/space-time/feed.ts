@@ -1,4 +1,4 @@
-/** Loads the visible part of the trace, and a little around it, when the loaded data are not sufficient. */
+/** Fetches the visible part of the trace from the worker, with a margin, whenever the loaded data do not cover it. */
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { sight } from './geometry';
@@ -16,7 +16,7 @@ export class SpaceTimeFeed {
   private asked = '';
   private about: unknown[] = [];
 
-  /** Checks soon whether data must be loaded. */
+  /** Schedules a check for missing data, unless a check or a request is already pending. */
   wish(): void {
     if (this.timer !== undefined || this.busy) return;
     this.timer = setTimeout(() => {

@@ -1,4 +1,4 @@
-/** Draws messages in the space-time diagram as slanted arrows, in the same styles as on the canvas. */
+/** Draws messages (*flights*) in the sequence diagram as slanted arrows, in the styles of the node diagram. */
 import { MESSAGE_STYLE } from '../../../protocol/messages';
 import { FATE, type SpaceTimeData } from '../../../protocol/space-time';
 import type { Palette } from '../../../ui/colours';

@@ -41,10 +41,7 @@ export function clampZoom(usPerPx: number): number {
   return Math.min(US_PER_PX_MAX, Math.max(US_PER_PX_MIN, usPerPx));
 }
 
-/**
- * The time at the upper edge with which the current time is visible. The diagram moves only if this is necessary, and
- * no further than necessary.
- */
+/** The time at the upper edge that keeps the current time visible, with as little scrolling as possible. */
 export function followed(topUs: number, nowUs: number, usPerPx: number, height: number): number {
   const span = (height - HEAD_PX) * usPerPx;
   const lowest = -EDGE_PX * usPerPx;

@@ -20,8 +20,8 @@ interface Place {
 }
 
 /**
- * Goes to an event. For a message it opens the bar, at a moment when the message is in flight: now, or else just
- * after it was sent or just before it ends.
+ * Seeks to an event. For a message, it also opens the message's action bar, at a moment when the message is in flight:
+ * now if possible, otherwise just after it was sent or just before it ends.
  */
 async function openStop(stop: Stop, at: Place): Promise<void> {
   const { data } = useStage.getState();
@@ -113,8 +113,8 @@ class Gestures {
 }
 
 /**
- * Handles the events of the diagram's element.
- * @returns a function that ends this
+ * Attaches the pointer and wheel listeners to the diagram's element.
+ * @returns a function that removes them
  */
 export function listenToGestures(element: HTMLElement): () => void {
   const { onPointerDown, onPointerMove, onPointerUp, onPointerLeave, onWheel } = new Gestures(element);

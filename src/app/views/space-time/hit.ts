@@ -1,4 +1,4 @@
-/** Finds the element at a position of the diagram. Pure. */
+/** Hit testing for the sequence diagram: finds the event or lifeline at a position. Pure. */
 import { POINT_KIND } from '../../../protocol/space-time';
 import { segmentOf } from './flights';
 import { nearLine, timeToY, yToTime, type Lens } from './geometry';

@@ -1,3 +1,4 @@
+/** The text alternative to the sequence diagram. */
 import { useMemo } from 'react';
 import { classes } from '../../../ui/classes';
 import { formatMoment } from '../../../ui/format';
@@ -13,7 +14,7 @@ const MOST = 200;
 /** The visible events as sentences, in the order of time. A click on a sentence goes to its moment. */
 export function InWords() {
   const data = useStage((stage) => stage.data);
-  // The list changes only after a move by an eighth of the visible range, and not with every frame.
+  // Quantised, so that the list is recomputed after scrolling an eighth of the visible range, not on every frame.
   const topStep = useStage((stage) =>
     Math.round((8 * stage.topUs) / (stage.usPerPx * Math.max(1, stage.height))),
   );

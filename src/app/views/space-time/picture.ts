@@ -1,10 +1,11 @@
+/** The input of the functions that draw the sequence diagram. */
 import type { Clip } from '../../../protocol/messages';
 import type { SpaceTimeData } from '../../../protocol/space-time';
 import type { ChainHighlights } from '../../state/why/highlights';
 import type { Ink } from './colours';
 import type { Filter, LifeSpan, StateSpan, Stop } from './rows';
 
-/** The content of the diagram. */
+/** Everything that is drawn, independent of the viewport. */
 export interface Picture {
   data: SpaceTimeData | null;
   longestUs: number;

@@ -1,4 +1,4 @@
-/** Draws the events of nodes in the space-time diagram. */
+/** Draws the events that happen on a single node (*points*) in the sequence diagram, and their labels. */
 import { POINT_KIND, type SpaceTimeData } from '../../../protocol/space-time';
 import type { Tone } from '../../../protocol/messages';
 import type { Pen } from '../../../ui/pen';

@@ -1,4 +1,7 @@
-/** Reads the packed rows of the space-time view: the visible rows, their descriptions, and their order. Pure. */
+/**
+ * Reads the trace data of the sequence diagram, which the worker packs into flat arrays with a row for each *flight* (a
+ * message between two nodes) and each *point* (an event on one node). Pure.
+ */
 import { withArticle } from '../../../scenario/wording';
 import { MESSAGE_STYLE } from '../../../protocol/messages';
 import {
@@ -13,7 +16,7 @@ import {
 } from '../../../protocol/space-time';
 import type { EntryName, Mark, Tone } from '../../../protocol/messages';
 
-/** An event on a lifeline to which the user can go. */
+/** An event on a lifeline that the user can select and seek to. */
 export interface Stop {
   event: number;
   atUs: number;
@@ -23,7 +26,7 @@ export interface Stop {
   tone: Tone;
   /** The row of its message; −1 for none. */
   row: number;
-  /** The kind of entry within its event. */
+  /** Identifies the trace entry within its event, which can have several. */
   entry: EntryName;
 }
 
@@ -157,7 +160,7 @@ export function showsFlight(data: SpaceTimeData, row: number, filter: Filter): b
   return filter.types.size === 0 || !filter.types.has(data.texts[flightAt(data, row, 'type')] ?? '');
 }
 
-/** All events between two times to which the user can go, in their order. */
+/** All selectable events between two times, in the order in which they happened. */
 export function stopsIn(
   data: SpaceTimeData,
   span: { fromUs: number; toUs: number },
@@ -282,7 +285,7 @@ export interface LifeSpan {
   toUs: number;
 }
 
-/** The time ranges in which a node was down or paused, from the marks of the branch. */
+/** The time ranges in which a node was down or paused, from the marks (notable events) of the current branch. */
 export function lifeOf(marks: readonly Mark[], node: string, present: boolean): LifeSpan[] {
   const spans: LifeSpan[] = [];
   let open: LifeSpan | null = present ? null : { state: 'down', fromUs: -Infinity, toUs: Infinity };

@@ -1,4 +1,4 @@
-/** The user's settings of the space-time view: zoom, position, filters, and the element under the pointer. */
+/** The store of the sequence diagram (zoom, scroll position, filters, selection, loaded trace) and its operations. */
 import { create } from 'zustand';
 import type { SpaceTimeData } from '../../../protocol/space-time';
 import type { Mark } from '../../../protocol/messages';
@@ -60,7 +60,7 @@ export const useStage = create<Stage>(() => ({
   rebuilding: false,
 }));
 
-/** The visible range at first, in multiples of the longest flight of a message. */
+/** The initial visible time range, in multiples of the longest link latency. */
 const WAYS_IN_SIGHT = 12;
 const FIRST_HEIGHT_PX = 500;
 
@@ -102,7 +102,7 @@ let told: {
   named: new Set(),
 };
 
-/** The times at which nodes were down or paused. They are computed again only when there are new marks. */
+/** When each node was down, paused or outside its initial state. Cached until the marks or the run change. */
 function livesNow({ marks, opened }: LabState): typeof told {
   if (told.marks === marks && told.opened === opened) return told;
   const life = marks.filter(({ kind }) => kind === 'life');
@@ -121,7 +121,7 @@ export function shownNodes(state: LabState): number[] {
   );
 }
 
-/** The visible part of the diagram. */
+/** The current viewport. */
 export function lensNow(): Lens {
   const state = useLab.getState();
   const { width, height, usPerPx, topUs, panX } = useStage.getState();
@@ -131,7 +131,7 @@ export function lensNow(): Lens {
 
 let ink: Picture['palette'] | null = null;
 
-/** Forgets the colours, because the theme has changed. */
+/** Clears the cached colours. Call it when the theme changes. */
 export function forgetInk(): void {
   ink = null;
 }
@@ -160,7 +160,7 @@ export function pictureNow(): Picture {
   };
 }
 
-/** Stores new data. */
+/** Stores trace data that the worker has returned. */
 export function takeData(data: SpaceTimeData | null): void {
   useStage.setState({ data, longestUs: data ? longestFlightUs(data) : 0 });
 }
@@ -208,7 +208,7 @@ export function show(us: number): void {
   useStage.setState({ topUs: clampTopUs(us - span / 2, usPerPx, height, nowUs()), follows: false });
 }
 
-/** Makes a complete chain of causes visible, and zooms out if necessary. */
+/** Scrolls so that all given times, such as those of a causal chain, are visible. Zooms out if necessary. */
 export function showSpan(times: readonly number[]): void {
   const { topUs, usPerPx, height } = useStage.getState();
   if (times.length === 0 || height <= HEAD_PX) return;
@@ -216,7 +216,7 @@ export function showSpan(times: readonly number[]): void {
   if (next) useStage.setState({ ...next, follows: false });
 }
 
-/** Goes to the moment of an event. The diagram does not move. */
+/** Selects an event and seeks to it, without scrolling the diagram. */
 export function goTo(stop: Stop): void {
   useStage.setState({ chosen: stop });
   void controller.seek(stop.atUs, stop.event);

@@ -1,3 +1,4 @@
+/** The toolbar of the sequence diagram. */
 import { Minus, Plus } from 'lucide-react';
 import { useMemo } from 'react';
 import { Button, IconButton } from '../../../ui/button';

@@ -1,10 +1,10 @@
-/** The page's side of the worker with SQLite. It runs one text at a time, and then the newest that waits. */
+/** The client of the SQLite worker. It runs one search at a time, and queues only the newest text meanwhile. */
 import type { Results } from './search';
 import type { FromEngine } from './sqlite';
 
 export type Heard = { text: string; results: Results | 'tooLong' } | 'forbidden' | 'missing';
 
-/** A recursive query can run for ever. Slow devices need more than a second for a plain one. */
+/** A recursive query can run for ever, so searches time out. Slow devices need over a second for a plain query. */
 const LONGEST_MS = 3000;
 
 export class Engine {

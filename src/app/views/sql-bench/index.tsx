@@ -12,7 +12,7 @@ import type { Result } from './search';
 import styles from './sql-bench.module.css';
 
 const SAMPLES = ['lamp', "O'Brien", ...INJECTIONS.map(({ text }) => text)];
-/** The pasted query up to its text. */
+/** The concatenated query, up to where the user's text begins. */
 const BEFORE = pastedQuery(ATTACKER, '').slice(0, -1);
 
 export function View() {

@@ -1,4 +1,7 @@
-/** The search of the shop on a real SQLite, pasted and bound. Each query gets a new database. */
+/**
+ * Runs the shop's search on a real SQLite twice: with the text concatenated into the SQL (`pasted`), and as a bound
+ * parameter (`bound`). Each query gets a new database.
+ */
 import type { SqlJsStatic, SqlValue } from 'sql.js';
 import { ATTACKER, BOUND_QUERY, ORDERS, pastedQuery } from '../../../patterns/web-defences/index';
 import { counted } from '../../../scenario/wording';

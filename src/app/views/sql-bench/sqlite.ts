@@ -1,11 +1,11 @@
-/** SQLite in a worker of its own. The page ends the worker when a query takes too long. */
+/** The Web Worker that runs SQLite, so that the page can terminate a query that takes too long. */
 import init from 'sql.js';
 import wasm from 'sql.js/dist/sql-wasm-browser.wasm?url';
 import { search, type Results } from './search';
 
 export type FromEngine = 'ready' | 'forbidden' | 'missing' | Results;
 
-/** A module without content: the first eight bytes of every one. */
+/** The smallest valid WebAssembly module, only a header. Compiling it tests whether WebAssembly is allowed. */
 const EMPTY_MODULE = new Uint8Array([0, 0x61, 0x73, 0x6d, 1, 0, 0, 0]);
 
 function tell(message: FromEngine): void {

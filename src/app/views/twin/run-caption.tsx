@@ -1,3 +1,4 @@
+/** The caption of each diagram when the current run is shown beside the pinned baseline run. */
 import { useShallow } from 'zustand/react/shallow';
 import type { Side } from '../../diagram/canvas/side';
 import { usePinnedRun } from '../../state/run/pinned-run';
@@ -6,7 +7,7 @@ import { useLab } from '../../state/run/store';
 import styles from './run-caption.module.css';
 import { knobDifferences } from '../comparison/knob-differences';
 
-/** The caption of a canvas: the name of its run, the different settings, and the broken invariant. */
+/** Names the run, the settings in which the two runs differ, and the first violated invariant. */
 export function RunCaption({ side }: { side: Side }) {
   const own = side === 'own';
   const pinned = useLab((state) => state.baseline !== null);
