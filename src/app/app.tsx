@@ -1,3 +1,4 @@
+/** The root component and its routes. Every page but the gallery is loaded on demand. */
 import { Route, Router, Switch } from 'wouter';
 import { useHashLocation } from 'wouter/use-hash-location';
 import { labEntries } from '../labs/index';
@@ -22,14 +23,14 @@ const ClassPage = lazyComponent(
   async () => (await import('./pages/class/page')).ClassPage,
 );
 
-/** The path in the fragment of the address. It is correct even if another program has escaped the link. */
+/** Reads the route from the URL fragment. Works even if another program has escaped the link. */
 function useAddress(): ReturnType<typeof useHashLocation> {
   const [path, go] = useHashLocation();
   return [pathOf(path), go];
 }
 useAddress.hrefs = (href: string) => `#${href}`;
 
-/** The whole application: a gallery of labs, the interview, a class, and the page of one lab. The address of a page is in the fragment. */
+/** Renders the page that the URL fragment names. */
 export function App() {
   return (
     <Router hook={useAddress}>

@@ -1,10 +1,10 @@
-/** Which inputs the charts mark, and their names. */
+/** Selects the inputs that the charts mark, and labels them. A clip is an input together with its duration. */
 import type { Clip } from '../../protocol/messages';
 import type { RunDescription, NodeDescription } from '../../protocol/opened';
 import { valueText } from '../../ui/value-text';
 import { isMoment } from './slider/range';
 
-/** The clips that get a band: without those that only ended another one, as its own end shows it. */
+/** The clips that get a shaded band. An input that only ends another is omitted, as that band's end shows it. */
 export function bandsFor(clips: readonly Clip[]): readonly Clip[] {
   const ended = new Set(clips.filter(({ closedEarly }) => closedEarly).map(({ endsAtUs }) => endsAtUs));
   return clips.filter(
@@ -16,7 +16,7 @@ type Titles = Pick<RunDescription, 'params'> & {
   nodes: readonly Pick<NodeDescription, 'id' | 'group' | 'kind' | 'actions'>[];
 };
 
-/** The words of a clip, with the title of an action's button or of a setting in place of its name. */
+/** The label of a clip. It uses the display title of the action or setting instead of its id. */
 export function titleOf({ input: { action, target, args }, words }: Clip, { nodes, params }: Titles): string {
   const [name, param = ''] = action === 'set' ? target.split('.') : [target];
   const node = nodes.find(({ id, group }) => id === name || group === name);
@@ -32,7 +32,7 @@ export function titledClips(clips: readonly Clip[], titles: Titles): Clip[] {
   return clips.map((clip) => ({ ...clip, words: titleOf(clip, titles) }));
 }
 
-/** Only the clips that have a name, by the id of their input, each with that name. */
+/** Keeps only the clips whose input id is in `names`, and labels each with that name. */
 export function namedClips(clips: readonly Clip[], names: ReadonlyMap<string, string>): Clip[] {
   return clips.flatMap((clip) => {
     const words = names.get(clip.input.id);

@@ -25,7 +25,7 @@ export function csvText(rows: readonly (readonly string[])[]): string {
   return rows.map((row) => `${row.map(field).join(',')}\r\n`).join('');
 }
 
-/** A text as a field. A text that a spreadsheet would interpret as a formula is marked as text. */
+/** Escapes a CSV field. Text that a spreadsheet would interpret as a formula gets a leading apostrophe. */
 function field(text: string): string {
   const formula = /^[=+\-@\t\r]/.test(text) && !Number.isFinite(Number(text));
   const safe = formula ? `'${text}` : text;

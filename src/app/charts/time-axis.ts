@@ -6,7 +6,7 @@ export interface Range {
 }
 
 const US_PER_S = 1_000_000;
-/** The lengths of windows, and about the most that a chart shows. They match those of `windowsOf` in the worker. */
+/** The available window lengths. A chart shows at most about `POINTS` windows. Matches the worker's `windowsOf`. */
 const STEPS_US = [1, 2, 5, 10, 20, 60, 120, 600].map((sec) => sec * US_PER_S);
 const POINTS = 60;
 

@@ -1,12 +1,13 @@
+/** Chooses the display unit of charts and sweep results. */
 import type { SweepFigure } from '../../run/sweep/figures';
 import type { ChartSpec } from '../../scenario/types';
 
-/** The unit in which a chart shows its values: shares as percentages. */
+/** The display unit of a chart. Fractions are shown as percentages. */
 export function shownUnit(spec: ChartSpec): string {
   return isShare(spec) ? '%' : spec.unit;
 }
 
-/** The same for a figure of the whole run, and the factor that leads to it. */
+/** The display unit of a whole-run metric, and the factor that converts its values to that unit. */
 export function unitOfFigure(
   figure: SweepFigure,
   charts: readonly ChartSpec[],

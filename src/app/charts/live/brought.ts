@@ -1,4 +1,4 @@
-/** The zoom that a link carries. Without a zoom the moment alone gives the range. */
+/** Restores the chart zoom from a shared link, and provides it for new links. A moment is the decoded link. */
 import type { Moment } from '../../../scenario/moment';
 import { create } from 'zustand';
 import type { RunDescription } from '../../../protocol/messages';
@@ -12,7 +12,7 @@ export const useBrought = create<{
   link: null,
 }));
 
-/** Call this when the run of the moment is on screen. */
+/** Adopts the link's zoom. Call this once the link's run is on screen. */
 export function bringRange({ chart, us }: Moment): void {
   const { opened } = useLab.getState();
   const isUsable = chart !== undefined && chart.fromUs < Math.min(us, chart.toUs);
@@ -21,7 +21,7 @@ export function bringRange({ chart, us }: Moment): void {
   });
 }
 
-/** The range that the user has chosen, or that of the link while the run stands at its moment. */
+/** The user's zoom, or else the link's zoom while the playhead is still at the link's time. */
 export function chosenRange(playheadUs: number): Range | null {
   const { link } = useBrought.getState();
   const isThere = link?.opened === useLab.getState().opened && link.us === playheadUs;

@@ -1,3 +1,4 @@
+/** The card around one live chart. */
 import { useId, useMemo, useRef, type CSSProperties, type ReactNode } from 'react';
 import type { Lab } from '../../../scenario/types';
 import { classes } from '../../../ui/classes';
@@ -17,16 +18,16 @@ interface ChartCardProps {
   row: Row;
   lab: Lab;
   chart: Chart;
-  /** Its place in the row. The first chart names the faults. */
+  /** The chart's position in the row. Only the first chart labels the faults. */
   index: number;
   fontSize?: number;
-  /** The number stands beside the title, and not below it. */
+  /** Compact layout: the headline number is beside the title instead of below it. */
   isLow?: boolean;
-  /** More for the line of the title. */
+  /** Extra content for the title line. */
   children?: ReactNode;
 }
 
-/** One chart: its title, its large numbers and its plot. */
+/** Renders the title, the headline numbers and the plot. */
 export function ChartCard({
   row,
   lab,

@@ -1,3 +1,4 @@
+/** The overflow menu of a chart. */
 import { Ellipsis } from 'lucide-react';
 import { loadAndRun } from '../../state/loading/on-demand';
 import { MenuButton } from '../../state/loading/menus';
@@ -7,7 +8,7 @@ import { rangeBetween } from '../model/ranges';
 import styles from './charts.module.css';
 import { resetZoom, useChartView } from './view';
 
-/** The zoom of all charts, and the downloads of one. The code of those is loaded on demand. */
+/** Offers the zoom, which all charts share, and this chart's downloads. The download code is loaded on demand. */
 export function ChartMenu({ chart, frame }: { chart: Chart; frame: Frame }) {
   const download = (form: 'CSV' | 'PNG') => (): void => {
     void loadAndRun(

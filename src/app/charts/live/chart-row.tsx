@@ -9,9 +9,9 @@ import styles from './charts.module.css';
 import { useRow } from './use-row';
 import { useChartView } from './view';
 
-/** In less room only the first chart is drawn, and the others are numbers. */
+/** Below this width only the first chart is plotted, and the others are reduced to numbers. */
 const LEAST_WIDTH = 720;
-/** In a row that is lower or narrower, numbers stand beside their titles. */
+/** A row that is lower than `height` and at least `width` wide puts the numbers beside the titles. */
 const ROOMY = { height: 180, width: 1000 };
 
 export function ChartRow({ isExpanded = false, leastWidth = LEAST_WIDTH }) {

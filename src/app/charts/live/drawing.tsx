@@ -1,3 +1,4 @@
+/** Renders a chart whose layout has been computed. */
 import { memo } from 'react';
 import type { Patch } from '../model/layout';
 import { cssColour, labelPaint, patchPaint } from '../model/paint';
@@ -8,7 +9,7 @@ function patches(all: readonly Patch[]) {
   return all.map((patch, i) => <rect key={i} {...patchPaint(patch, cssColour)} />);
 }
 
-/** The layers of a chart: the grid, the series, and the words. */
+/** Stacks three layers: the grid and fault bands, the series, and the overlays and labels. */
 export const Drawing = memo(function Drawing({ chart, frame, look, layout }: Placed) {
   const { width, height } = look;
   return (

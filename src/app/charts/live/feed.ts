@@ -1,4 +1,4 @@
-/** Keeps a row of charts up to date. It is requested only when something has changed on which it depends. */
+/** Keeps a row of charts up to date by requesting its data from the worker whenever a dependency changes. */
 import type { ChartRowRequest, ChartRowData } from '../../../protocol/messages';
 import { fixOnScreen } from '../../state/resilience/on-screen';
 import { controller } from '../../state/run/controller';
@@ -16,13 +16,13 @@ import type { Range } from '../time-axis';
 import { chosenRange, useBrought } from './brought';
 import { spreadsOf, useChartView, useSpreads } from './view';
 
-/** A prepared run has one range from its start to its end, and a name for some of its inputs, by their ids. */
+/** For a scripted run: a fixed time range that covers all of it, and labels for some inputs, by input id. */
 export interface Script {
   range: Range;
   names: ReadonlyMap<string, string>;
 }
 
-/** The least real time between two requests. Nobody reads a moving number faster. */
+/** The minimum wall-clock interval between requests. Nobody reads a changing number faster. */
 const EVERY_MS = { playing: 250, paused: 30 };
 
 function playheadNow(): { branch: string; us: number; events: number } {
@@ -51,9 +51,9 @@ function dependencies(): readonly unknown[] {
   ];
 }
 
-/** Reads the rows of the run on screen, one after the other. */
+/** Fetches the data of the current run and builds the row from it. Caches what does not change between reads. */
 export class RowReader {
-  /** The last row lacked data that were still being computed. */
+  /** True if the last row lacked data that the worker was still computing. */
   isUnfinished = false;
   private readonly setting: RowSetting;
   private readonly script: Script | undefined;
@@ -113,7 +113,7 @@ export class RowReader {
       this.comparedUs = data?.atUs ?? -1;
       return data ? { name: beside.title, data, isFirstRun: false } : undefined;
     }
-    // These runs are whole, so each is read once.
+    // The worker computes these comparison runs (`ghost`) to their end, so each is fetched only once.
     const [step, unfixed] = [stepAt(this.setting.subject, us), fixOnScreen(state)?.ghost];
     const whole = (fromUs: number, toUs: number): ChartRowRequest => ({ ...ask, range: { fromUs, toUs } });
     if (step?.firstRun) {
@@ -129,11 +129,11 @@ export class RowReader {
   }
 }
 
-/** @returns a function that ends the requests */
+/** Calls `show` with a new row whenever it may have changed. Returns a function that unsubscribes. */
 export function feedRow(reader: RowReader, show: (row: Row) => void): () => void {
   let requested: readonly unknown[] = [];
   let askedAtMs = -Infinity;
-  /** Set from the planning of a request until its answer. */
+  /** Set from the scheduling of a request until its response. */
   let timer: ReturnType<typeof setTimeout> | undefined;
   let [isReading, hasEnded] = [false, false];
   const request = async (): Promise<void> => {
@@ -148,12 +148,12 @@ export function feedRow(reader: RowReader, show: (row: Row) => void): () => void
   };
   const plan = (): void => {
     const { life } = useLab.getState();
-    // A request that was planned at the pace of a playing run would delay a forecast.
+    // A request that was scheduled at the slower playback interval would delay a forecast.
     if (!isReading && useForecast.getState().held) {
       clearTimeout(timer);
       timer = undefined;
     }
-    // While a run is being opened, the page may already show another lab than the worker.
+    // While a run is being opened, the page and the worker may be on different labs.
     if (life === 'loading' || life === 'failed' || document.hidden || timer !== undefined || hasEnded) return;
     if (!reader.isUnfinished && dependencies().every((one, i) => one === requested[i])) return;
     const dueMs = askedAtMs + (life === 'running' ? EVERY_MS.playing : EVERY_MS.paused) - performance.now();

@@ -8,14 +8,14 @@ import type { Range } from '../time-axis';
 
 export interface PlotProps extends Pick<Chart, 'series' | 'top'> {
   range: Range;
-  /** The plot within the whole size. */
+  /** The plot area within the chart's width and height. */
   box: Box;
   width: number;
   height: number;
 }
 
 const STILL = { dot: false, activeDot: false, isAnimationActive: false };
-/** The scales reach so many pixels beyond the plot, which leaves a dot at its edge whole. */
+/** The scales extend this many pixels past the plot area, so that a dot at its edge is not clipped. */
 const BEYOND = 4;
 
 const readValue = ({ value }: Point): number | null => (Number.isNaN(value) ? null : value);

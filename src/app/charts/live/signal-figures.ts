@@ -1,3 +1,4 @@
+/** Lists the signals (request metrics such as throughput and latency) that the current run offers. */
 import { signalFiguresOf, type SignalFigure } from '../../../scenario/signal-figures';
 import { hasHitRatio, scopeOf, type SignalScope } from '../../../scenario/signals';
 import { currentLessonStep, lessonFor } from '../../state/lesson/store';
@@ -6,7 +7,7 @@ import { NONE, useLab } from '../../state/run/store';
 import { hasRequests } from '../model/ask';
 import { subjectOf } from '../model/subject';
 
-/** The signals that the run on screen has, and whose requests its charts count. */
+/** The available signals, and the scope of the requests that the charts count. */
 export interface SignalsView {
   scope: SignalScope;
   figures: readonly SignalFigure[];

@@ -1,3 +1,4 @@
+/** A live chart that is shown on its own, outside the row. */
 import { useMemo, useRef } from 'react';
 import { ChartCard } from './chart-card';
 import styles from './charts.module.css';
@@ -5,7 +6,7 @@ import type { Script } from './feed';
 import { useFontSize } from './use-font-size';
 import { useRow } from './use-row';
 
-/** One chart by its id, which fills the box around it: that of a signal, or one of the lab's. */
+/** Fills its container with the chart that has this id: a signal chart, or one that the lab declares. */
 export function SingleChart({ id, script }: { id: string; script?: Script }) {
   const box = useRef<HTMLDivElement>(null);
   const fontSize = useFontSize(box);

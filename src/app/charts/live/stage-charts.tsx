@@ -1,10 +1,11 @@
+/** The charts of the stage, the page for presentations. */
 import { useRef } from 'react';
 import { ChartCard } from './chart-card';
 import styles from './stage-charts.module.css';
 import { useFontSize } from './use-font-size';
 import { useRow } from './use-row';
 
-/** The first two charts of the row, low and in large type: the lesson, and the hit ratio or else the throughput. */
+/** The first two charts of the row in large type: the lesson chart, and the hit ratio or else the throughput. */
 export function StageCharts() {
   const box = useRef<HTMLDivElement>(null);
   const fontSize = useFontSize(box);

@@ -1,3 +1,4 @@
+/** The interactive layer of a chart: pointer and keyboard handling for the cursor, scrubbing and zoom. */
 import { useRef, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
 import type { Lab } from '../../../scenario/types';
 import { useHoveredLink } from '../../state/pointed';
@@ -17,7 +18,7 @@ interface SurfaceProps {
   row: Row;
   lab: Lab;
   chart: Chart;
-  /** The plot within the surface, and the range that it shows. */
+  /** The plot area within the surface, and the time range that it shows. */
   plot: Box;
   range: Range;
   describedBy: string;
@@ -26,11 +27,11 @@ interface SurfaceProps {
 
 const ZOOM_STEP = 2;
 
-/** Pointing marks a window in all charts, dragging moves the playhead, and dragging with Shift selects a zoom. */
+/** Hovering highlights a time window in all charts, dragging moves the playhead, and Shift-dragging zooms. */
 export function Surface({ row, lab, chart, plot, range, describedBy, children }: SurfaceProps) {
   const cursor = useChartView((view) => view.cursor);
   const selected = useChartView((view) => view.selected);
-  // The requests that the words under the pointer are about.
+  // The time range of the requests that the hovered text refers to.
   const named = useHoveredLink(({ at }) => (at && 'asked' in at ? at.asked : null));
   const surface = useRef<HTMLDivElement>(null);
   const selectsFromUs = useRef<number | null>(null);
@@ -38,7 +39,7 @@ export function Surface({ row, lab, chart, plot, range, describedBy, children }:
   const isPointed = cursor?.chart === chart.id;
   const timeOf = ({ clientX, currentTarget }: PointerEvent): number => {
     const { left, width } = currentTarget.getBoundingClientRect();
-    // On a stage the page is scaled.
+    // In presentations the page is scaled, so client pixels differ from layout pixels.
     const x = ((clientX - left) * currentTarget.clientWidth) / width;
     return Math.round(timeAt(range, plot.width, x - plot.x));
   };
@@ -73,7 +74,7 @@ export function Surface({ row, lab, chart, plot, range, describedBy, children }:
       aria-valuenow={Math.round((cursor?.us ?? range.fromUs) / 1000)}
       aria-valuetext={readout ? readOut(readout) : 'not set'}
       onPointerDown={(event) => {
-        // A finger reads values and scrolls the page; the timeline is near for scrubbing.
+        // Touch only reads values and scrolls the page. Touch users can scrub on the timeline.
         if (event.button === 0 && event.pointerType !== 'touch') {
           event.currentTarget.setPointerCapture(event.pointerId);
           if (event.shiftKey) selectsFromUs.current = timeOf(event);
@@ -116,7 +117,7 @@ function readOut({ title, rows }: Readout): string {
   return [title, ...rows.map((row) => row.join(' '))].join(', ');
 }
 
-/** @returns whether the key has a function here */
+/** Returns whether the key was handled. */
 function takeKey({ key }: KeyboardEvent, { frame, signals }: Row, chart: string): boolean {
   const { cursor, zoom } = useChartView.getState();
   const { windows } = signals;

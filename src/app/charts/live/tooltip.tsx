@@ -1,3 +1,4 @@
+/** The tooltip of a chart. */
 import { Fragment, useLayoutEffect, useRef, type RefObject } from 'react';
 import { createPortal } from 'react-dom';
 import type { Readout } from '../model/readout';
@@ -5,7 +6,7 @@ import styles from './charts.module.css';
 
 interface TooltipProps {
   readout: Readout;
-  /** The chart, and the edges of the marked window in it. */
+  /** The chart element. `left` and `right` are the edges of the highlighted window in it. */
   over: RefObject<HTMLElement | null>;
   left: number;
   right: number;
@@ -13,7 +14,7 @@ interface TooltipProps {
 
 const GAP = 10;
 
-/** The exact values of a window. It stands beside the window, and may be higher than the chart. */
+/** Shows the exact values of a time window, beside that window. It is a portal, as it may be taller than the chart. */
 export function Tooltip({ readout, over, left, right }: TooltipProps) {
   const tip = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {

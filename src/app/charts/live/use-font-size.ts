@@ -1,7 +1,8 @@
+/** Measures the font size that the layout of a chart needs. */
 import { useEffect, useState, type RefObject } from 'react';
 import { useSize } from '../../../ui/use-size';
 
-/** The font size that style sheets give an element, which on a stage follows the screen. Null before it is known. */
+/** The computed font size of an element, which in presentations scales with the screen. Null until measured. */
 export function useFontSize(ref: RefObject<HTMLElement | null>): number | null {
   const size = useSize(ref);
   const [fontSize, setFontSize] = useState<number | null>(null);

@@ -1,3 +1,4 @@
+/** Computes the layout of a live chart, and staggers redraws during playback. */
 import { useEffect, useMemo, useState } from 'react';
 import { useLab } from '../../state/run/store';
 import type { Chart, Frame } from '../model/chart';
@@ -10,10 +11,13 @@ export interface Placed {
   layout: Layout;
 }
 
-/** While the run plays, each chart of a row is drawn this much later than the one before, so that no frame is long. */
+/** During playback each chart is redrawn this much later than the previous one, to keep animation frames short. */
 const TURN_MS = 45;
 const TURNS = 4;
-/** Until its range moves, only the window under way changes in a chart after the first. That is drawn less often. */
+/**
+ * While the time range stays the same, only the incomplete window changes, so all charts but the first redraw at this
+ * longer interval.
+ */
 const PENDING_MS = 450;
 
 export function usePlaced(chart: Chart, frame: Frame, look: Look | null, turn: number): Placed | null {

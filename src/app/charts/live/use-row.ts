@@ -1,3 +1,4 @@
+/** React hooks that provide the row of charts for the current run. */
 import { useEffect, useMemo, useState } from 'react';
 import type { Lab } from '../../../scenario/types';
 import { lessonStepNumber, currentLessonStep, useLesson } from '../../state/lesson/store';
@@ -28,7 +29,7 @@ export function useRowSetting(charts: RowSetting['charts']): RowSetting | null {
   );
 }
 
-/** The row at the playhead. That of the run before stays until the first one of a new run of the same lab is there. */
+/** The row at the playhead. When a lab restarts, the previous row stays until the new run delivers its first. */
 export function useRow(charts: RowSetting['charts'], script?: Script): { row: Row; lab: Lab } | null {
   const setting = useRowSetting(charts);
   const [shown, setShown] = useState<{ row: Row; lab: Lab } | null>(null);

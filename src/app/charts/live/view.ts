@@ -1,4 +1,4 @@
-/** What the user has done to the charts: their zoom, and the window that is pointed at. */
+/** View state that all charts share: zoom, cursor, and the bands that show the spread across seeds. */
 import { create } from 'zustand';
 import type { RunDescription } from '../../../protocol/messages';
 import { currentBranch } from '../../../run/history/log';
@@ -9,7 +9,7 @@ import type { Range } from '../time-axis';
 interface ChartView {
   /** The range that the user has chosen. With null, the range follows the run. */
   zoom: Range | null;
-  /** The range that stands still while a drag moves the playhead. */
+  /** The range that is frozen while a drag moves the playhead. */
   scrubbed: Range | null;
   /** The range that the user is selecting for a zoom. */
   selected: Range | null;
@@ -35,18 +35,18 @@ useLab.subscribe((state, before) => {
   if (state.opened !== before.opened) resetZoom();
 });
 
-/** The ranges that contain nine of ten runs that differ only in their seed. */
+/** The bands that contain 90 % of the runs that differ only in their seed. */
 interface Spreads {
-  /** The run and the inputs from which the ranges were computed. They do not apply to any other run. */
+  /** The run and the inputs from which the bands were computed. They do not apply to any other run. */
   of: RunDescription | null;
   inputs: unknown;
-  /** The ranges by the interval that each point covers, because values over short intervals spread more. */
+  /** The bands by window length and then by chart id. Values over shorter windows vary more. */
   steps: ReadonlyMap<number, Readonly<Record<string, readonly SpreadBand[]>>>;
 }
 
 export const useSpreads = create<Spreads>(() => ({ of: null, inputs: null, steps: new Map() }));
 
-/** The ranges to draw behind the lines of a chart. */
+/** The bands to draw behind the lines of a chart; none if they were computed for another run. */
 export function spreadsOf(chart: string, stepUs: number): readonly SpreadBand[] {
   const { of, inputs, steps } = useSpreads.getState();
   const { opened, log } = useLab.getState();

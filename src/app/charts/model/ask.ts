@@ -1,4 +1,4 @@
-/** What the row of charts asks of a run. */
+/** Builds the request that the row of charts sends to the worker for its data. */
 import type { RunDescription, ChartRowRequest } from '../../../protocol/messages';
 import { currentChartId, gridAt, PLAIN_GRID, scopeOf } from '../../../scenario/signals';
 import type { ChartSpec, Lab } from '../../../scenario/types';
@@ -10,22 +10,22 @@ export interface RowSetting {
   lab: Lab;
   opened: Pick<RunDescription, 'nodes' | 'metrics' | 'params'>;
   subject: Subject;
-  /** The nodes and groups on screen, where those are not all. */
+  /** The ids of the visible nodes and groups; null if all are visible. */
   shown: readonly string[] | null;
-  /** Which charts: the row, those of *More charts* too, or the one with this id. */
+  /** Which charts to build: the main row, the row plus *More charts*, or only the chart with this id. */
   charts: 'row' | 'all' | { id: string };
-  /** The selected node, whose own signals *More charts* shows. */
+  /** The selected node. *More charts* shows its metrics. */
   node?: string;
 }
 
-/** A system without requests shows so many charts of its own in the row. */
+/** For a system without requests, the row shows this many of the lab's own charts. */
 const OWN_IN_ROW = 3;
 
 export function hasRequests({ nodes }: Pick<RunDescription, 'nodes'>): boolean {
   return nodes.some(({ isSource }) => isSource);
 }
 
-/** The good outcomes and the rejections that a lesson counts beside its figure. */
+/** The chart of the successes and rejections that a lesson counts in addition to its main metric (`figure`). */
 function outcomeSpecs({ subject: { figure } }: RowSetting): ChartSpec[] {
   const { opposite, beside } = figure ?? {};
   if (!opposite) return [];
@@ -93,7 +93,7 @@ export function rowAsk(
   };
 }
 
-/** Of the run with which a step is compared, the row needs only the signals of the whole step. */
+/** The request for the run that a lesson step is compared with: only its signals, over the whole step. */
 export function firstRunAsk(ask: ChartRowRequest, { staged: { now, endUs } }: ChartedStep): ChartRowRequest {
   return { ...ask, range: { fromUs: now.atUs, toUs: endUs }, lesson: null, specs: [], node: undefined };
 }

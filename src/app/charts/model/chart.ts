@@ -15,21 +15,21 @@ export interface Series {
   ink: Ink;
   points: readonly Point[];
   fill?: 'solid' | 'tint' | 'hatch';
-  /** The width of the line; none when left out. */
+  /** The line width. Without it no line is drawn. */
   stroke?: number;
   dash?: string;
-  /** The label stands at one of the anchors, at an early one if that is free. */
+  /** The label is placed at one of the anchors. Earlier anchors are preferred. */
   label?: { text: string; anchors: readonly Point[] };
 }
 
-/** A large number. */
+/** A headline number of a chart, with its caption (`words`). */
 export interface Reading {
   number: string;
   words: string;
   ink: Ink;
-  /** In a forecast, the number as it is now. */
+  /** During a forecast, the current value, for comparison. */
   before?: string;
-  /** The value on the chart's scale, near which the number of a lesson stands. */
+  /** The value on the y axis. The lesson chart places the number near that height. */
   value?: number;
 }
 
@@ -42,24 +42,24 @@ export interface Fault {
 export interface Chart {
   id: string;
   title: string;
-  /** Says the window of the numbers. */
+  /** States the time window that the headline numbers cover. */
   subtitle: string;
   help: string;
-  /** The node whose own signal it shows. */
+  /** Set if the chart shows a metric of a single node. */
   node?: string;
-  /** The lesson chart is framed, and its numbers stand beside the plot. */
+  /** The lesson chart has a border, and its numbers are beside the plot. */
   isLesson?: true;
   readings: readonly Reading[];
   series: readonly Series[];
-  /** Every scale starts at zero. */
+  /** The maximum of the y axis. The minimum is always zero. */
   top: number;
-  /** The words at the gridline; none for a chart of rows. */
+  /** The label of the top gridline; empty for a chart of lanes. */
   topLabel: string;
-  /** Words at fixed places. With `us` they are centred on that time, and otherwise they name a row at the left. */
+  /** Text at fixed positions. With `us` it is centred on that time; otherwise it labels a lane at the left. */
   notes?: readonly { text: string; value: number; ink: Ink; us?: number; withinUs?: number }[];
-  /** From here on the data are those of a window under way. */
+  /** The start of the incomplete window, whose data are drawn faded. */
   paleFromUs?: number;
-  /** The exact values, for the tooltip and the CSV file. Each holds for the time up to its point. */
+  /** The exact values, for the tooltip and the CSV file. Each value covers the interval that ends at its point. */
   table: { unit: string; columns: readonly { title: string; points: readonly Point[] }[] };
 }
 
@@ -68,6 +68,6 @@ export interface Frame {
   range: Range;
   playheadUs: number;
   faults: readonly Fault[];
-  /** All after the playhead is a forecast, which these words name. */
+  /** If set, everything after the playhead is a forecast, and this is its label. */
   forecast?: string;
 }

@@ -1,4 +1,4 @@
-/** A chart that a lab declares. */
+/** Builds a chart from a `ChartSpec` that a lab declares. */
 import type { ChartData } from '../../../protocol/messages';
 import { isLevel, type ChartSeries, type ChartSpec } from '../../../scenario/types';
 import type { Ink } from '../../../ui/colours';
@@ -12,7 +12,7 @@ import { highest, pairsOf, topOf, valueAt } from './shapes';
 
 type Nodes = readonly { id: string; group: string }[];
 
-/** The range that holds nine of ten runs that differ only in their seed, along one line. */
+/** For one line, the band that contains 90 % of the runs that differ only in their seed. */
 export interface SpreadBand {
   label: string;
   points: readonly (readonly [sec: number, low: number, high: number])[];
@@ -25,17 +25,17 @@ export interface LabChartInput {
   /** Nodes that are not part of the system now. */
   absent: ReadonlySet<string>;
   frame: Frame;
-  /** The length of a window, and the end of the last whole one. */
+  /** The window length. `wholeUs` is the end of the last complete window. */
   stepUs: number;
   wholeUs: number;
   other?: { name: string; data: ChartData };
-  /** The most lines that are drawn. */
+  /** The maximum number of lines to draw. */
   most: number;
 }
 
 interface Line {
   label: string;
-  /** The member of a group that it belongs to. */
+  /** The group member that the line belongs to, if any. */
   node: string | null;
   ink: Ink;
   series: ChartSeries;
@@ -54,7 +54,7 @@ export function linesOf(spec: ChartSpec, nodes: Nodes): Line[] {
   });
 }
 
-/** The points of a line in its shown unit. A count or a rate of a window under way would mislead, and is left out. */
+/** The points of a line, in its display unit. Counts and rates omit the incomplete window, which would mislead. */
 export function pointsOf(spec: ChartSpec, { lines }: ChartData, line: Line, wholeUs: number): Point[] {
   const flat = lines.find(({ label }) => label === line.label)?.points ?? [];
   const points = pairsOf(flat, 1e6, isShare(spec) ? 100 : 1);
@@ -68,7 +68,10 @@ function outline(points: readonly Point[], { series }: Line): Point[] {
 
 type Drawn = Line & { points: Point[] };
 
-/** Of a group's members the extremes, since one that lags matters as much as one that leads; else the highest lines. */
+/**
+ * Limits the number of lines. For a group it keeps the highest members and the lowest, since a lagging member matters
+ * as much as a leading one. Otherwise it keeps the highest lines.
+ */
 function chosen(lines: readonly Drawn[], most: number): readonly Drawn[] {
   if (lines.length <= most) return lines;
   const isGroup = lines.every(({ node }) => node !== null);

@@ -1,4 +1,4 @@
-/** Finds free places for the words in a chart. No two of them overlap. */
+/** Places the labels of a chart so that no two overlap. */
 import type { Ink } from '../../../ui/colours';
 import { widthOf } from '../../../ui/text-width';
 import { pixelOf, type Range } from '../time-axis';
@@ -14,17 +14,17 @@ export interface Box {
 export interface Label {
   text: string;
   x: number;
-  /** Of the baseline. */
+  /** The position of the text baseline. */
   y: number;
   anchor: 'start' | 'middle' | 'end';
   ink: Ink;
   isBold?: true;
-  /** An outline in the colour of the ground keeps it legible over a series. */
+  /** An outline in the background colour keeps the text legible over a series. */
   hasHalo?: true;
 }
 
 const MOST_ANCHORS = 24;
-/** A label would rather move by so many anchors than cover a series. */
+/** The penalty for covering a series, where moving on to the next anchor costs 1. */
 const COVERING_COST = 30;
 const GAP = 3;
 
@@ -71,7 +71,7 @@ export class Labels {
     return !this.placed.some((other) => overlap(box, this.boxOf(other)));
   }
 
-  /** Writes the label of each series above or below one of its anchors, where it covers the least. */
+  /** Places the label of each series above or below one of its anchors, at the position with the lowest cost. */
   nameSeries(chart: Chart, range: Range, plot: Box, lines: readonly Box[]): void {
     const at = ({ us }: Point, value: number) => ({
       x: plot.x + pixelOf(range, plot.width, us),
@@ -99,7 +99,7 @@ export class Labels {
       const anchors = inside.filter((_, i) => i % Math.ceil(inside.length / MOST_ANCHORS) === 0);
       const places = anchors.flatMap((anchor, i) => {
         const { x, y } = at(anchor, anchor.value);
-        // Beside its anchor, a label may avoid the line of a fault.
+        // Shifting a label sideways may keep it off the vertical line of a fault.
         const middles = [x, x + half + GAP, x - half - GAP].map((one) =>
           Math.min(plot.x + plot.width - half, Math.max(plot.x + half, one)),
         );

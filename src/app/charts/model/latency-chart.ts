@@ -16,7 +16,7 @@ import {
 const LEAST_TOP_MS = 10;
 const MOST_SERIES = 3;
 
-/** Writes the latencies of a lab. One with a clock of its own writes a second as a minute. */
+/** The latency formatter of a lab. A lab with a compressed clock displays each simulated second as a minute. */
 export function latencyFormat({ waits }: LabSignals): (ms: number) => string {
   return waits?.unit === 'min'
     ? (ms) => (Number.isNaN(ms) ? '–' : `${formatRate(ms / 1000)} min`)
@@ -27,12 +27,12 @@ function differsByHalf(a: number, b: number): boolean {
   return Math.max(a, b) > 1.5 * Math.min(a, b);
 }
 
-/** Percentiles count only what has ended, so they are silent about a standstill until its first timeout. */
+/** Detects stalled requests. Percentiles cover only completed requests, so they hide a stall until a timeout fires. */
 function isStuck({ data, lab }: SignalInput, { waitingMs, p99Ms }: Signals): boolean {
   return !lab.waits && waitingMs > 1.2 * (p99Ms || 0) && waitingMs > 2 * (data.baseline.p50Ms || Infinity);
 }
 
-/** Also at the end of the last whole window, so that one slow request does not make the number flicker. */
+/** Also checks the last complete window, so that one slow request does not make the number flicker. */
 function isStuckNow(input: SignalInput): boolean {
   const { now, windows } = input.data;
   return isStuck(input, now) && isStuck(input, windows.findLast(({ toUs }) => toUs === now.toUs) ?? now);
@@ -46,7 +46,7 @@ function waitingSeries(input: SignalInput): Series[] {
     if (!isStuck(input, window)) return [{ us, value: NaN }];
     const end = { us, value: window.waitingMs };
     if (before && isStuck(input, before)) return [end];
-    // The request was younger by as much as the time before.
+    // Extrapolates the age of the oldest request backwards, to its start or to the start of the window.
     const backMs = Math.min(window.waitingMs, (us - window.fromUs) / 1000);
     return [{ us: us - backMs * 1000, value: window.waitingMs - backMs }, end];
   });

@@ -1,4 +1,4 @@
-/** Places a chart in pixels: the plot, and what is drawn under and over its series. */
+/** Lays out a chart in pixels: the plot area, the labels, and the rectangles under and over its series. */
 import type { Ink } from '../../../ui/colours';
 import { widthOf } from '../../../ui/text-width';
 import { formatTime, pixelOf } from '../time-axis';
@@ -9,7 +9,7 @@ export interface Look {
   width: number;
   height: number;
   fontSize: number;
-  /** The first chart of a row names the faults for all. */
+  /** Whether to label the faults. Only the first chart of a row does. */
   namesFaults: boolean;
   /** The colour behind the chart. */
   ground: Ink;
@@ -28,7 +28,7 @@ export interface Layout {
   labels: Label[];
 }
 
-/** The opacity of the ground's colour over what is not final. */
+/** The opacity of the background-coloured overlay that fades incomplete and forecast data. */
 const PALE = 0.6;
 const FAULT_ROWS = 3;
 
@@ -37,7 +37,7 @@ function plotOf(chart: Chart, { width, height, fontSize, namesFaults }: Look): B
     chart.topLabel,
     ...(chart.notes ?? []).flatMap(({ text, us }) => (us === undefined ? text : [])),
   ];
-  // A least width keeps the plot still while its scale changes.
+  // A minimum margin keeps the plot from shifting when the axis label changes.
   const x =
     Math.ceil(
       Math.max(2.6 * fontSize, ...names.map((name) => widthOf(name, { size: fontSize }) + fontSize / 4)),
@@ -72,7 +72,7 @@ function axisLabels(chart: Chart, frame: Frame, plot: Box, labels: Labels, size:
   }
 }
 
-/** The newest name comes first, so that it is the last to lack room. */
+/** Labels the faults, newest first, so that older labels are dropped when space runs out. */
 function faultLabels(
   { range, faults, forecast, playheadUs }: Frame,
   plot: Box,

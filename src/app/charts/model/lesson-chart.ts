@@ -1,4 +1,7 @@
-/** The first chart of the row: the figure that the lab is about, ending in the narration's number. */
+/**
+ * Builds the lesson chart, the first of the row. It plots the lab's main metric (`figure`), and ends at the number that
+ * the narration quotes.
+ */
 import type { LessonChartData, StagedLessonStep, LessonRunSeries } from '../../../protocol/messages';
 import type { Counted } from '../../../scenario/lesson';
 import type { Ink } from '../../../ui/colours';
@@ -14,12 +17,12 @@ export interface LessonInput {
   data: LessonChartData;
   frame: Frame;
   atUs: number;
-  /** The run that this one is compared with outside a step. */
+  /** The comparison run, used outside lesson steps. */
   other?: { name: string; data: LessonChartData };
   leastTop: number;
 }
 
-/** One run's course of the figure. */
+/** The metric over time in one run, with its latest value and caption. */
 interface Course {
   points: Point[];
   value: number;
@@ -29,7 +32,7 @@ interface Course {
 const FAILED: Counted = { says: 'requests failed', metric: 'errorsPerSec', stat: 'count' };
 const LEAST_TOP = 4;
 
-/** During a step the chart draws the very numbers from which the narration is written. */
+/** During a lesson step the chart plots the same samples from which the narration is written. */
 function trackPoints(
   { now, everyUs }: StagedLessonStep,
   track: LessonRunSeries,
@@ -37,7 +40,7 @@ function trackPoints(
   isRecovery: boolean,
 ): Point[] {
   const { total = [], figure = [] } = track.numbers;
-  // The figure of a recovery counts only the end of the step. Its curve is the count of as long a time before each point.
+  // A recovery metric counts only the end of the step, so its curve is a sliding window of that same length.
   const back = isRecovery ? figure.length - 1 - figure.findIndex((value) => value >= 0) : Infinity;
   return total
     .map((value, i) => ({ us: now.atUs + i * everyUs, value: value - (total[i - back] ?? 0) }))
@@ -56,7 +59,7 @@ function coursesInStep({ data, atUs }: LessonInput, step: ChartedStep, figure: C
   if (!firstRun?.figure) return [course(staged.now, recovery ?? figure.says, earlier)];
   const isSame = firstRun.figure.says === figure.says;
   const { before, now } = isSame ? firstRun.names : { before: firstRun.figure.says, now: figure.says };
-  // "With it" needs the sentence that names the fix first.
+  // "With it" only makes sense after a sentence that names the fix, so derive a label that stands alone.
   const own = now === 'with it' ? before.replace(/^without/, 'with') : now;
   const unit = isSame ? (/^m?s /.exec(figure.says)?.[0] ?? '') : '';
   return [course(staged.now, unit + own, earlier), course(staged.before, unit + before, [])];
@@ -130,7 +133,7 @@ export function lessonChart(input: LessonInput): Chart {
           { id: 'other end', ink: 'ink2', points: end(other), stroke: 8 } as const,
         ]
       : []),
-    // A solid area would hide a first run that is lower.
+    // A solid fill would hide a comparison run that is lower.
     {
       id: 'own',
       ink: curve,

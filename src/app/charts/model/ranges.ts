@@ -5,15 +5,18 @@ import { stepAt, type Subject } from './subject';
 
 const US_PER_S = 1_000_000;
 const FREE_PLAY_US = 15 * US_PER_S;
-/** At the start of a run, and while somebody steps from event to event. */
+/** The shorter range, used at the start of a run and while the user steps through events. */
 const SHORT_US = 4 * US_PER_S;
-/** The time that a step shows before its press; less for a step that is no longer than that. */
+/** How much time before a lesson step's action is shown. Halved for a step that is no longer than this. */
 const LEAD_US = 2 * US_PER_S;
 const FORECAST = { pastUs: 10 * US_PER_S, aheadUs: 20 * US_PER_S };
 const LEAST_END_US = 20 * US_PER_S;
 const CLOSEST_US = US_PER_S;
 
-/** A step from before its press to its outcome; otherwise the last seconds, up to the end of the window under way. */
+/**
+ * The default range. During a lesson step it runs from just before the action to the outcome. Otherwise it covers the
+ * most recent seconds, up to the end of the current window.
+ */
 export function rangeAt(subject: Subject, playheadUs: number, isStepping = false): Range {
   const step = stepAt(subject, playheadUs);
   const grid = gridAt(step?.grid, playheadUs);
@@ -59,15 +62,15 @@ export function clampTo(range: Range, us: number): number {
   return Math.min(range.toUs, Math.max(range.fromUs, us));
 }
 
-/** Points for a whole run are kept only for its last part, up to this number. */
+/** The maximum number of points to request. For a longer run, only its last part is covered. */
 const MOST_POINTS = 600;
 
-/** The step of the charts without a zoom, and that of the zoom. */
+/** The window lengths that the charts may need: the default, and that of the zoom. */
 export function likelySteps(zoom: Range | null): number[] {
   return [...new Set([PLAIN_GRID.windowUs, ...(zoom ? [stepOf(zoom)] : [])])];
 }
 
-/** The range to request for points with this step: the whole run or its last part. */
+/** The range to request for this window length: the whole run, or its last part. */
 export function askForSteps(stepUs: number, headUs: number): Range & { stepUs: number } {
   return { fromUs: Math.max(0, headUs - MOST_POINTS * stepUs), toUs: headUs, stepUs };
 }

@@ -33,7 +33,7 @@ function tableRows({ table, node }: Chart, us: number): Readout['rows'] {
   });
 }
 
-/** @param pointed the chart under the pointer, whose own lines are added to the signals */
+/** @param pointed the hovered chart, whose own lines are listed along with the signals */
 export function readoutAt(row: Row, lab: LabSignals, pointed: Chart, us: number): Readout | null {
   const { signals, atUs, first, other } = row;
   const one = signals.windows.find(({ fromUs, toUs }) => fromUs <= us && us < toUs);

@@ -1,4 +1,4 @@
-/** The lesson chart of a protocol with a leader: the role of each server, and the time without a leader. */
+/** Builds the lesson chart of a leader-based protocol: each server's role over time, and the time without a leader. */
 import type { Mark, RunDescription } from '../../../protocol/messages';
 import type { Ink } from '../../../ui/colours';
 import { epochInk } from '../../../ui/epochs';

@@ -21,25 +21,25 @@ export interface RowInput extends RowSetting {
   marks: readonly Mark[];
   /** Nodes that are not part of the system now. */
   absent: ReadonlySet<string>;
-  /** The first run of a step, or a run that the user compares. */
+  /** The comparison run: the one that a lesson step refers to (`isFirstRun`), or another that the user compares. */
   other?: { name: string; data: ChartRowData; isFirstRun: boolean };
   forecast?: { words: string; data: ChartRowData };
-  /** The charts of a moment before in the same step, whose scales do not shrink. */
+  /** The previous charts of the same lesson step. Their y axes are kept from shrinking. */
   earlier?: readonly Chart[];
 }
 
 export interface Row {
   frame: Frame;
-  /** The row itself, and what *More charts* adds. */
+  /** The charts of the main row. `more` holds those that *More charts* adds. */
   first: Chart[];
   more: Chart[];
   signals: SignalData;
   other?: SignalInput['other'];
-  /** How far the data reach. */
+  /** The simulated time up to which there is data. */
   atUs: number;
 }
 
-/** A chart that stands alone has room for more lines. */
+/** A chart that is shown alone has space for more lines. */
 const MOST_LINES = { inRow: 3, alone: 6 };
 
 function faultsOf({ clips, subject, data }: RowInput): Fault[] {
@@ -57,7 +57,7 @@ function faultsOf({ clips, subject, data }: RowInput): Fault[] {
     return {
       fromUs: atUs,
       toUs: isMoment(clip) ? atUs : Math.min(data.atUs, clip.endsAtUs ?? Infinity),
-      // A step has one name for all its inputs, and a setting is named at its last change.
+      // A lesson step has one label for all its inputs, and a setting is labelled only at its last change.
       words: step?.fault ? (i === 0 ? step.fault : '') : isReplaced ? '' : clip.words,
     };
   });
@@ -92,10 +92,10 @@ function lessonOf(input: RowInput, frame: Frame): Chart[] {
   const { subject, forecast, other, opened, marks, earlier } = input;
   const { lesson, failed, atUs } = forecast?.data ?? input.data;
   if (!lesson) return [];
-  // A forecast records no changes of roles.
+  // A forecast does not record role changes.
   if (subject.showsRoles && !forecast)
     return [rolesChart({ nodes: opened.nodes, marks, frame, sinceUs: lesson.sinceUs })];
-  // A fault that the lab did not invite may leave its figure at zero while requests fail.
+  // A fault that the lab does not anticipate may leave its main metric at zero. Plot failed requests instead.
   const isUntouched =
     !subject.step && lesson.sinceUs > 0 && !(highest(pairsOf(lesson.points)) > 0 || lesson.value > 0);
   const showsFailed = isUntouched && failed !== null && failed.value > 0;
@@ -168,7 +168,7 @@ export function rowOf(input: RowInput): Row {
     };
   }
   const first = read ? [...lessonOf(input, frame), ...usual] : own.splice(0, MOST_LINES.inRow);
-  // The selected node comes before the lab's other charts, so that its own are in sight.
+  // The selected node's charts come before the lab's other charts, so that they are visible without scrolling.
   return {
     frame,
     signals,

@@ -1,12 +1,12 @@
-/** The outlines of steps, bars and dots, and the top of a scale. */
+/** Converts data to the points of step lines, bars and dots, and chooses the maximum of the y axis. */
 import type { Range } from '../time-axis';
 import type { Point, Series } from './chart';
 
 const GAP = NaN;
-/** The share of a window, and of a block's height, that stays free. */
+/** The fraction of a window's width, and of a block's height, that is left as a gap. */
 const BETWEEN = { bars: 0.14, blocks: 0.2 };
 
-/** A value holds for its window, and no further than `untilUs`. */
+/** A step line: each value is held for its window, but not past `untilUs`. */
 export function steps<W extends Range>(
   windows: readonly W[],
   read: (window: W) => number,
@@ -18,7 +18,7 @@ export function steps<W extends Range>(
   });
 }
 
-/** @param block the height of one request, where each is drawn by itself */
+/** @param block the height of one request, if each request is drawn as a separate block */
 export function bars<W extends Range>(
   windows: readonly W[],
   read: (window: W) => { base: number; value: number },
@@ -39,11 +39,12 @@ export function bars<W extends Range>(
   });
 }
 
-/** Strokes without a length, which round caps turn into dots. */
+/** Zero-length line segments, which round caps turn into dots. */
 export function dots(points: readonly Point[]): Point[] {
   return points.flatMap((point) => [point, point, { us: point.us, value: GAP }]);
 }
 
+/** Converts a flat array of time, value, time, value, … to points. */
 export function pairsOf(flat: ArrayLike<number>, usPerUnit = 1, factor = 1): Point[] {
   return Array.from({ length: flat.length / 2 }, (_, i) => ({
     us: Math.round((flat[2 * i] ?? 0) * usPerUnit),
@@ -72,7 +73,7 @@ const ROUND = [1, 1.5, 2, 3, 4, 5, 6, 8, 10];
 /** Leaves room for a label above the highest value. */
 const HEADROOM = 1.1;
 
-/** A round top for all that some series have in a range. */
+/** A round maximum for the y axis that covers the series in a time range, and is at least `least`. */
 export function topOf(series: readonly Series[], { fromUs, toUs }: Range, least: number): number {
   const shown = series.flatMap(({ points }) => points.filter(({ us }) => us >= fromUs && us <= toUs));
   const wanted = highest(shown) * HEADROOM;

@@ -1,4 +1,4 @@
-/** The charts of throughput, hit ratio and requests in flight. */
+/** Builds the charts of throughput, hit ratio and requests in flight. Such request metrics are called signals. */
 import type { SignalData, Signals } from '../../../protocol/messages';
 import type { LabSignals } from '../../../scenario/chart-spec';
 import type { Ink } from '../../../ui/colours';
@@ -8,19 +8,19 @@ import type { Chart, Frame, Reading, Series } from './chart';
 import { anchorsOf, bars, steps, topOf } from './shapes';
 
 export interface SignalInput {
-  /** During a forecast, that of the forecast. */
+  /** During a forecast, the forecast's data. */
   data: SignalData;
   frame: Frame;
-  /** How far the data reach. */
+  /** The simulated time up to which there is data. */
   atUs: number;
   lab: LabSignals;
-  /** During a forecast, the signals of the run itself. */
+  /** During a forecast, the current signals of the actual run. */
   present?: Signals;
-  /** The run that this one is compared with. The first run of a step shows only its p99. */
+  /** The comparison run. If it is that of a lesson step (`isFirstRun`), only its p99 is plotted. */
   other?: { name: string; windows: readonly Signals[]; isFirstRun: boolean };
-  /** A number is grey unless the step has changed it. */
+  /** During a lesson step, a headline number is grey unless the step has changed it. */
   isInStep: boolean;
-  /** The least top of a chart, so that no scale shrinks during a step. */
+  /** The lower bound for a chart's y-axis maximum, so that the axis does not shrink during a lesson step. */
   leastTop: (id: string) => number;
 }
 
@@ -32,7 +32,7 @@ export function secondsOf({ fromUs, toUs }: Signals): number {
   return (toUs - fromUs) / 1e6;
 }
 
-/** Tells whether each request is drawn by itself. */
+/** Whether traffic is low enough to draw each request individually. */
 export function hasFewRequests({ baseline, windows }: SignalData): boolean {
   return (
     baseline.offered < FEW.perSec &&
@@ -42,12 +42,12 @@ export function hasFewRequests({ baseline, windows }: SignalData): boolean {
   );
 }
 
-/** Tells whether two counts differ by more than a fifth and by more than randomness explains. */
+/** Whether `count` exceeds `other` by more than a fifth of itself, and by more than Poisson noise (2 sigma). */
 function exceeds(count: number, other: number): boolean {
   return count - other > Math.max(count / 5, 2 * Math.sqrt(count));
 }
 
-/** The subtitle: what is counted, and the window of the number. */
+/** The subtitle: what is counted, and the time window of the headline number. */
 export function windowWords(
   { data, present, atUs }: SignalInput,
   what: string | undefined,
@@ -118,7 +118,7 @@ function outcomeBars({ data }: SignalInput): Series[] {
     const some = data.windows.filter((window) => window[id] > 0);
     if (some.length === 0) return [];
     const points = bars(some, (window) => ({ base: base(window), value: base(window) + window[id] }), block);
-    // A label above a bar names its uppermost part.
+    // A label above a stacked bar should name its top segment.
     const onTop = some.filter(
       (window) => base(window) + window[id] >= window.throughput + window.errors - 1e-9,
     );
@@ -127,7 +127,7 @@ function outcomeBars({ data }: SignalInput): Series[] {
   });
 }
 
-/** The offered load, where it is clearly above what ends. */
+/** The offered load, in the windows where it clearly exceeds the rate of completed requests. */
 function offeredSeries({ data, atUs }: SignalInput): Series[] {
   const isAbove = (one: Signals): boolean =>
     one.toUs <= atUs && exceeds(one.offered * secondsOf(one), (one.throughput + one.errors) * secondsOf(one));
@@ -189,7 +189,7 @@ export function throughputChart(input: SignalInput): Chart {
   };
 }
 
-/** A step has changed a hit ratio that differs by so much from the baseline. */
+/** A hit ratio counts as changed if it differs from the baseline by more than this. */
 const OTHER_RATIO = 0.1;
 
 export function hitRatioChart(input: SignalInput): Chart {

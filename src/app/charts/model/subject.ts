@@ -1,4 +1,4 @@
-/** What the lesson chart is about, and the run with which a step compares it. */
+/** Determines which metric the lesson chart plots, and which run a lesson step is compared with. */
 import type { LessonStepRequest, StagedLessonStep } from '../../../protocol/messages';
 import {
   lessonStepsOf,
@@ -13,33 +13,37 @@ import type { Lab } from '../../../scenario/types';
 import { runLabelsOf, faultLabelOfStep } from '../../state/lesson/narration';
 
 export interface Subject {
-  /** The lab's own figure; null for failed requests. */
+  /** The lab's main metric; null to plot failed requests. */
   figure: Counted | null;
-  /** The chart shows the roles of a protocol's servers in place of a figure. */
+  /** The chart shows the roles of a protocol's servers instead of a metric. */
   showsRoles: boolean;
-  /** The guided step on screen. */
+  /** The current lesson step, if any. */
   step: ChartedStep | null;
 }
 
 export interface ChartedStep {
   staged: StagedLessonStep;
   grid: StepGrid;
-  /** The fault in a few words. */
+  /** A short label for the fault. */
   fault: string;
-  /** What the figure is: damage, what a fix has left of it, or the cost of the fix. */
+  /** What the metric measures: the fault's impact, the impact that remains after the fix, or the fix's trade-off. */
   tone: 'damage' | 'fixed' | 'cost';
-  /** The words for the figure that the outcome compares in place of the totals. */
+  /** The label of the recovery metric, if the outcome compares that instead of the totals. */
   recovery?: string;
+  /** The run that this step is compared with, and the request that computes it. */
   firstRun: {
     ask: LessonStepRequest;
-    /** Null where the chart does not draw what the step compares. */
+    /** Null if the chart does not plot the metric that the step compares. */
     figure: Counted | null;
     /** The names of both runs. */
     names: { before: string; now: string };
   } | null;
 }
 
-/** @param left the step that an action has left. Its diagram stays, so a rival or a broken rule stays what is counted. */
+/**
+ * @param left the index of the lesson step that the user left by an action. That step's diagram stays on screen, so for
+ * a protocol lesson or a fix with a `rival` the chart keeps that step's metric.
+ */
 export function subjectOf(
   lab: Lab,
   lesson: Lesson | null,

@@ -1,4 +1,4 @@
-/** Places a whole chart where no browser does it: the title, the large numbers and the plot. */
+/** Lays out a whole chart without a browser: the title, the headline numbers and the plot. */
 import type { Ink } from '../../../ui/colours';
 import { widthOf } from '../../../ui/text-width';
 import type { Chart, Frame, Reading } from './chart';
@@ -37,7 +37,7 @@ function wrap(run: Run, width: number): Run[] {
   return lines.map((text) => ({ ...run, text }));
 }
 
-/** Sets groups of texts in lines from `top` on. A group is broken only if it is wider than a line. */
+/** Flows groups of text runs into lines, starting at `top`. A group is split only if it is wider than a line. */
 function flow(groups: readonly Run[][], top: number, width: number, gap: number) {
   const spanOf = (runs: readonly Run[]): number =>
     runs.reduce((sum, run) => sum + widthOf(run.text, run) + gap / 2, -gap / 2);
@@ -74,7 +74,7 @@ function readingRuns({ number, words, ink }: Reading, large: number, size: numbe
   ];
 }
 
-/** The numbers of a lesson stand in a column beside the plot, the last one as near to the end of its curve as it can. */
+/** Lays out the lesson chart's numbers in a column beside the plot, the last one as near its curve's end as fits. */
 function lessonNumbers({ readings, top }: Chart, fromY: number, { width, height, fontSize }: Look) {
   const isSmall = readings.length > 1 || readings.some(({ number }) => number.length > LONG_NUMBER);
   const all = readings.map((one) => readingRuns(one, isSmall ? LARGE.long : LARGE.lesson, fontSize));

@@ -59,19 +59,19 @@ function seriesSvg(chart: Chart, { range }: Frame, plot: Box, colour: ColourOf, 
     .join('');
 }
 
-/** A picture file cannot load the font of the page. In any other font a text keeps the width that it was given. */
+/** An exported image cannot load the page's font, so `textLength` fixes the width of the text in any other font. */
 function labelSvg(label: SizedLabel, look: Look, colour: ColourOf): string {
   const paint = labelPaint(label, { ...look, fontSize: label.size }, colour);
   const length = { textLength: widthOf(label.text, label), lengthAdjust: 'spacingAndGlyphs' };
   return element('text', { ...paint, ...length }, escaped(label.text));
 }
 
-/** A whole chart whose corner is at 0, 0. The charts of one file must differ in their ids. */
+/** Renders a whole chart with its top left corner at 0, 0. Charts in the same file must have different ids. */
 export function chartSvg(chart: Chart, frame: Frame, look: Look, colour: ColourOf): string {
   const { labels, body } = layoutFigure(chart, frame, look);
   const { plot, under, over, y, height } = body;
   const [hatch, clip] = [`${chart.id}-hatch`, `${chart.id}-clip`];
-  // A dot at the edge stays whole, but the bar of a window under way ends with the plot.
+  // Do not clip a dot at the edge, but do clip the bar of an incomplete window.
   const overhang = chart.paleFromUs === undefined ? 5 : 0;
   const definitions =
     element('pattern', { id: hatch, ...HATCH.pattern }, element('rect', HATCH.stripe(colour))) +

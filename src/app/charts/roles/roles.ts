@@ -1,11 +1,11 @@
-/** The styles of a cluster's states on its lanes, and their explanations. Pure. */
+/** Maps the states of cluster members (leader, follower and so on) to lane styles and legend entries. Pure. */
 import type { ClusterLabels } from '../../../protocol/messages';
 import type { Lane, Span } from './spans';
 
 /** The styles that the style sheet defines. */
 type Look = 'follower' | 'preCandidate' | 'candidate' | 'leader' | 'stopped' | 'other' | 'down';
 
-/** The states of one kind of cluster. */
+/** The states of one kind of cluster: lease, failover, election, or one that a node kind declares. */
 export interface Family {
   looks: ReadonlyMap<string, Look>;
   /** The word for a leadership epoch, such as `term`. */
@@ -14,7 +14,7 @@ export interface Family {
   first: number | null;
   /** Only leaders have a current epoch. The other nodes have none or an old one. */
   leadersOnly: boolean;
-  /** The meaning of the looks, in words. */
+  /** The legend: each style with its description. */
   key: readonly (readonly [look: Look, words: string])[];
   elects: boolean;
 }
@@ -77,7 +77,7 @@ const ELECTION: Family = {
 
 const FAMILIES = [LEASE, FAILOVER, ELECTION];
 
-/** All lanes of a kind have the same family, so that the key names it once. */
+/** Cached so that all lanes of a node kind share one family, which the legend then lists once. */
 const declared = new WeakMap<ClusterLabels, Family>();
 
 function declaredFamily(words: ClusterLabels): Family {
@@ -87,7 +87,7 @@ function declaredFamily(words: ClusterLabels): Family {
     epoch: words.epoch,
     first: null,
     leadersOnly: false,
-    // Several states may share their words.
+    // Several states may have the same description.
     key: [...new Map(roles.map(([, { look, says }]) => [says, [look, says] as const])).values()],
     elects: 'candidate' in words.roles,
   };

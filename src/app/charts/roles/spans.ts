@@ -25,7 +25,7 @@ export interface Lane {
   /** The id of the machine; empty for the state of the node itself. */
   machine: string;
   spans: readonly Span[];
-  /** The words of the node's kind, if it has its own. */
+  /** The role labels that the node's kind declares, if any. */
   words?: ClusterLabels;
 }
 
@@ -103,7 +103,7 @@ export function spansIn(lane: Lane, fromUs: number, toUs: number, headUs: number
   });
 }
 
-/** The previous or next change in any lane; null when there is none. */
+/** The previous or next state transition in any lane; null if there is none. */
 export function changeBeside(
   lanes: readonly Lane[],
   { us, event }: { us: number; event: number },

@@ -43,7 +43,7 @@ export function rowsOf(clips: readonly Clip[]): { clip: Clip; row: number }[] {
     });
 }
 
-/** The marks with different positions. If several marks have the same position, the most serious one stays. */
+/** Drops routine marks and merges those that would overlap on the timeline, keeping the most severe. */
 export function thinMarks(marks: readonly Mark[], rangeUs: number): Mark[] {
   const kept: Mark[] = [];
   for (const mark of marks) {

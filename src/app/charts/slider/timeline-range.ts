@@ -1,4 +1,4 @@
-/** The range of the timeline. */
+/** Computes the time range that the timeline covers, and how many branches it draws. */
 import { create } from 'zustand';
 import { useForecast } from '../../state/run/forecast';
 import { useLab, type LabState } from '../../state/run/store';
@@ -7,12 +7,13 @@ import { rangeOf } from './range';
 
 const LEAST_FOCUS_US = 1_000_000;
 
-/** What the timeline of an exercise is about: the run up to a time, and perhaps one moment in it. */
+/** For an exercise: the part of the run that the timeline should cover, and an optional flagged time in it. */
 export const useTimelineFocus = create<{
   focus: { untilUs: number; flag?: { atUs: number; text: string } } | null;
 }>(() => ({ focus: null }));
 
-// `timelineRange` is a selector of the lab's store, and a paused run sends no frame that would make it look again.
+// `timelineRange` is a selector of the lab store but also reads these stores. A paused run sends no frames, so notify
+// the lab store's subscribers explicitly.
 for (const store of [useTimelineFocus, useForecast])
   store.subscribe(() => {
     useLab.setState({});
@@ -28,10 +29,10 @@ export function timelineRange({ headUs, log, clips }: Pick<LabState, 'headUs' | 
   return rangeOf(Math.max(headUs, forecastUs, ...heads, ...ends));
 }
 
-/** The maximum number of branches that are drawn below the line. The list contains all of them. */
+/** The maximum number of branches drawn below the timeline. The branch list shows all of them. */
 export const LINES_SHOWN = 3;
 
-/** The number of branches that are drawn below the line. */
+/** The number of branches drawn below the timeline. */
 export function linesShown(log: LabState['log']): number {
   return Math.min(LINES_SHOWN, Math.max(0, (log?.branches.length ?? 1) - 1));
 }

@@ -1,4 +1,7 @@
-/** Draws the messages of the followed case as labelled arrows, each in a row of its own. Pure. */
+/**
+ * Draws the messages of the example that the diagram follows as labelled arrows between cards, one per row. The text of
+ * an arrow lists alternative wordings, separated by `|`; the first that fits is used. Pure.
+ */
 import type { Arrow, RunDescription, DetailsView } from '../../../protocol/messages';
 import { widthOf } from '../../../ui/text-width';
 import type { Box, Point } from '../canvas/geometry';
@@ -13,15 +16,15 @@ type Label = Omit<Arrow, 'from' | 'to' | 'at'>;
 const PILL = 22;
 const HEAD = 8;
 const BADGE = 9;
-/** The height of a row with a label, and of one with a note too. */
+/** Row heights: the minimum for a label, the minimum for a label and a note, and the maximum. */
 const ROW = { least: 24, noted: 44, most: 84 };
-/** The part of its way after which an arrow ends. */
+/** The fraction of the distance that an arrow covers, by the message's fate. */
 const REACH = { 'on-its-way': 0.82, lost: 0.8, 'turned-back': 1 };
-/** The mark of a fault needs so much room on each side of its link. */
+/** The space that a fault marker needs on each side of its link. */
 const FAULT = 30;
-/** The most width of an upright arrow with its words. */
+/** The maximum width of a vertical arrow, including its label. */
 const UPRIGHT = 420;
-/** A shorter upright arrow has no room for words. */
+/** A vertical arrow shorter than this has no label. */
 const WORDLESS = 12;
 
 const along = (from: Point, to: Point, share: number): Point => ({
@@ -38,7 +41,7 @@ function head(tip: Point, heading: number, stroke: Ink): Mark {
   return line([wing(-0.55), leg(tip), wing(0.55)], { stroke, thick: 2 });
 }
 
-/** A wall at the receiver, and the arrow's way back from it, on the side without words. */
+/** Draws a rejected message: a wall at the receiver, and the arrow bouncing off it on the unlabelled side. */
 function bounce(to: Point, heading: number, stroke: Ink): Mark[] {
   const [cos, sin] = [Math.cos(heading), Math.sin(heading)];
   const side = Math.sign(cos + sin);
@@ -80,7 +83,7 @@ function shaft(from: Point, to: Point, arrow: Label): Mark[] {
   return [rest, drawn, disc(end, 9, { fill: 'ground' }), ...cross(end, 6, 'you')];
 }
 
-/** Signs have no words, so their arrows get a pill of the same colour. */
+/** These styles are icons without text, so their arrows use a pill style of the same colour. */
 const PILLS: Partial<Record<Arrow['look'], Arrow['look']>> = {
   refused: 'repeat',
   failed: 'wrong',
@@ -111,8 +114,8 @@ function noteOf(
 }
 
 /**
- * One arrow with its words. Words that do not fit are left out.
- * @param room the height of its row; for an upright arrow the width to its right
+ * Draws one arrow with its label and note. Text that does not fit is omitted.
+ * @param room the height of its row; for a vertical arrow, the width available to its right
  */
 export function arrowMarks(from: Point, to: Point, arrow: Label, room = ROW.noted): Mark[] {
   const [length, middle] = [Math.abs(to.x - from.x), along(from, to, 0.5)];
@@ -186,7 +189,7 @@ function cardOf(cards: readonly Card[], id: string): Card | undefined {
   return cards.find((card) => card.id === id || card.nodes.includes(id));
 }
 
-/** Tells whether arrows stand for the link between two nodes. */
+/** Whether arrows replace the link between two nodes. */
 export function hasArrows(
   arrows: readonly Arrow[],
   cards: readonly Card[],
@@ -200,7 +203,7 @@ export function hasArrows(
   });
 }
 
-/** The indices of the links that arrows stand for. With each: one of its arrows shows a loss. */
+/** The links that arrows replace, as pairs of the link's index and whether one of its arrows shows a lost message. */
 export function replacedLinks(
   arrows: readonly Arrow[],
   cards: readonly Card[],
@@ -217,7 +220,7 @@ export function replacedLinks(
   });
 }
 
-/** No card stands in the gap between the two. */
+/** Whether no other card lies between the two. */
 function areNeighbours(one: Card, other: Card, cards: readonly Card[]): boolean {
   const [a, b] = inOrder(one, other);
   const isLevel = a.x + a.width <= b.x;
@@ -252,7 +255,7 @@ const FATES = {
   'turned-back': ' It is turned back.',
 };
 
-/** An arrow for a screen reader. */
+/** Describes an arrow for screen readers. */
 export function sayArrow({ from, to, text: wordings, fate, note }: Arrow): string {
   const why = note ? ` (${note.split('|')[0]})` : '';
   return `${from} to ${to}: ${wordings.split('|')[0]}${why}.${fate ? FATES[fate] : ''}`;

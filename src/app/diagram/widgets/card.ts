@@ -1,4 +1,4 @@
-/** Draws what is in an opened card: its head, and its widgets side by side. Pure. */
+/** Draws the detail of an expanded card: its header, and its widgets side by side. Pure. */
 import { formatRate } from '../../../scenario/signal-format';
 import type { CardDetail, Widget, LabelledValue, SummaryView, DetailsView } from '../../../protocol/messages';
 import { readingOf, stateOf } from '../canvas/card-words';
@@ -12,22 +12,22 @@ import { fitted, paragraph, labelledValueMarks, labelledValueWidth, labelledValu
 
 export interface CardAsk extends Size {
   summary: SummaryView;
-  /** The user's fault on the node that its summary does not show, in words; empty for none. */
+  /** The label of a fault that the user injected into the node and that the summary does not show; empty for none. */
   fault: string;
   details: DetailsView;
 }
 
 const PAD = 14;
 const GAP = 16;
-/** The glyph stands left of the name, and the button that closes the card at the right. */
+/** The space reserved for the icon left of the name, and for the close button at the right. */
 const BESIDE = { glyph: 24, button: 26 };
-/** A lower card that is wide enough has its head at the left of the widgets. */
+/** A card below this height and of at least this width has its header left of the widgets. */
 const LOW = { height: 132, width: 480, head: 156 };
-/** A still lower one has no room below its head, so it may be narrower. */
+/** A card below this height has no space under its header, so it uses that layout from a smaller width. */
 const FLAT = { height: 50, width: 420 };
 const NAME: Type = { size: 17, ink: 'ink', isBold: true };
 
-/** The middle of the line of the name, where the glyph and the button stand too. */
+/** The vertical centre of the title line, which also holds the icon and the close button. */
 export function headY({ height }: Size): number {
   return height < LOW.height ? Math.min(20, height / 2) : 24;
 }
@@ -37,16 +37,16 @@ interface Head {
   state: string;
   stateType: Type;
   said: LabelledValue | null;
-  /** The state is a role, on a chip of this colour. */
+  /** If set, the state is a role and is drawn on a chip of this colour. */
   chip?: Ink;
 }
 
-/** A fault takes the place of the settings. */
+/** The content of the header. A fault is shown instead of the settings. */
 function headOf({ summary, fault, details, width }: CardAsk): Head {
   const { noun = '', setting = '', chip = '', said }: Partial<CardDetail> = details.cards[summary.id] ?? {};
   const [state, tone] = stateOf(summary, fault);
   const { value, unit } = summary.headline;
-  // A client's own rate has another window than the signals, and would contradict them.
+  // A client's own rate uses a different time window from the charts, and would contradict them.
   const headline =
     summary.signals && unit === '/s'
       ? { value: formatRate(summary.signals.throughput), says: 'req/s' }
@@ -88,7 +88,7 @@ function headOnTop({ id, state, stateType, said, chip }: Head, size: Size): [Mar
       }),
     );
   marks.push(...beside);
-  // A fault is always shown. The settings get a line of their own only where the card is high.
+  // A fault is always shown. Settings get a line of their own only in a tall card.
   if (beside.length === 0 && state !== '' && (stateType.isBold || size.height >= 2.5 * LOW.height)) {
     marks.push(...fitted([state], { x: PAD, y: below + 5 }, size.width - 2 * PAD, stateType));
     below += 20;
@@ -117,7 +117,7 @@ function headAtLeft({ id, state, stateType, said }: Head, size: Size): [Mark[], 
   return [marks, { x: width + 6, y: 8, width: right - width - 6, height: size.height - 16 }];
 }
 
-/** The boxes of the widgets. Where they do not fit side by side they stand one below the other, or the last is left out. */
+/** Lays out the widgets side by side. If they do not fit, stacks them, or else drops the last one. */
 function boxesFor(widgets: readonly Widget[], room: Box): Box[] {
   const wants = widgets.map((one) => drawerOf(one)?.wants(one, room.height) ?? { least: 0, grows: 1 });
   const spare = room.width - GAP * (wants.length - 1) - wants.reduce((sum, { least }) => sum + least, 0);
@@ -135,7 +135,7 @@ function boxesFor(widgets: readonly Widget[], room: Box): Box[] {
   });
 }
 
-/** The drawing of a card that is a phone; null for other cards, and while there is a fault to tell. */
+/** Draws a card as a phone. Returns null if its widget has no such form, or while the header must show a fault. */
 export function drawPhone(ask: CardAsk): Mark[] | null {
   const [only, other] = ask.details.cards[ask.summary.id]?.widgets ?? [];
   if (!only || other || ask.height < ask.width || headOf(ask).stateType.isBold) return null;
@@ -168,7 +168,7 @@ export function drawDetail(ask: CardAsk): Mark[] {
   return [...head, ...drawn, ...foot];
 }
 
-/** The same for screen readers: the head, and for each widget a sentence and the entries of a list. */
+/** Describes the detail for screen readers: the header, then a sentence and list entries for each widget. */
 export function sayDetail(ask: CardAsk): (readonly string[])[] {
   const { state, said } = headOf(ask);
   const { widgets = [], strip } = ask.details.cards[ask.summary.id] ?? {};

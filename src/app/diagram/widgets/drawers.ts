@@ -5,25 +5,25 @@ import type { Widget, SummaryView, DetailsView } from '../../../protocol/message
 import type { Size } from '../../../ui/use-size';
 import type { Mark } from './marks';
 
-/** Where and when a widget is drawn. Its marks begin at 0, 0. */
+/** The size and context in which a widget is drawn. Its coordinates start at 0, 0. */
 export interface Place<I extends Widget> extends Size {
   nowUs: number;
-  /** The widgets of this kind in all opened cards, itself included, for columns and scales that they share. */
+  /** All widgets of this type in expanded cards, including this one, so that they can share columns and scales. */
   alike: readonly I[];
-  /** Those of the card, if it stands for clients. */
+  /** The card's request metrics, if it represents clients. */
   signals?: SummaryView['signals'];
 }
 
 export interface Drawer<I extends Widget> {
-  /** The least width at which it says something, and its share of the width that is left; with 0 it never grows. */
+  /** The minimum useful width, and the widget's weight in sharing out the remaining width, like `flex-grow`. */
   wants: (data: I, height: number) => { least: number; grows: number };
-  /** In a small place it shows fewer things, and never smaller words. */
+  /** In a small space a widget shows fewer elements. It does not shrink its text. */
   draw: (data: I, place: Place<I>) => Mark[];
-  /** For screen readers: a sentence, and then the entries of a list. */
+  /** Describes the widget for screen readers: a sentence, followed by list entries. */
   say: (data: I, nowUs: number) => readonly string[];
-  /** Where it lines up with those of other cards: the side of the head in a wide card of any height. */
+  /** Fixes the side of the header in a wide card of any height, so that the widget aligns across cards. */
   headSide?: (data: I) => 'left' | 'top' | undefined;
-  /** Draws the whole of an upright card in which it is alone, as a phone. */
+  /** Draws the whole card as a phone. Used when the card is in portrait format and has no other widget. */
   asPhone?: (data: I, size: Size, summary: SummaryView) => Mark[];
 }
 
@@ -33,7 +33,7 @@ export type Named<N extends Widget['is']> = Extract<Widget, { is: N }>;
 const found = import.meta.glob<Drawer<Widget>>('./*/draw.ts', { import: 'drawer' });
 const loaded = new Map<string, Drawer<Widget>>();
 
-/** Undefined until it has been loaded. */
+/** The renderer of a widget; undefined until it has been loaded. */
 export function drawerOf({ is }: Widget): Drawer<Widget> | undefined {
   return loaded.get(is);
 }
@@ -46,7 +46,7 @@ export function hasDrawers(details: DetailsView): boolean {
   return widgetsOf(details).every(({ is }) => loaded.has(is));
 }
 
-/** @param details `all` for a talk, which may open any card without a network */
+/** @param details `all` preloads every renderer, for a presentation that may expand any card while offline */
 export function loadDrawers(details?: DetailsView | 'all'): Promise<unknown[]> {
   const wanted = details === 'all' ? null : new Set<string>(widgetsOf(details).map(({ is }) => is));
   const loads = Object.entries(found).flatMap(([path, load]) => {

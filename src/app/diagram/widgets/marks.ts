@@ -17,7 +17,7 @@ export interface Paint {
   dash?: readonly [drawn: number, free: number];
 }
 
-/** A point to which a path leads straight, or the two handles and the end of a curve. */
+/** A path segment: the end point of a straight line, or the two control points and end point of a Bézier curve. */
 export type Leg = readonly [x: number, y: number] | readonly [number, number, number, number, number, number];
 
 export interface Shape extends Paint {
@@ -27,7 +27,7 @@ export interface Shape extends Paint {
 }
 
 export interface Type {
-  /** 12 at least, and 13 when left out. A word that carries the lesson has 15 or more. */
+  /** The font size: at least 12, and 13 by default. Text that is essential to the lesson uses 15 or more. */
   size?: number;
   /** `ink2` when left out. */
   ink?: Ink;
@@ -49,14 +49,14 @@ export interface Dots {
   fill: Ink;
 }
 
-/** Marks that move together. It glides when a group with the same key had another place before, and fades in when it is new. */
+/** Marks that move together. A group animates from the previous position of its key, and fades in if it is new. */
 export interface Group extends Point {
   is: 'group';
   key: string | number;
   marks: readonly Mark[];
   /** In degrees, clockwise. */
   turn?: number;
-  /** The number of the request about which a click asks *Why?* */
+  /** The id of the request that a click on the group explains (*Why?*). */
   request?: number;
 }
 
@@ -70,7 +70,7 @@ export function outline(legs: readonly Leg[], paint: Paint): Shape {
   return { is: 'shape', legs, isClosed: true, ...paint };
 }
 
-/** The distance of the handles of a quarter circle from its corner, as a part of the radius. */
+/** The distance from a rounded corner to its Bézier control points, as a fraction of the radius. */
 const ROUND = 0.448;
 
 export function box({ x, y, width, height }: Box, radius: number, paint: Paint): Shape {

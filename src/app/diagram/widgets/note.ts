@@ -1,4 +1,4 @@
-/** The plain words in which a widget tells what goes on, and the sign of a defence. */
+/** Draws a widget's explanatory note, and the banner that names a defence. */
 import type { Stress } from '../../../protocol/messages';
 import type { Point } from '../canvas/geometry';
 import { box, type Mark, type Text, type Type } from './marks';
@@ -11,7 +11,7 @@ interface Remark {
 
 const BOLD = { size: 15, isBold: true } as const;
 
-/** The longest wording that fits into so many lines from `at` downwards. */
+/** Draws the first wording of the note that fits into `lines` lines, from `at` downwards. */
 export function noteMarks(
   note: Remark | undefined,
   at: Point,
@@ -27,7 +27,7 @@ export function noteMarks(
 
 export const DEFENCE_HEIGHT = 36;
 
-/** A band across the top: dashed where the defence is off. */
+/** Draws a banner across the top that names a defence. It is dashed if the defence is off. */
 export function defenceMarks(
   { says, isOff }: { says: readonly string[]; isOff: boolean },
   width: number,

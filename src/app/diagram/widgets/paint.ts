@@ -1,10 +1,10 @@
-/** Draws the marks of widgets on a canvas, into a picture file or into a film. */
+/** Renders the marks of widgets to a canvas-like `Pen`, for exported images and videos. */
 import type { Point } from '../canvas/geometry';
 import { ORIGIN, type Dots, type Ink, type Mark, type Shape } from './marks';
 import { USUAL_SIZE } from '../../../ui/text-width';
 import type { Pen } from '../../../ui/pen';
 
-/** The value of a token of the theme. */
+/** Resolves a theme token to its value. */
 export type Tokens = (name: Ink | 'sans') => string;
 
 function drawShape(pen: Pen, shape: Shape, { x, y }: Point, tokens: Tokens): void {
@@ -40,7 +40,7 @@ function drawDots(pen: Pen, { places, radius, fill }: Dots, at: Point, tokens: T
   pen.fill();
 }
 
-/** Groups are moved, and not turned. */
+/** Applies the translation of groups, but ignores their rotation. */
 export function drawMarks(pen: Pen, marks: readonly Mark[], tokens: Tokens, at = ORIGIN): void {
   for (const mark of marks) {
     if (mark.is === 'group') drawMarks(pen, mark.marks, tokens, { x: at.x + mark.x, y: at.y + mark.y });

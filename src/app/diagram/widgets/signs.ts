@@ -1,4 +1,4 @@
-/** The signs that all widgets and wires share. Each has a shape of its own, so colour alone tells nothing. */
+/** The icons and pills that widgets and links share. Each has a distinct shape, so nothing depends on colour alone. */
 import type { Item } from '../../../protocol/messages';
 import type { Point } from '../canvas/geometry';
 import { around, box, line, ORIGIN, outline, text, type Ink, type Leg, type Mark, type Paint } from './marks';
@@ -21,7 +21,7 @@ export function cross({ x, y }: Point, reach = 5, stroke: Ink = 'bad'): Mark[] {
   return [1, -1].map((way) => line(stroke45(way), { stroke, thick: 2 }));
 }
 
-/** The sign of an error, or with a bar in it of a refusal. */
+/** The error icon, or with a bar inside, the rejection icon. */
 export function diamond({ x, y }: Point, isRefusal: boolean, reach = 7): Mark[] {
   const paint: Paint = { stroke: isRefusal ? 'warn' : 'bad', thick: 2 };
   const corners: Leg[] = [
@@ -34,7 +34,7 @@ export function diamond({ x, y }: Point, isRefusal: boolean, reach = 7): Mark[] 
   return [outline(corners, { ...paint, fill: 'ground' }), ...(isRefusal ? [bar] : [])];
 }
 
-/** The sheet with a ragged hem, with two eyes: a request whose caller has gone. */
+/** The ghost icon, for a request whose caller is no longer waiting. */
 function ghost(size: number): Mark[] {
   const [r, k] = [size / 2, size * 0.224];
   const hem = [1, 2, 3, 4, 5, 6].map((i): Leg => [r - (i * size) / 6, r - (i % 2) * size * 0.18]);
@@ -83,7 +83,7 @@ export function itemWidth({ text: words, look }: Omit<Item, 'id'>, height = 24):
   return width <= height - 6 ? height : width + 14;
 }
 
-/** An item around the origin. Where it would be wider than `room`, it has no words. */
+/** Draws an item centred on the origin. Its text is omitted if it would be wider than `room`. */
 export function itemMarks(item: Omit<Item, 'id'>, height = 24, room = Infinity): Mark[] {
   const { look } = item;
   if (look === 'gone') return ghost(height - 2);

@@ -1,4 +1,4 @@
-/** The strip at the lower edge of an opened card: a defence, its empty place, or its cost. Pure. */
+/** Draws the strip at the bottom of an expanded card, which shows a defence as on, as off, or with its cost. Pure. */
 import type { CardDetail } from '../../../protocol/messages';
 import type { Box } from '../canvas/geometry';
 import { box, type Ink, type Mark, type Paint } from './marks';
@@ -11,10 +11,10 @@ const LOOKS: Readonly<Record<Strip['is'], readonly [Paint, Ink]>> = {
   on: [{ stroke: 'acc', fill: 'acc2' }, 'ink'],
   costs: [{ stroke: 'warn', fill: 'warn2' }, 'warn'],
 };
-/** A lower room has no strip. */
+/** The strip is omitted if less height than this is available. */
 const LEAST_ROOM = 104;
 
-/** @returns its marks, and the room that is left above it */
+/** Returns the marks of the strip, and the box that remains above it. */
 export function withStrip(strip: Strip | undefined, room: Box): [Mark[], Box] {
   if (!strip || room.height < LEAST_ROOM) return [[], room];
   const [height, size] = room.height > 200 && room.width > 400 ? [38, 17] : [30, 15];

@@ -1,4 +1,4 @@
-/** The room that words take, without a browser. Words that do not fit are left out whole, and never cut. */
+/** Measures and lays out text without a browser. Text that does not fit is omitted entirely, never truncated. */
 import type { LabelledValue, Stress } from '../../../protocol/messages';
 import type { Box, Point } from '../canvas/geometry';
 import { afterNumber, formatNumber } from '../../../ui/format';
@@ -11,13 +11,13 @@ export function boxOf(mark: Text): Box {
   return { x: mark.x - left, y: mark.y - height / 2, width, height };
 }
 
-/** The first of some wordings that fits; none when none does. */
+/** Draws the first of the alternative wordings that fits into `room` pixels, or nothing if none does. */
 export function fitted(wordings: readonly string[], at: Point, room: number, type: Type = {}): Text[] {
   const words = wordings.find((one) => widthOf(one, type) <= room);
   return words ? [text(words, at, type)] : [];
 }
 
-/** The lines into which words break. */
+/** Wraps text into lines of at most `room` pixels. */
 export function broken(words: string, room: number, type: Type = {}): string[] {
   const lines: string[] = [];
   for (const word of words.split(' ')) {
@@ -28,7 +28,7 @@ export function broken(words: string, room: number, type: Type = {}): string[] {
   return lines;
 }
 
-/** Words in lines from `at` downwards; none when they need more lines, or a word is too long. */
+/** Draws wrapped text from `at` downwards, or nothing if it needs too many lines or a word is too wide. */
 export function paragraph(words: string, at: Point, room: number, most: number, type: Type = {}): Text[] {
   const [lines, pitch] = [broken(words, room, type), (type.size ?? USUAL_SIZE) + 3];
   if (lines.length > most || lines.some((one) => widthOf(one, type) > room)) return [];
@@ -51,7 +51,7 @@ export function labelledValueWidth(said: LabelledValue, size: number): number {
   return partsOf(said, size).width;
 }
 
-/** A large number with its words, on one baseline. @param size of the number */
+/** Draws a large number and its label on one baseline. @param size the font size of the number */
 export function labelledValueMarks(
   said: LabelledValue,
   at: Point,
@@ -66,7 +66,7 @@ export function labelledValueMarks(
   );
 }
 
-/** The same in a sentence. */
+/** A labelled value as plain text. */
 export function labelledValueWords({ value, says }: LabelledValue): string {
   const number = formatNumber(value);
   return `${number} ${afterNumber(number, says)}`.trim();

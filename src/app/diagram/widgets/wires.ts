@@ -1,4 +1,7 @@
-/** Draws the last messages of a wire beside it, on the side on which their dots travel, the newest nearest to the sender. Pure. */
+/**
+ * Draws the most recent messages of a link beside it, on the side where their dots travel, with the newest nearest to
+ * the sender. Pure.
+ */
 import type { RunDescription, DetailsView } from '../../../protocol/messages';
 import { headingOnTrack, placeOnTrack, touch, type Box, type Point, type Track } from '../canvas/geometry';
 import { LANE, type Scene } from '../canvas/scene';
@@ -14,13 +17,13 @@ type Wire = DetailsView['wires'][number];
 const HEIGHT = 24;
 const CLEAR = 3;
 const STEP = 3;
-/** The mark of a fault and its label, around the middle of the link. */
+/** The box of a fault marker and its label, relative to the middle of the link. */
 const FAULT = { x: -36, y: -14, width: 72, height: 42 };
-/** All wires together show about so many items. */
+/** The approximate maximum number of items on all links together. */
 const MOST = 14;
 const SAID_SIZE = 20;
 
-/** The middle of a box that stands beside a point of a track, so far from it. */
+/** The centre of a box placed `apart` pixels to the side of the point at `length` along a track. */
 function beside(track: Track, length: number, { width, height }: Size, apart: number): Point {
   const share = length / track.length;
   const [{ x, y }, heading] = [placeOnTrack(track, share, { x: 0, y: 0 }), headingOnTrack(track, share)];
@@ -29,7 +32,7 @@ function beside(track: Track, length: number, { width, height }: Size, apart: nu
   return { x: x + right * far, y: y + down * far };
 }
 
-/** A track lies beside its wire. */
+/** The point on the link itself. The track, along which dots travel, is offset from it. */
 function onWire(track: Track, share: number): Point {
   return beside(track, share * track.length, { width: 0, height: 0 }, -LANE);
 }
@@ -43,7 +46,7 @@ function arrowhead(track: Track): Mark {
 
 const SHARES = [0.5, 0.42, 0.58, 0.35, 0.65, 0.27, 0.73, 0.2, 0.8];
 
-/** The last item, as near to the middle of its way as there is room. */
+/** Draws the latest item on the link, as near to the middle as free space allows. */
 function drawOnWire(wire: Wire, track: Track, take: (box: Box) => boolean): Mark[] {
   const { from, to, items } = wire;
   const item = items.at(-1);
@@ -72,7 +75,7 @@ function drawWire(
     const item = shown[i];
     if (!item) continue;
     const size = { width: itemWidth(item), height: HEIGHT };
-    // From its own place on to the receiver, and then from the sender on.
+    // Search for free space from the preferred position towards the receiver, then wrap around to the sender.
     for (let more = 0; more < track.length; more += STEP) {
       const middle = beside(track, (at + length / 2 + more) % track.length, size, 8);
       if (!take(around(middle, size.width + CLEAR, HEIGHT + CLEAR))) continue;
@@ -90,7 +93,7 @@ function drawWire(
     : marks;
 }
 
-/** What would cover a card, a fault or another item is left out. */
+/** Draws the arrows and the items of all links. An item that would cover a card, fault or other item is omitted. */
 export function drawWires(
   { wires, arrows }: Pick<DetailsView, 'wires' | 'arrows'>,
   links: RunDescription['links'],

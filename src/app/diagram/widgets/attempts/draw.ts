@@ -18,15 +18,15 @@ type Row = Attempts['rows'][number];
 
 const AXIS = 20;
 const PITCH = { least: 25, most: 36 };
-/** A shorter try is drawn this long, so that its number can be read. */
+/** The minimum width of an attempt's bar, so that its number is legible. */
 const SHORTEST = 18;
-/** A narrower widget has no numbers of requests. */
+/** Below this width, request ids are omitted. */
 const ROOMY = 340;
 
 interface Scale {
   /** The distance of a time from the beginning of a row. */
   along: (us: number) => number;
-  /** The room from there to the right edge. */
+  /** The width from the start of the row to the right edge. */
   room: number;
   height: number;
   nowUs: number;
@@ -47,7 +47,7 @@ function rowMarks(row: Row, { along, room, height, nowUs }: Scale): Mark[] {
   for (const [i, bar] of row.bars.entries()) {
     const x = Math.max(along(bar.fromUs), end + (i > 0 ? 2 : 0));
     const width = Math.max(SHORTEST, along(bar.untilUs ?? nowUs) - x - 2);
-    // A try that has only just begun has no room before now.
+    // An attempt that has only just started does not yet fit left of the present.
     if (x + width > (i > 0 && bar.untilUs === undefined ? along(nowUs) + 4 : room)) break;
     const wait = [
       [end + 3, 0],
@@ -73,7 +73,7 @@ function draw({ rows, spanUs }: Attempts, { width, height }: Size, nowUs: number
   const xOf = (us: number): number => right - ((right - left) * (nowUs - us)) / spanUs;
   const places = Math.max(1, Math.min(10, Math.floor((height - AXIS) / PITCH.least)));
   const pitch = Math.min(PITCH.most, (height - AXIS) / places);
-  // With fewer places, rows are passed over by their time.
+  // If fewer rows fit, sample the requests by their start time.
   const every = Math.ceil(10 / places);
   const stepOf = ({ bars }: Row): number => Math.floor((10 * (bars[0]?.fromUs ?? 0)) / spanUs);
   const shown = rows.filter((row) => stepOf(row) % every === 0).slice(-places);

@@ -1,4 +1,4 @@
-/** Attempts as lanes: a row for each server, with its signs of life over time, and the lease that they have earned. */
+/** The `lanes` form of the attempts widget: a row per server, with its heartbeats or health checks and its lease. */
 import type { Point } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
 import { formatSpan } from '../../../../ui/format';
@@ -16,7 +16,7 @@ type Row = Lanes['rows'][number];
 const NAME = { size: 15, ink: 'ink', isBold: true } as const;
 const PLATE = { ink: 'on-acc', isBold: true, align: 'middle' } as const;
 const AXIS = 18;
-/** From this height on a row has its words above its signs. */
+/** From this row height on, the text is drawn above the band of icons. */
 const TWO_LINES = 42;
 const LEAST = 16;
 
@@ -48,7 +48,7 @@ function leaseMarks({ lease, note }: Row, { xOf, left, right, y, high, nowX }: B
       : note.stress === 'warns'
         ? { fill: 'warn2', stroke: 'warn' }
         : { fill: 'acc2', stroke: 'acc' };
-  // The words take the wider side of the line of the present.
+  // Put the label on the wider side of the "now" line.
   const [from, to] = end - nowX > nowX - x ? [Math.max(x, nowX), end] : [x, Math.min(end, nowX)];
   const says = [`lease of ${formatSpan(lease.untilUs - lease.fromUs)}`, 'lease'];
   return [
@@ -92,7 +92,7 @@ function bandMarks(row: Row, { word }: Lanes, band: Band): Mark[] {
   ];
 }
 
-/** Where the rows, the axis and the defence stand. Rows are level with the cards of their servers where there is room. */
+/** Lays out the rows, the axis and the defence banner. Rows align with their servers' cards if there is space. */
 function placesOf({ rows, defence }: Lanes, height: number) {
   const levels = levelsWithin(rows.length, height);
   const foot =
@@ -116,7 +116,7 @@ export function drawLanes(data: Lanes, { width, height }: Size, nowUs: number): 
   const [high, nowX] = [isHigh ? Math.min(34, pitch - 26) : Math.min(30, pitch - 3), xOf(nowUs)];
   const band = { xOf, left, right: width, high, y: 0, nowX };
   const wordsY = isHigh ? -high / 2 - 14 : 0;
-  // In a narrow card the words need the whole width, so the line of the present crosses only the bands.
+  // In a narrow card the text needs the full width, so the "now" line crosses only the bands.
   const isSplit = aheadUs > 0 && nowX - nameEnd >= 164;
   const upright = (top: number, bottom: number): Mark =>
     line(

@@ -1,4 +1,7 @@
-/** Attempts by their parts: a few requests that all begin at the left, so that the part that decides is the longest bar. */
+/**
+ * The `parts` form of the attempts widget: a few requests with a lane for each sub-request. All start at the left edge,
+ * so the sub-request that determines the latency ends furthest right.
+ */
 import type { Size } from '../../../../ui/use-size';
 import { formatNumber, formatSpan } from '../../../../ui/format';
 import type { Named } from '../drawers';
@@ -12,7 +15,7 @@ type Row = Parts['rows'][number];
 type Lane = Row['lanes'][number];
 
 const LANE = { least: 13, good: 18, most: 52 };
-/** The words above the lanes of a row, and the room below them. */
+/** The height of the heading above a row's lanes. `GAP` is the space below them. */
 const HEADING = 24;
 const GAP = 12;
 const MOST_ROWS = 3;
@@ -27,7 +30,7 @@ interface Scale {
   nowUs: number;
 }
 
-/** The room of a sidecar left of its calls, and that of their number at the right. */
+/** The widths reserved for the sidecar's label left of its calls, and for their count at the right. */
 const HOP = { proxy: 96, said: 84 };
 
 function inkOf({ end, try: number }: Lane['bars'][number], { isLate }: Lane): Ink {
@@ -37,7 +40,7 @@ function inkOf({ end, try: number }: Lane['bars'][number], { isLate }: Lane): In
   return end === 'cancelled' ? 'link' : 'acc';
 }
 
-/** How a request has ended, and why. */
+/** Alternative wordings of a request's outcome and its reason. */
 function headingOf({ fromUs, untilUs, hasFailed, notes }: Row, isTimed = true): string[] {
   const tookUs = Math.round(((untilUs ?? 0) - fromUs) / 1000) * 1000;
   const end = hasFailed
@@ -105,7 +108,7 @@ function laneMarks(one: Lane, row: Row, scale: Scale, y: number): Mark[] {
   ];
 }
 
-/** The moment at which the first copy of a late part is sent. */
+/** Marks the time at which the first hedged request is sent. */
 function hedgeMarks({ lanes, fromUs }: Row, { xOf, left, lane }: Scale, bottom: number): Mark[] {
   const at = lanes.findIndex(({ bars }) => (bars.at(0)?.try ?? 1) > 1);
   if (at < 0) return [];
@@ -118,11 +121,11 @@ function hedgeMarks({ lanes, fromUs }: Row, { xOf, left, lane }: Scale, bottom: 
   ];
 }
 
-/** The moment at which the answer reaches the user, which is one trip over the network after the last bar. */
+/** Marks the time at which the response reaches the user, one network hop after the last bar. */
 function answerMarks(row: Row, { xOf, lane }: Scale, limitX: number): Mark[] {
   if (row.hasFailed || row.untilUs === undefined || lane < 15) return [];
   const x = xOf(row.untilUs - row.fromUs);
-  // The words of a bar may stand behind it.
+  // Skip lanes with a labelled bar, since the label may extend past the bar's end.
   const free = row.lanes.flatMap(({ bars }, i) => (bars.some(({ says }) => says) ? [] : HEADING + i * lane));
   const words = ['the answer reaches the user', 'answered'];
   return free.flatMap((y, i) => [
@@ -160,7 +163,7 @@ function missingMarks(words: string, { width, height }: Size): Mark[] {
   ];
 }
 
-/** The words below the rows: at the time at which the user gives up, or else at the end of the scale. */
+/** Labels the time axis at the user's timeout, or else at the end of the scale. */
 function axisMarks({ limitUs, spanUs }: Parts, { xOf, left }: Scale, y: number): Mark[] {
   const span = formatSpan(limitUs ?? spanUs);
   const words = limitUs === undefined ? [span] : [`the user gives up after ${span}`, span];
@@ -169,7 +172,9 @@ function axisMarks({ limitUs, spanUs }: Parts, { xOf, left }: Scale, y: number):
   return [text(first, { x: left, y }), ...fitted(words, { x, y }, x - left - 16, { align: 'end' })];
 }
 
-/** A sidecar as a frame around the calls that it has made for one request. They share its width, whatever their time. */
+/**
+ * Draws a sidecar as a frame around its calls for one request. The calls have equal widths, whatever their duration.
+ */
 function hopMarks({ rows }: Parts, proxy: NonNullable<Parts['proxy']>, size: Size, nowUs: number): Mark[] {
   const { width, height } = size;
   if (height < 24) return [];

@@ -1,4 +1,4 @@
-/** Attempts as a race: a value over time, with one writer in the lane above it and another in the lane below. */
+/** The `race` form of the attempts widget: a value over time, between the lanes of two competing writers. */
 import type { Box } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
 import type { Named } from '../drawers';
@@ -26,7 +26,7 @@ const HELD: Readonly<Partial<Record<Step['does'], Paint>>> = {
   deletes: { stroke: 'bad', thick: 2, dash: [6, 5] },
   repairs: { fill: 'ok2', stroke: 'ok', thick: 2 },
 };
-/** So many steps fit at least, so that the first ones do not fill the width. */
+/** The width is divided for at least this many steps, so that the first few do not fill it. */
 const LEAST_STEPS = 6;
 
 interface Frame {
@@ -49,7 +49,7 @@ function tile(
   const words = shown.flatMap((says, i) => {
     const at = { x: x + width / 2, y: y + height / 2 + (i - (shown.length - 1) / 2) * (size + 3) };
     const type = { ink, isBold: true, align: 'middle' } as const;
-    // A smaller type is better than a shorter wording, and the shortest may fill its tile.
+    // Prefer a smaller font to a shorter wording. As a last resort, the text may use the tile's padding.
     const roomy = says.flatMap((one) =>
       [size, 12].flatMap((own) => fitted([one], at, width - 6, { ...type, size: own })),
     );
@@ -58,7 +58,7 @@ function tile(
   return [box(place, 6, paint), ...words];
 }
 
-/** An upright arrow. One that fails ends halfway, in a cross. */
+/** A vertical arrow. For a failed write it stops short and ends in a cross. */
 function arrow(x: number, from: number, to: number, ink: Ink, hasFailed: boolean): Mark[] {
   const way = Math.sign(to - from);
   const end = hasFailed ? from + 0.7 * (to - from) : to - 8 * way;

@@ -1,4 +1,4 @@
-/** Attempts as shares: what comes in at the left is split into a stream to each callee. */
+/** The `shares` form of the attempts widget: traffic enters at the left and splits into a stream per callee. */
 import type { Size } from '../../../../ui/use-size';
 import { formatPercent } from '../../../../ui/format';
 import { levelsWithin } from '../../layout/levels';
@@ -12,14 +12,14 @@ export type Shares = Extract<Named<'attempts'>, { form: 'shares' }>;
 type Row = Shares['rows'][number];
 
 const LABEL = { size: 15, isBold: true, align: 'middle' } as const;
-/** The head and the edges of a card. Cards in the next column stand evenly beside all of it. */
+/** The card's header and bottom padding. Cards in the next column are spread over the full height, including these. */
 const CARD = { above: 42, below: 12 };
 const LEAST = 24;
 
 const labelOf = ({ name, share }: Row): string =>
   share === null ? name : `${name}: ${formatPercent(share)}`;
 
-/** The rows with shares in whole percent that add up as the exact ones do: the largest remainders are rounded up. */
+/** Rounds the shares to whole percentages that keep their sum, by the largest remainder method. */
 function rounded(rows: readonly Row[]): Row[] {
   const exact = rows.map(({ share }) => 100 * (share ?? 0));
   const spare = Math.round(exact.reduce((sum, one) => sum + (one % 1), 0));

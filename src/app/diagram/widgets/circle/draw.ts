@@ -28,10 +28,10 @@ const INKS: Readonly<Record<Tone, Ink>> = {
   fault: 'you',
 };
 const LARGEST = 21;
-/** The circle is up to so many times as wide as high. */
+/** The maximum ratio of the ellipse's width to its height. */
 const STRETCH = 1.8;
 
-/** @param pull the point towards which it bends */
+/** @param pull the control point towards which the arrow bends */
 function arrow(from: Point, to: Point, pull: Point, tone: Tone, [start, clear] = [0, 0]): Mark[] {
   const towards = ({ x, y }: Point, by: number, turn = 0): [number, number] => {
     const heading = Math.atan2(pull.y - y, pull.x - x) + turn;
@@ -54,7 +54,7 @@ function dial({ x, y }: Point, radius: number, left: number): Mark[] {
   return [disc({ x, y }, radius, { stroke: 'line2', thick: 4 }), line(legs, { stroke: 'warn', thick: 4 })];
 }
 
-/** Places at equal distances on an ellipse that fills a box, and that distance. */
+/** Returns evenly spaced points on the ellipse that fills a box, and their spacing. */
 function placesIn({ x, y, width, height }: Box, count: number): [Point[], number] {
   const steps = Array.from({ length: 1441 }, (_, i): Point => ({
     x: x + (width / 2) * (1 + Math.sin((i * Math.PI) / 720)),
@@ -70,17 +70,17 @@ function placesIn({ x, y, width, height }: Box, count: number): [Point[], number
   return [Array.from({ length: count }, (_, i) => placeOf(i)), length / Math.max(1, count)];
 }
 
-/** The point towards which an arrow bends inwards, and still passes the middle at a distance. */
+/** The control point that bends an arrow inwards while keeping it at least `clear` away from the centre. */
 function pullOf(a: Point, b: Point, middle: Point, clear: number): Point {
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const across = { x: (a.y - b.y) / length, y: (b.x - a.x) / length };
   const off = (a.x - middle.x) * across.x + (a.y - middle.y) * across.y;
-  // A curve goes three quarters of the way to the point that pulls it.
+  // A cubic Bézier curve whose control points coincide goes three quarters of the way to them.
   const by = ((off < 0 ? -1 : 1) * Math.max(clear, 0.7 * Math.abs(off)) - off) / 0.75;
   return { x: (a.x + b.x) / 2 + by * across.x, y: (a.y + b.y) / 2 + by * across.y };
 }
 
-/** The member that the others talk about stands in the middle. */
+/** Draws the members and arrows. The subject, the member that the others talk about, is in the centre. */
 function circleMarks({ members, arrows, lines }: Circle, { width, height }: Size): Mark[] {
   const edge = Math.min(LARGEST + 5, 8 + height / 16);
   const inner = { x: edge, y: edge, width: width - 2 * edge, height: height - 2 * edge };

@@ -1,5 +1,6 @@
 /**
- * Draws the `coins` widget: one payment as coins between two purses, its steps below, and all lost coins at the bottom.
+ * Draws the `coins` widget, which shows whether a transfer is atomic: one payment as coins between two accounts
+ * (`purses`), its steps below, and all coins lost so far at the bottom.
  */
 import type { Box, Point } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
@@ -11,12 +12,12 @@ import { SHAPE_HEIGHT, shapeMarks } from './shape';
 
 type Coins = Named<'coins'>;
 
-/** In a lower place the words stand beside the purses, and the steps are left out. */
+/** Below this height the text is beside the accounts, and the steps are omitted. */
 const LOW = 220;
 const WITH_SHAPE = 360;
 const BOLD: Type = { size: 15, ink: 'ink', isBold: true };
 
-/** A stack that stands on the origin. */
+/** A stack of coins whose base is at the origin. */
 function stack(amount: number, { width, height }: Size, fill: Ink): Mark[] {
   const pitch = height / amount;
   return Array.from({ length: amount }, (_, i) => {
@@ -91,7 +92,7 @@ function purseMarks({ amount, purses, are }: Coins, { width, height }: Size): Ma
   ];
 }
 
-/** The name of a step, with its items beside it or, where they do not fit there, below it. */
+/** Draws the name of a step, with its items beside it, or below it in a narrow box. */
 function stepMarks({ name, items }: Coins['steps'][number], room: Box): Mark[] {
   const isBeside = room.width >= 230;
   const [size, middle] = [isBeside ? 26 : 20, room.y + room.height / 2];
@@ -137,7 +138,7 @@ function lostMarks({ lost, amount }: Coins, { y, width, height }: Box): Mark[] {
   ];
 }
 
-/** The words stand beside the purses, or below them where the place is narrow. */
+/** The compact layout: the text is beside the accounts, or below them if the widget is narrow. */
 function drawLow(data: Coins, { width, height }: Size): Mark[] {
   const isNarrow = width < 270 && height >= 110;
   const purses = isNarrow

@@ -1,10 +1,10 @@
-/** A small picture of how a database holds its data, with its name. */
+/** Draws a labelled icon of a database's data model: tables, documents, key-value pairs or wide rows. */
 import type { Named } from '../drawers';
 import { box, type Mark } from '../marks';
 import { fitted } from '../type';
 
 type Shape = Named<'coins'>['shape'];
-/** A key is filled brightly. */
+/** One rectangle of the icon. Keys are highlighted. */
 type Cell = readonly [x: number, row: number, width: number, isKey?: true];
 
 const ROWS = [0, 1, 2];

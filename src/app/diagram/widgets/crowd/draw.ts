@@ -19,12 +19,12 @@ const INKS: Readonly<Record<Part['state'], Ink>> = {
 };
 const DOOR = { wide: 104, narrow: 14, half: 13 };
 const LINE = 26;
-/** The room of those who turn back, and the least height of a field that has it. */
+/** The width of the U-turn arrows for rejected clients, and the minimum field height at which they are drawn. */
 const TURN = { width: 76, from: 200 };
 
 const exact = (count: number): string => Math.round(count).toLocaleString('en-US');
 
-/** Dots that lack something are rings. */
+/** Draws the dots of one state. Those in the state `lacks` are hollow. */
 function dots(state: Part['state'], places: readonly number[], radius: number, isSquare = false): Mark[] {
   if (isSquare)
     return places.flatMap((x, i) =>
@@ -35,7 +35,7 @@ function dots(state: Part['state'], places: readonly number[], radius: number, i
   return [{ is: 'dots', places, radius, fill: INKS[state] }, ...hole];
 }
 
-/** A dot, the count and its words, for each part that has a line. */
+/** Draws the legend: a dot, the count and a label for each part. */
 function counts(parts: readonly Part[], width: number, isSquare?: boolean): Mark[] {
   return parts.flatMap(({ state, count, says }, i) => {
     const [y, ink] = [12 + i * LINE, state === 'calm' || count === 0 ? 'ink' : INKS[state]] as const;
@@ -49,7 +49,7 @@ function counts(parts: readonly Part[], width: number, isSquare?: boolean): Mark
   });
 }
 
-/** In front of the wall, those who are refused turn back. */
+/** Draws U-turn arrows in front of the wall, for the clients that are rejected. */
 function turnMarks({ x, y, width, height }: Box): Mark[] {
   const [middle, right, paint] = [y + height / 2, x + width - 14, { stroke: 'bad', thick: 2.5 } as const];
   const turns = [-1, 1].flatMap((way) => {
@@ -78,7 +78,7 @@ function turnMarks({ x, y, width, height }: Box): Mark[] {
   return [...turns, ...paragraph('refused, try again', { x: x + width / 2, y: middle + 70 }, width, 2, type)];
 }
 
-/** A wall with a gap, and an arrow through it. */
+/** Draws the admission limit (`door`): a wall with a gap, an arrow through it, and the admitted rate. */
 function doorMarks(
   { inPerSec, mostPerSec, says }: NonNullable<Crowd['door']>,
   { x, y, width, height }: Box,
@@ -130,7 +130,7 @@ function offMarks(words: string, { width, height }: Place<Crowd>): Mark[] {
   ];
 }
 
-/** A ring around one dot, with a label on the side that has room. */
+/** Circles the dot of the followed user, and labels it on the side that has space. */
 function youMarks(dot: Point | undefined, field: Box): Mark[] {
   if (!dot || field.height < 60) return [];
   const at = { x: dot.x + (dot.x - field.x > 50 ? -29 : 29), y: Math.max(field.y + 11, dot.y - 6) };
@@ -146,7 +146,7 @@ function draw(data: Crowd, place: Place<Crowd>): Mark[] {
   const { width, height, alike } = place;
   if (off !== undefined) return offMarks(off, place);
   const same = alike.filter((one) => one.noun === noun);
-  // A low field has its numbers at the left.
+  // A short, wide widget has its counts at the left.
   const isLow = height < 130 && width >= 420;
   const lines = Math.min(
     Math.max(...same.map((one) => one.parts.length)),
@@ -171,7 +171,7 @@ function draw(data: Crowd, place: Place<Crowd>): Mark[] {
       ),
     ),
   );
-  // A few machines stand in one row.
+  // A small number of machines fit into one row.
   if (data.isSquare && size <= 12) field.height = Math.min(field.height, (1.5 * field.width) / size);
   const unit = unitOf(size, field);
   const { places, pitch } = placesOf(form, Math.ceil(size / unit), field);

@@ -1,4 +1,4 @@
-/** The places of the dots of a crowd, in the order in which they are taken. They stay, whatever the counts are. */
+/** Computes the positions of a crowd's dots, in the order in which they fill. They do not depend on the counts. */
 import type { Box, Point } from '../../canvas/geometry';
 import type { Named } from '../drawers';
 
@@ -12,7 +12,7 @@ export function unitOf(size: number, { width, height }: Box): number {
     for (const step of [1, 2, 5]) if (size / (step * power) <= Math.max(1, room)) return step * power;
 }
 
-/** A number from 0 to 1 that looks random. */
+/** A deterministic pseudo-random number from 0 to 1. */
 function rough(cell: number): number {
   const mixed = (value: number): number => Math.imul(value ^ (value >>> 15), 0x85ebca6b);
   return (mixed(mixed(Math.imul(cell + 1, 0x9e3779b1))) >>> 16) / 0x10000;

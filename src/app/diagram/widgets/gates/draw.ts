@@ -28,18 +28,18 @@ type Lane = Gates['lanes'][number];
 const LANE = { least: 26, withPill: 46, most: 120 };
 const WHO: Type = { size: 15, isBold: true };
 const PILL: Type = { size: 14, ink: 'on-acc', isBold: true, align: 'middle' };
-/** From this width on a lane shows what it carries. */
+/** From this width on, a lane shows what its sender carries. */
 const WIDE = 520;
-/** From this width on its words are large. */
+/** From this width on, the text is large. */
 const LARGE = 760;
 const QUOTE = 100;
-/** The edge and the head of the card, through which the wire of a gate leaves. */
+/** The card's padding and header height, which the line of a gate's outgoing call has to cross. */
 const CARD = { pad: 14, head: 42 };
-/** In a low lane the name stands left of the pill, and has so much room. */
+/** In a short lane the name is left of the pill, and has this width. */
 const NAME_BESIDE = 104;
 
 interface Grid extends Size {
-  /** The width of the names, the distance of the posts, and the height of a lane. */
+  /** The width of the sender column. `pitch` is the spacing of the posts, and `lane` the height of a lane. */
   names: number;
   pitch: number;
   lane: number;
@@ -51,7 +51,7 @@ const thickOf = ({ perSec = 0 }: Lane, grid: Grid): number =>
 
 const stroke = (from: Leg, to: Leg, ink: Ink, thick = 2): Mark => line([from, to], { stroke: ink, thick });
 
-/** The names above the posts: in one row where all fit, or else in two by turns. */
+/** Draws the gates' names in one row if all fit, or else staggered in two. Also returns the height used. */
 function heads({ gates }: Gates, { pitch, xOf, width, height }: Omit<Grid, 'lane'>): [Mark[], number] {
   const fits = (size: number): boolean =>
     gates.every(({ name }) =>
@@ -102,7 +102,7 @@ function senderMarks(own: Lane, ink: Ink, grid: Grid): Mark[] {
   ];
 }
 
-/** The words at the end of a lane. */
+/** Draws the outcome at the end of a lane. */
 function endMarks(ends: readonly string[], x: number, ink: Ink, { width, lane }: Grid): Mark[] {
   const type: Type = { size: width >= LARGE ? 18 : 15, ink, isBold: true };
   for (const words of ends) {
@@ -146,14 +146,14 @@ function laneMarks(lane: Lane, { gates }: Gates, grid: Grid): Mark[] {
   ];
 }
 
-/** Where room is short, the lanes that are rejected or malicious stay. */
+/** Selects at most `maxLanes` lanes, preferring those that are rejected or malicious. */
 function chosen({ gates, lanes }: Gates, most: number): Lane[] {
   const isPlain = ({ passed, isHarmful }: Lane): number => Number(passed === gates.length && !isHarmful);
   const kept = lanes.toSorted((a, b) => isPlain(a) - isPlain(b)).slice(0, most);
   return lanes.filter((lane) => kept.includes(lane));
 }
 
-/** The text large, between the words around it. */
+/** Draws the sender's input in large type, between the text that surrounds it. */
 function quoteMarks(quote: NonNullable<Gates['quote']>, width: number): Mark[] {
   const { title, text: typed, after, isHarmful, isApart } = quote;
   const pad = isApart ? 12 : 2;
@@ -177,7 +177,7 @@ function quoteMarks(quote: NonNullable<Gates['quote']>, width: number): Mark[] {
   ].filter((mark) => mark.is !== 'text' || mark.text !== '');
 }
 
-/** A post has a segment for each lane that reaches it, so that no words cross it. */
+/** Draws a post as one segment for each lane that reaches it, so that it crosses no text. */
 function postMarks({ isOff }: Gates['gates'][number], reached: readonly number[], height: number): Mark[] {
   const paint: Paint = isOff ? { stroke: 'you', dash: [6, 5], thick: 2 } : { fill: 'line2' };
   return reached.map((y) => box(around({ x: 0, y }, 12, Math.max(0, height - 4)), 4, paint));

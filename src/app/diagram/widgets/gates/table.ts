@@ -1,4 +1,4 @@
-/** The rows that a text has reached. Those that it has matched light up. */
+/** The table form of the gates widget: the rows that an input was run against, with the matches highlighted. */
 import type { Size } from '../../../../ui/use-size';
 import { widthOf } from '../../../../ui/text-width';
 import type { Named } from '../drawers';

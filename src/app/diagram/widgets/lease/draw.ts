@@ -11,10 +11,10 @@ import { fitted } from '../type';
 type Lease = Named<'lease'>;
 type Span = Lease['spans'][number];
 
-/** The window, and the part of it that is over, in lengths of a lease. */
+/** The time window, in lease durations: its length, its past part, and the margins around a followed incident. */
 const WINDOW = { all: 2.5, past: 1.5, beforeCase: 1.1, afterCase: 0.4 };
 const NOTE = 24;
-/** The room for the names of holders. */
+/** The width reserved for the names of the holders. */
 const NAMES = 34;
 const TOKEN: Type = { size: 12, ink: 'ink', isBold: true, align: 'middle' };
 const ON_BRIGHT: Type = { size: 15, ink: 'on-acc', isBold: true };
@@ -45,7 +45,7 @@ function sharing(lease: Lease, alike: readonly Lease[]): Lease[] {
     : alike.filter((one) => one.group === lease.group).flatMap(rowsOf);
 }
 
-/** The window slides with the present, but it waits at the first case that its group follows. */
+/** The visible time window. It slides with the present, but stops at the first incident that its group follows. */
 function windowOf(lease: Lease, { alike, nowUs }: Place<Lease>) {
   const all = sharing(lease, alike);
   const lastsUs = Math.max(lease.lastsUs, ...all.map((one) => one.lastsUs));
@@ -53,7 +53,7 @@ function windowOf(lease: Lease, { alike, nowUs }: Place<Lease>) {
     .flatMap(({ followed }) => followed ?? [])
     .sort((a, b) => a.atUs - b.atUs || b.untilUs - a.untilUs);
   const [first] = cases;
-  // Several cases in a row make it longer.
+  // Several consecutive incidents extend the window.
   const lengthUs =
     WINDOW.all * lastsUs + Math.min(2 * lastsUs, (cases.at(-1)?.atUs ?? 0) - (first?.atUs ?? 0));
   const caseUs = first
@@ -65,7 +65,7 @@ function windowOf(lease: Lease, { alike, nowUs }: Place<Lease>) {
   return { fromUs: Math.min(nowUs - WINDOW.past * lastsUs, caseUs), lengthUs, lastsUs, caseUs: first?.atUs };
 }
 
-/** The token, the words and the end on the part of a bar that is over. */
+/** Draws the token, the label and the reason for the end on the elapsed part of a bar. */
 function pastWords({ token, says, end }: Span, from: number, to: number, middle: number): Mark[] {
   const marks: Mark[] = [];
   let [left, right] = [from + 6, to - 6];
@@ -104,7 +104,7 @@ function spanMarks(span: Span, { xOf, nowUs, lastsUs, y, height }: Scale): Mark[
   return [...past, ...bright(now, untilUs - nowUs < lastsUs / 5 ? 'warn' : 'acc', ahead)];
 }
 
-/** A bracket below the bars, with its words in it, or else beside it. */
+/** Draws a bracket below the bars, with its note inside or else beside it. */
 function noteMarks(note: NonNullable<Lease['note']>, { xOf, y, height }: Scale, room: number): Mark[] {
   const [from, until, top, ink] = [xOf(note.fromUs), xOf(note.untilUs), y + height + 4, NOTES[note.is]];
   if (until <= 0) return [];
@@ -166,7 +166,7 @@ function drawRow(lease: Lease, place: Place<Lease>): Mark[] {
   return marks;
 }
 
-/** The band lies behind the rows, and its words stand on a bar at the height of the middle one. */
+/** Draws the time without a holder: a band behind the rows, and a labelled bar level with the middle row. */
 function vacancyMarks(lease: Lease, place: Place<Lease>, left: number): [behind: Mark[], above: Mark[]] {
   if (!lease.vacancy) return [[], []];
   const { fromUs, lengthUs } = windowOf(lease, place);
@@ -196,7 +196,7 @@ function draw(lease: Lease, place: Place<Lease>): Mark[] {
   return [...behind, ...drawn, ...above];
 }
 
-/** A screen reader gets so many of the newest spans. */
+/** Screen readers get this many of the newest spans. */
 const SAID_SPANS = 4;
 
 function sayRow({ name = 'it', side, spans, idle, note, vacancy }: Lease, nowUs: number): string[] {

@@ -1,4 +1,4 @@
-/** The look of an entry of a log. Each state has a border or a sign of its own. */
+/** The styles of log entries. Each state has its own border or icon. */
 import type { Box } from '../../canvas/geometry';
 import type { Named } from '../drawers';
 import { box, type Ink, type Mark, type Paint } from '../marks';
@@ -19,10 +19,10 @@ const LOOKS: Readonly<Record<Entry['state'], Paint & { ink: Ink }>> = {
   waits: { fill: 'warn2', stroke: 'warn', thick: 2, ink: 'warn' },
 };
 const TERMS: readonly Ink[] = ['r1', 'r2', 'r3', 'r4', 'r5', 'r6', 'r7', 'r8'];
-/** The ring of an entry that is followed lies so far outside it. */
+/** The distance between a followed entry and the ring that highlights it. */
 export const RING = 3;
 
-/** The body of an entry, and the colour of words on it. */
+/** The shape of an entry, and the colour for text on it. */
 export function cellOf(entry: Omit<Entry, 'at'>, place: Box): { marks: Mark[]; ink: Ink } {
   const { state, term, isFollowed } = entry;
   const termInk = term === undefined ? undefined : TERMS.at((term - 1) % TERMS.length);
@@ -36,7 +36,7 @@ export function cellOf(entry: Omit<Entry, 'at'>, place: Box): { marks: Mark[]; i
   };
 }
 
-/** The dashed place of a defence that is switched off. */
+/** The dashed placeholder of a defence that is switched off. */
 export function offPlace(place: Box): Mark {
   return box(place, 8, { stroke: 'you', dash: [6, 5], thick: 2 });
 }

@@ -1,15 +1,15 @@
-/** The columns that the logs of a group share, and their width. Pure. */
+/** Chooses the columns that the logs of a group share, and their width. Pure. */
 import { widthOf } from '../../../../ui/text-width';
 
-/** The positions from `from` to `to`. More than one are a fold. */
+/** The log positions from `from` to `to`. A column of several positions is a fold: its entries are collapsed. */
 export interface Column {
   from: number;
   to: number;
 }
 
-/** More columns with words are not read any more. */
+/** More labelled columns than this are too many to read. */
 export const MOST_COLUMNS = 14;
-/** A position that is kept comes with so many others on each side, at most. */
+/** The maximum number of neighbours shown on each side of a kept position. */
 export const AROUND = 2;
 
 export function isFold({ from, to }: Column): boolean {
@@ -19,13 +19,13 @@ export function isFold({ from, to }: Column): boolean {
 export interface Window {
   /** The end of the longest log. */
   last: number;
-  /** The columns end here, and fold what is newer. */
+  /** The last position that gets its own column. Newer ones are folded. */
   end: number;
-  /** Positions that stay in sight, the most important first. */
+  /** Positions that must stay visible, the most important first. */
   keep: readonly number[];
 }
 
-/** At most `room` columns: the end, what is kept, and then as much as fits before the end. The rest is folded. */
+/** Chooses at most `room` columns: the end, the kept positions, then those before the end. The rest are folded. */
 export function columnsFor({ last, end, keep }: Window, room: number): Column[] {
   if (last <= room) return Array.from({ length: last }, (_, i) => ({ from: i + 1, to: i + 1 }));
   let shown: number[] = [];
@@ -34,7 +34,7 @@ export function columnsFor({ last, end, keep }: Window, room: number): Column[] 
     const more = [...shown, at].sort((a, b) => a - b);
     if (withFolds(more, foldsStart ? 1 : Math.min(...more), last).length <= room) shown = more;
   };
-  // Where room is short, the numbers above the columns tell that the logs begin earlier.
+  // If space is short, omit the leading fold: the column numbers already show that the logs start earlier.
   for (const at of [end, ...keep]) add(at, false);
   add(end - 1);
   for (const at of keep) add(at + 1);
@@ -58,7 +58,7 @@ function withFolds(shown: readonly number[], first: number, last: number): Colum
 
 const LEAST_CELL = 40;
 const CELL_STEP = 6;
-/** Up to so many letters a text has the usual size, and beyond them the small one. */
+/** Text of up to this many characters uses the normal font size, and longer text the small one. */
 export const SHORT_TEXT = 4;
 
 /** The width of cells that hold all these texts, in pixels. It grows in steps, so that it seldom changes. */

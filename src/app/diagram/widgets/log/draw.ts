@@ -16,7 +16,7 @@ const STATES: Readonly<Record<Entry['state'], string>> = {
   good: 'went well',
   waits: 'waits',
 };
-/** A screen reader gets so many of the newest entries of a log. */
+/** Screen readers get this many of a log's newest entries. */
 const SAID_ENTRIES = 6;
 
 const joined = (words: readonly (string | undefined)[], by = ', '): string => words.filter(Boolean).join(by);

@@ -1,4 +1,4 @@
-/** A log as a list, from old to new. What is followed stays in sight, and the rest is folded. */
+/** Draws a log as a vertical list, oldest first. Followed entries stay visible, and the rest may be collapsed. */
 import type { Box } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
 import { CARD_EDGES } from '../../layout/levels';
@@ -12,9 +12,9 @@ const FOLD = 17;
 const NAME = 22;
 const SAID = 34;
 const OFF = 54;
-/** A lower place has lower rows. */
+/** Below this widget height, rows are shorter. */
 const HIGH = 300;
-/** The rows of a list of few entries grow up to this height, which has larger words. */
+/** In a list of few entries, rows grow up to this height, at which the font is larger. */
 const LARGE = 62;
 
 function entryMarks(entry: Entry, width: number, height: number): Mark[] {
@@ -45,7 +45,7 @@ function entryMarks(entry: Entry, width: number, height: number): Mark[] {
   return [...marks, ...fitted(wordings, { x: left, y }, right - left, type)];
 }
 
-/** The entries that fit with the folds between them: those that are followed, the chosen end, and their neighbours. */
+/** Selects the entries that fit, by priority: followed entries, the end that `shows` names, then neighbours. */
 function chosen({ entries, shows, most = Infinity }: List, room: number, pitch: number): Entry[] {
   const fromEnd = shows === 'oldest' ? entries : entries.toReversed();
   const followed = fromEnd.filter(({ isFollowed }) => isFollowed);
@@ -77,7 +77,7 @@ function entriesMarks(list: List, { x, y: top, width, height }: Box, row: number
   });
 }
 
-/** Words in the middle of a box, in as many lines as it has room for. */
+/** Centres wrapped text in a box, using the first wording that fits. */
 function centred(wordings: readonly string[], { x, y, width, height }: Box, type: Type): Mark[] {
   const pitch = (type.size ?? 13) + 3;
   for (const words of wordings) {
@@ -112,7 +112,7 @@ function offMarks({ name, says }: NonNullable<List['off']>, place: Box): Mark[] 
 export function drawList(list: List, size: Size): Mark[] {
   const [row, step] = size.height < HIGH ? [28, 40] : [38, 46];
   const free = { x: RING, y: RING, width: size.width - 2 * RING, height: size.height - 2 * RING };
-  /** Takes room at an end, unless less than two rows would be left. */
+  /** Reserves space at the top or bottom. Returns null if fewer than `rows` rows would remain. */
   const take = (height: number, end: 'top' | 'bottom', rows = 2): Box | null => {
     if (free.height - height < rows * (row + GAP) - GAP) return null;
     const y = end === 'top' ? free.y : free.y + free.height - height + GAP;

@@ -1,4 +1,4 @@
-/** One entry inside the loops of the sets that it belongs to, as in a Venn diagram. */
+/** Draws one log entry inside the outlines of the sets that it belongs to, as in a Venn diagram. */
 import type { Size } from '../../../../ui/use-size';
 import { box, type Ink, type Mark } from '../marks';
 import { fitted, STRESS } from '../type';

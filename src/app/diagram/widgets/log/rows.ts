@@ -1,4 +1,4 @@
-/** Logs as rows. Those of one group have the same columns, so what one has and another lacks stands above each other. */
+/** Draws logs as horizontal rows. The logs of a group share their columns, so that their differences line up. */
 import type { LabelledValue } from '../../../../protocol/messages';
 import { formatNumber } from '../../../../ui/format';
 import type { Place, Named } from '../drawers';
@@ -15,7 +15,7 @@ type Row = Rows['rows'][number];
 interface Grid {
   columns: readonly Column[];
   left: number;
-  /** The width that the columns have together, and that of a cell. */
+  /** The total width of the columns. `cell` is the width of one cell. */
   width: number;
   cell: number;
   /** The width of the first cell. */
@@ -28,27 +28,27 @@ const NOTE = 26;
 const HEIGHT = { least: 24, most: 44 };
 const SAID = 72;
 const NAME: Type = { size: 14, ink: 'ink', isBold: true };
-/** A narrower place has smaller cells. */
+/** Below this width, cells are smaller. */
 const WIDE = 440;
 const FEW = 6;
 const TICKS = { every: 4, margin: 8 };
 
 const wordsOf = ({ text: words, at }: Entry): string[] => (words ?? String(at)).split('|');
 
-/** The logs of the group, itself included. */
+/** The logs of the same group, including this one. */
 function matesOf(log: Rows, { alike }: Place<Named<'log'>>): readonly Rows[] {
   const isMate = (one: Named<'log'>): one is Rows => one.form === 'row' && one.group === log.group;
   return log.group === undefined ? [log] : alike.filter(isMate);
 }
 
-/** The columns of the positions from 1 on. Where they are few, they stay with what is kept and leave the end out. */
+/** The columns for positions from 1 on. If only a few fit, they centre on the first kept position and omit the end. */
 function columnsOf(end: number, keep: readonly number[], count: number): Column[] {
   const [first] = keep;
   if (first !== undefined && count < FEW && end - first >= count - 1) {
     const from = Math.max(1, first - Math.floor((count - 1) / 2));
     return Array.from({ length: count }, (_, i) => ({ from: from + i, to: from + i }));
   }
-  // The numbers tell that a log begins earlier, so a fold at its start gives its room to an entry.
+  // The entry numbers already show that a log starts earlier, so a leading fold is replaced by an entry.
   const within = (room: number): Column[] =>
     columnsFor({ last: end, end, keep }, room).filter((one, i) => i > 0 || !isFold(one));
   const roomy = within(count + 1);
@@ -88,7 +88,7 @@ function columnAt(grid: Grid, i: number): Grid & { x: number } {
   return i === 0 ? { ...grid, x: left, cell: first } : { ...grid, x: left + first + i * (cell + GAP) - cell };
 }
 
-/** Ticks on both sides of the words in a cell. */
+/** Draws tally marks on both sides of a cell's text, to show that it stands for many entries. */
 function tickMarks(width: number, height: number, free: number, stroke: Ink): Mark[] {
   const count = Math.max(0, Math.floor((width - free - 2 * TICKS.margin) / 2 / TICKS.every));
   const places = Array.from({ length: count }, (_, i) => TICKS.margin + i * TICKS.every);
@@ -112,7 +112,7 @@ function entryMarks(entry: Entry, { cell, size }: Grid, height: number): Mark[] 
   return [...marks, ...ticks, ...fitted(wordsOf(entry), middle, cell - 4, type)];
 }
 
-/** A fold counts the entries that this row has in it, and has their look when all are alike. */
+/** Draws a collapsed column as a count of this row's entries in it, in their style if all have the same state. */
 function foldMarks({ entries }: Row, { from, to }: Column, { cell }: Grid, height: number): Mark[] {
   const folded = entries.filter(({ at }) => at >= from && at <= to);
   const state = folded[0]?.state;
@@ -191,7 +191,7 @@ function rowMarks(row: Row, grid: Grid, height: number, width: number): Mark[] {
       ...fitted(row.empty.split('|'), { x: grid.left + grid.width / 2, y }, grid.width, type),
     ];
   }
-  // Cells are keyed by their column. One that glided would pass over the cell that takes its place.
+  // Cells are keyed by column, not by entry: an animated cell would slide over the one that replaces it.
   const cells = grid.columns.flatMap((column, i) => {
     const own = columnAt(grid, i);
     const at = { x: own.x, y: 0 };
@@ -202,7 +202,7 @@ function rowMarks(row: Row, grid: Grid, height: number, width: number): Mark[] {
   return [...name, ...cells, ...(row.said ? saidAtRight(row.said, width - SAID / 2 + 2, y, height) : [])];
 }
 
-/** The line in one row. A row that begins at it has room for its name. */
+/** Draws the bookmark's vertical line in one row. It is labelled if the row has no entries before it. */
 function bookmarkMarks({ bookmark }: Rows, { entries }: Row, grid: Grid, height: number): Mark[] {
   const column = grid.columns.findIndex(({ from }) => from === bookmark?.at);
   if (!bookmark || column < 0 || entries.length === 0) return [];
@@ -226,7 +226,7 @@ export function drawRows(log: Rows, place: Place<Named<'log'>>): Mark[] {
   const grid = gridOf(logs, place.width);
   const rows = log.rows.slice(0, Math.max(1, Math.floor(place.height / HEIGHT.least)));
   const pitch = place.height / rows.length;
-  // The room of a note is always kept, so that nothing moves when one comes.
+  // Space for a note is always reserved, so that nothing shifts when one appears.
   const note = pitch - RING - NOTE >= HEIGHT.least ? NOTE : RING;
   const air = rows.length > 1 && pitch - RING - note >= HEIGHT.least + 10 ? 5 : 0;
   const height = Math.min(HEIGHT.most, pitch - RING - note - air);

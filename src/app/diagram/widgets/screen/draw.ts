@@ -18,7 +18,7 @@ const VERDICTS = { calm: 'ok', warns: 'warn', hurts: 'bad' } as const;
 
 const isDamage = ({ state, form }: Item): boolean => state === 'harm' || form === 'hole';
 
-/** Those that show damage, and then the newest. */
+/** Orders items for display: those that show an error first, then the newest. */
 function byWeight(items: readonly Item[]): Item[] {
   return items.toReversed().sort((a, b) => Number(isDamage(b)) - Number(isDamage(a)));
 }
@@ -35,7 +35,7 @@ function itemsMarks(items: readonly Item[], { x, y: top, width, height }: Box): 
   });
 }
 
-/** What lies inside the frame of a phone. */
+/** Draws the content inside the phone's frame. */
 function glass({ title, status, items, verdict }: Screen, { x, y, width, height }: Box): Mark[] {
   const [left, room, middle] = [x + PAD, width - 2 * PAD, x + width / 2];
   const statusType: Type = { ink: 'bad', isBold: true, align: 'end' };
@@ -91,7 +91,7 @@ function draw(screen: Screen, { signals, ...size }: Place<Screen>): Mark[] {
   ];
 }
 
-/** The signals of all clients of the card, of whom the phone shows one. */
+/** Draws the request metrics of all the card's clients, of whom the phone shows one. */
 function signalsLine(signals: ClientSignals, whose: string, x: number, y: number, room: number): Mark[] {
   const wordings = signalWordings(signals).flatMap((words) => [`${whose}: ${words}`, words]);
   return fitted(wordings, { x, y }, room, {
@@ -101,7 +101,7 @@ function signalsLine(signals: ClientSignals, whose: string, x: number, y: number
   });
 }
 
-/** The card is the frame, and its lower edge says whose phone it is. */
+/** Draws the whole card as the phone, with the user's name at the bottom. */
 function asPhone(screen: Screen, { width, height }: Size, { id: name, signals }: SummaryView): Mark[] {
   const y = height - (signals ? 40 : 34);
   const edge = line(

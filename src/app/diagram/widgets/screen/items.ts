@@ -1,4 +1,4 @@
-/** The items of a screen. Each is drawn from 0, 0, and tells its height. */
+/** Draws the items of the `screen` widget. Each is drawn from 0, 0 and returned with its height. */
 import type { Point } from '../../canvas/geometry';
 import type { Named } from '../drawers';
 import { box, disc, line, text, type Ink, type Leg, type Mark, type Paint, type Type } from '../marks';
@@ -14,7 +14,7 @@ export interface Drawn {
 
 const PAD = 10;
 const BAR = 30;
-/** A value of up to so many letters has the largest type. */
+/** A value of up to this many characters uses the larger font. */
 const SHORT = 7;
 const INKS = { harm: 'bad', waits: 'warn', good: 'ok', own: 'ink' } as const;
 
@@ -25,12 +25,12 @@ function body({ state }: Item, width: number, height: number, x = 0): Mark {
   return box({ x, y: 0, width, height }, 10, state === 'harm' ? { fill: 'bad2', stroke: 'bad' } : plain);
 }
 
-/** Small words, in the smallest type where the screen is narrow. */
+/** Draws secondary text, in the smallest font if it would not otherwise fit. */
 function shrunk(words: string, at: Point, room: number, type: Type = {}): Mark[] {
   return fitted([words], at, room, widthOf(words, type) <= room ? type : { ...type, size: 12 });
 }
 
-/** Small words in the colour of the item's state, after a tick when they are good news. */
+/** Draws secondary text in the colour of the item's state, after a tick if that state is `good`. */
 function remark(item: Item, words: string | undefined, y: number, width: number): Mark[] {
   if (!words) return [];
   const [isGood, ink] = [item.state === 'good', item.state ? inkOf(item) : 'ink2'];

@@ -1,4 +1,4 @@
-/** A request that bounces off the wall of a bulkhead, and how many did so in the last second. */
+/** Draws a request that bounces off the wall of a bulkhead, and the number rejected in the last second. */
 import { formatNumber } from '../../../../ui/format';
 import type { Point } from '../../canvas/geometry';
 import type { Named } from '../drawers';
@@ -7,7 +7,7 @@ import { itemMarks } from '../signs';
 
 type Wall = Exclude<Named<'seats'>['wall'], 'none' | undefined>;
 
-/** The room that it needs at the left of the wall. */
+/** The space that the drawing needs left of the wall. */
 export const BOUNCE = { width: 200, height: 100 };
 
 /** @param at the point of the wall that is hit */

@@ -11,11 +11,11 @@ import { heapMarks, queueMarks, queueWords } from './queue';
 
 type Seats = Named<'seats'>;
 
-/** In a lower place the queue is one row. */
+/** Below this height the widget is drawn as a single row. */
 const LOW = 100;
-/** The room of a note below the seats. */
+/** The height reserved for a note below the workers. */
 const NOTE = 28;
-/** The width of the words above an empty queue. */
+/** The width of the label above an empty queue. */
 const EMPTY_WORDS = 110;
 const TITLE = { size: 15, ink: 'ink', isBold: true, align: 'middle' } as const;
 
@@ -114,7 +114,7 @@ function drawAll(data: Seats, place: Place<Seats>): Mark[] {
     hasRoom && typeof wall === 'object' ? bounceMarks(wall, { x: wallX, y: y + grid.walled / 2 }) : [];
   const lane = bounce.length > 0 ? { ...room, y: below, height: height - below } : room;
   const waiting = queueMarks(queue, lane, wallX - 24);
-  // The count of an empty queue stands right above its band.
+  // The count of an empty queue is placed directly above its band.
   const band = waiting[0]?.is === 'shape' ? waiting[0].legs : [];
   const corner = {
     x: Math.max(0, Math.min(room.width - EMPTY_WORDS, ...band.map(([x]) => x - 14))),

@@ -1,4 +1,4 @@
-/** The seats themselves: a grid, in which a bulkhead is a wall around some of them. */
+/** Lays out the workers of a pool (`seats`) in a grid. A bulkhead is drawn as a wall around some of them. */
 import type { Box } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
 import { formatSince } from '../../../../ui/format';
@@ -11,16 +11,16 @@ type Seats = Named<'seats'>;
 type Seat = Seats['seats'][number];
 
 const SEAT = { alone: 104, most: 72, gap: 6, withTime: 34, withWords: 54 };
-/** The room that a wall takes at its sides, and its words above it. */
+/** The space that a wall needs for its padding, and for its label above. */
 const WALL = { pad: 5, words: 24 };
 
-/** From this share of taken seats on, no reserve is left. */
+/** From this utilisation on, the pool counts as exhausted. */
 export const NEARLY = 0.85;
 
 export interface Grid extends Size {
   /** The height of the wall; 0 where none is drawn. */
   walled: number;
-  /** Draws it with its upper left corner at a point. */
+  /** Draws the grid with its top left corner at a point. */
   at: (x: number, y: number) => Mark[];
 }
 
@@ -57,11 +57,11 @@ function seatMarks(seat: Seat, size: number, nowUs: number, isScarce: boolean): 
   ];
 }
 
-/** The seats within the wall, and those outside. The wall has fewer seats while the others need them. */
+/** Splits the seats into those inside the wall and those outside. The walled block shrinks if the others need more. */
 function blocksOf({ seats, wall }: Seats): (readonly Seat[])[] {
   if (typeof wall !== 'object' || wall.seats >= seats.length) return [seats];
   const waiting = seats.filter((seat) => seat?.waitsFor === wall.around);
-  // A request of the same sender is about to wait too, or has just done so.
+  // Other requests of the same sender belong inside too: they are about to wait, or have just finished waiting.
   const alike = seats.filter(
     (seat) => seat?.who !== undefined && seat.who === wall.sender?.who && !waiting.includes(seat),
   );
@@ -98,7 +98,7 @@ function wallMarks({ wall, word, seats }: Seats, walled: Box, below: number): Ma
   ];
 }
 
-/** The grid in which the seats are largest. */
+/** Chooses the number of columns that makes the seats largest, with a preference for full rows. */
 export function gridOf(data: Seats, room: Size, nowUs: number): Grid {
   const hasWall = data.wall !== undefined && room.height >= 130;
   const blocks = hasWall ? blocksOf(data) : [data.seats];

@@ -1,4 +1,7 @@
-/** The queue of seats. It folds towards them, the oldest nearest. Where it is too long, its middle is a number. */
+/**
+ * Draws the queue of the `seats` widget. It snakes towards the workers, with the oldest request nearest. The middle of
+ * a queue that is too long is replaced by a count.
+ */
 import type { LabelledValue } from '../../../../protocol/messages';
 import type { Box, Point } from '../../canvas/geometry';
 import { formatNumber } from '../../../../ui/format';
@@ -12,7 +15,7 @@ type Queue = Named<'seats'>['queue'];
 
 const MOST_PLACES = 54;
 
-/** The words above the queue, in as many lines as there is room for. */
+/** Draws the counts above the queue, in at most `lines` lines. */
 export function queueWords({ length, gone, limit }: Queue, { x, y, width }: Box, lines: number): Mark[] {
   const stress = length > 0 && length === limit ? 'warns' : 'calm';
   const all: LabelledValue = {
@@ -32,7 +35,7 @@ export function queueWords({ length, gone, limit }: Queue, { x, y, width }: Box,
   });
 }
 
-/** @param exitX where the band leaves for the seats */
+/** @param exitX the x at which the queue's band ends, next to the workers */
 export function queueMarks(
   { length, limit, oldest, newest, longest = '' }: Queue,
   room: Box,
@@ -93,7 +96,7 @@ export function queueMarks(
   return [band, { is: 'dots', places: free, radius: 1.5, fill: 'link' }, ...items, ...more];
 }
 
-/** A low queue as a heap of dots, as small as they must be. What does not fit is only counted. */
+/** Draws a queue in little height as a heap of dots, shrunk to fit. Requests that still do not fit get no dot. */
 export function heapMarks({ length, oldest }: Queue, room: Box, isDamage: boolean): Mark[] {
   const placesAt = (pitch: number): number =>
     Math.floor(room.width / pitch) * Math.floor(room.height / pitch);

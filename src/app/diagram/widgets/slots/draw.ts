@@ -14,7 +14,7 @@ import { slotWords } from './slot';
 type Slots = Named<'slots'>;
 
 const CAPTION = { height: 22, needs: 50 };
-/** From this height on, columns have the load above them. */
+/** From this height on, a load bar is drawn above the columns. */
 const WITH_LOAD = 64;
 
 function draw(data: Slots, place: Place<Slots>): Mark[] {

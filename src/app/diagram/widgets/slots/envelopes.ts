@@ -1,4 +1,7 @@
-/** Envelopes in a row. Above them stands who reads their outsides, and below them a rule. */
+/**
+ * Draws messages as a row of envelopes. The first slot, above them, is who reads their outsides; the second, below
+ * them, is a rule.
+ */
 import type { Size } from '../../../../ui/use-size';
 import type { Named } from '../drawers';
 import { around, box, group, line, ORIGIN, type Mark } from '../marks';
@@ -10,7 +13,7 @@ type Envelope = NonNullable<Named<'slots'>['envelopes']>[number];
 const LEAST_WIDTH = 150;
 const NOTE = 24;
 
-/** Around the origin. The flap points at the slip. */
+/** Draws an envelope centred on the origin. Its flap points at the content. */
 function envelopeMarks({ outside, inside }: Envelope, { width, height }: Size): Mark[] {
   const [left, top, part] = [-width / 2, -height / 2, height * 0.3];
   const flap = line(

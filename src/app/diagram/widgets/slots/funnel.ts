@@ -1,4 +1,4 @@
-/** A level's part of a funnel. All levels share one scale, so the cards of a chain make one shape. */
+/** Draws one tier's section of a funnel of request rates. All tiers share a scale, so their cards form one shape. */
 import { formatNumber } from '../../../../ui/format';
 import type { Named, Place } from '../drawers';
 import { box, outline, type Mark, type Type } from '../marks';
@@ -9,14 +9,14 @@ type Slots = Named<'slots'>;
 type Funnel = NonNullable<Slots['funnel']>;
 
 const NUMBER: Type = { size: 15, ink: 'ink', isBold: true, align: 'end' };
-/** The head stands at the left of a wide card. So far left of the place's middle run the wires between the cards. */
+/** A wide card has its header at the left, so the links between cards run this far left of the widget's centre. */
 const OFF_CENTRE = 61;
 
 export const LOAD_HEIGHT = 28;
-/** The limit stands at this part of the width, so that an overload has room beyond it. */
+/** The capacity marker is at this fraction of the width, which leaves space to show overload. */
 const LIMIT_AT = 0.6;
 
-/** The same numbers as a bar with a mark at the limit. */
+/** Draws the request rate as a bar, with a marker at the capacity. */
 export function loadMarks({ reach, limit = reach }: Funnel, width: number): Mark[] {
   const [x, isOver] = [width * LIMIT_AT, reach > limit];
   const bar = { x: 2, y: 16, width: width - 4, height: 8 };
@@ -42,7 +42,7 @@ export function funnelMarks(
   const numberRoom = isWide ? 122 : 54;
   const middle = isWide ? width / 2 - OFF_CENTRE : numberRoom + 38;
   const widest = Math.min(120, middle - numberRoom - 4);
-  // The scale has room for what the last level can serve, so that a crowd is seen to swell the funnel.
+  // The scale includes the last tier's capacity, so that a traffic spike visibly widens the funnel.
   const most = Math.max(
     1,
     ...alike.flatMap(({ funnel }) => [
@@ -51,7 +51,7 @@ export function funnelMarks(
     ]),
   );
   const [top = 0, bottom = 0] = [reach, passed].map((rate) => Math.max(0.5, (widest * rate) / most));
-  // It reaches into the margins of the card.
+  // The shape extends into the card's padding.
   const [from, to, half] = [-4, height + 7, height / 2];
   const shape = outline(
     [

@@ -1,4 +1,4 @@
-/** Slots in fixed places: in a row, or in several where the place is high. */
+/** Lays out slots as a grid, a vertical chain, or columns. */
 import type { Box } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
 import { formatNumber } from '../../../../ui/format';
@@ -9,7 +9,7 @@ import { leastWidth, slotMarks, type Slot } from './slot';
 
 const GAP = 6;
 const CELL = { width: 260, height: 150, lowest: 64 };
-/** The room for the number of further keys. */
+/** The width reserved for the count of keys that are not shown. */
 const MORE = 48;
 const LEAST_COLUMN = 64;
 /** The length of an arrow in a chain. */
@@ -17,7 +17,7 @@ const LINK = 20;
 
 const spanOf = ({ isWide }: Slot): number => (isWide ? 2 : 1);
 
-/** The rows at which the slots are largest; null when not all of them fit. */
+/** Splits the slots into the rows that make them largest; null if they do not all fit. */
 function rowsOf(slots: readonly Slot[], { width, height }: Box): Slot[][] | null {
   const least = Math.max(...slots.map((slot) => leastWidth(slot, height) / spanOf(slot))) + GAP;
   let best: { rows: Slot[][]; size: number } | null = null;
@@ -36,7 +36,11 @@ function spansOf(rows: readonly Slot[][]): number {
   return Math.max(...rows.map((row) => row.reduce((sum, slot) => sum + spanOf(slot), 0)));
 }
 
-/** @param more the keys that are held and have no slot @param widest of a slot */
+/**
+ * Draws as many slots as fit, and a count of the rest.
+ * @param more the number of stored keys that have no slot
+ * @param widest the maximum width of a slot
+ */
 export function gridMarks(slots: readonly Slot[], more: number, room: Box, widest = CELL.width): Mark[] {
   for (let count = slots.length; count > 0; count--) {
     const hidden =
@@ -64,7 +68,7 @@ export function gridMarks(slots: readonly Slot[], more: number, room: Box, wides
   return [];
 }
 
-/** One below the other, with arrows between them. In a low place they are a grid. */
+/** Draws slots in a column, joined by arrows. Falls back to a grid in a short or very wide box. */
 export function chainMarks(slots: readonly Slot[], room: Box): Mark[] {
   const pitch = Math.min(CELL.height, (room.height + LINK) / slots.length);
   if (pitch < CELL.lowest || room.width > 2 * CELL.width) return gridMarks(slots, 0, room);
@@ -77,7 +81,7 @@ export function chainMarks(slots: readonly Slot[], room: Box): Mark[] {
   });
 }
 
-/** The last columns that fit. One without a slot has a short stroke. */
+/** Draws the last columns that fit. A column without a slot gets a dash. */
 export function columnMarks(slots: readonly Slot[], columns: number, { width, height }: Size): Mark[] {
   const count = Math.min(columns, Math.floor(width / LEAST_COLUMN));
   const size = { width: width / count - GAP / 2, height: Math.min(height, 96) };

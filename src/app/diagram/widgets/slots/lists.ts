@@ -1,4 +1,4 @@
-/** Lists of items, one below the other, each under its heading. */
+/** Draws lists of items for the `slots` widget, stacked vertically, each under its heading. */
 import type { Box } from '../../canvas/geometry';
 import { formatNumber } from '../../../../ui/format';
 import type { Named } from '../drawers';
@@ -11,10 +11,10 @@ type List = NonNullable<Named<'slots'>['lists']>[number];
 
 const HEADING = 26;
 const GAP = 5;
-/** The room for the number of the items that are left out. */
+/** The width reserved for the count of omitted items. */
 const MORE = 44;
 
-/** The place of each item, as its middle and its row. */
+/** Wraps the items into rows, and returns the centre and row of each. */
 function flow({ items }: List, size: number, width: number): { x: number; row: number }[] {
   let [x, row] = [0, 0];
   return items.map((item) => {
@@ -25,7 +25,7 @@ function flow({ items }: List, size: number, width: number): { x: number; row: n
   });
 }
 
-/** Items without words stand for shares, so those that have room are taken evenly from the whole list. */
+/** Picks `count` items. Unlabelled items represent proportions, so they are sampled evenly from the whole list. */
 function shownOf({ items }: List, count: number): List['items'] {
   if (items.some(({ text }) => text !== '')) return items.slice(0, count);
   return Array.from({ length: count }, (_, i) => items[Math.floor((i * items.length) / count)] ?? []).flat();

@@ -1,4 +1,7 @@
-/** A shelf: all places with the next victim at the right, below them the victims, and at the bottom the last reads. */
+/**
+ * Draws a cache as a shelf: its entries with the next to be evicted at the right, the evicted entries below, and the
+ * latest reads at the bottom.
+ */
 import type { Size } from '../../../../ui/use-size';
 import type { Named } from '../drawers';
 import { group, line, text, type Mark, type Type } from '../marks';
@@ -12,7 +15,7 @@ type Shelf = NonNullable<Named<'slots'>['shelf']>;
 const LABEL: Type = { size: 15, ink: 'ink', isBold: true };
 const ROWS = { caption: 30, ends: 26, out: 62, reads: 74 };
 const GAP = 6;
-/** Below this width of a place, the shelf has two boards. */
+/** If a slot would be narrower than this, the shelf has two rows. */
 const NARROW = 60;
 
 function endMarks([first, last]: Shelf['ends'], width: number, y: number): Mark[] {
@@ -40,7 +43,7 @@ function endMarks([first, last]: Shelf['ends'], width: number, y: number): Mark[
   ];
 }
 
-/** The newest victim tips over the edge. It has the key of its place on the shelf, so it glides from there. */
+/** Draws the evicted entries, the newest tilted. Each keeps its group key, so it animates from its slot. */
 function outMarks(out: Shelf['out'], width: number, y: number): Mark[] {
   const pitch = width > 800 ? 118 : 78;
   const size = { width: pitch - 8, height: width > 800 ? 48 : 36 };
@@ -80,7 +83,7 @@ function readMarks(reads: Shelf['reads'], width: number, top: number): Mark[] {
   ];
 }
 
-/** The caption stands above the shelf, where there is room. */
+/** Draws the shelf, with the caption above it if there is space. */
 export function shelfMarks(
   { slots, caption }: Named<'slots'>,
   shelf: Shelf,

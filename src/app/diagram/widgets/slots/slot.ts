@@ -1,4 +1,4 @@
-/** One slot. The lower it is, the fewer lines it has. */
+/** Draws one slot of the `slots` widget. A shorter slot shows fewer lines of text. */
 import type { Point } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
 import type { Named } from '../drawers';
@@ -25,15 +25,15 @@ const LOOKS: Readonly<Record<Slot['state'], { paint: Paint; ink: Ink; note?: Ink
 const SIZES = [24, 20, 17, 15, 14, 13, 12];
 const LEAD = 4;
 const PADLOCK = 52;
-/** From this height on, a long name is broken into lines. */
+/** From this height on, a long name is wrapped. */
 const TWO_LINES = 46;
 const DOT = { most: 16, least: 3 };
-/** The last part of a life is amber. */
+/** Below this fraction of remaining lifetime, the bar is amber. */
 const NEARLY_OVER = 0.2;
 
 type Line = Type & { words: string; size: number };
 
-/** The first wording that fits, as large as it can be. */
+/** The first wording that fits, in the largest font up to `maxSize`. */
 function lineOf(wordings: readonly string[], room: number, most: number, type: Type): Line[] {
   for (const words of wordings) {
     const size = SIZES.find((one) => one <= most && widthOf(words, { ...type, size: one }) <= room);
@@ -45,7 +45,7 @@ function lineOf(wordings: readonly string[], room: number, most: number, type: T
 const heightOf = (lines: readonly Line[]): number =>
   lines.reduce((sum, { size }) => sum + size + LEAD, -LEAD);
 
-/** The fullest words that fit. */
+/** The most detailed lines of text that fit. */
 function linesOf(slot: Slot, room: number, height: number): Line[] {
   const { title, short = title, state, value, note = [], isWide } = slot;
   const { ink, note: noteInk = ink } = LOOKS[state];
@@ -84,7 +84,7 @@ function linesOf(slot: Slot, room: number, height: number): Line[] {
   return choices.find((lines) => lines.length > 0 && heightOf(lines) <= height) ?? [];
 }
 
-/** The dots in rows from `top` down, as large as they fit. Where they do not, there are none. */
+/** Draws rows of dots from `top` down, as large as fit. Draws none if even the smallest do not fit. */
 function dotMarks({ dots = [], dotRoom = 0 }: Slot, { width, height }: Size, top: number): Mark[] {
   const all = dots.reduce((sum, { count }) => sum + count, 0);
   let pitch = DOT.most;
@@ -117,7 +117,7 @@ function padlock({ x, y }: Point, ink: Ink): Mark[] {
   ];
 }
 
-/** A slot around the origin. */
+/** Draws a slot centred on the origin. */
 export function slotMarks(slot: Slot, size: Size): Mark[] {
   const { width, height } = size;
   const { paint, ink } = LOOKS[slot.state];
@@ -131,7 +131,7 @@ export function slotMarks(slot: Slot, size: Size): Mark[] {
   return [body, ...padlock({ x: 32 - width / 2, y: 0 }, ink), content];
 }
 
-/** An old value that ends at a point, where the slot has room for it. */
+/** Draws the previous value struck through and right-aligned at a point, if it fits into the slot. */
 function struck(was: string | undefined, { x, y }: Point, width: number): Mark[] {
   const type: Type = { size: 15, ink: 'ink2', align: 'end' };
   const left = x - widthOf(was ?? '', type) - 2;
@@ -170,7 +170,7 @@ function contentOf(slot: Slot, { width, height }: Size): Mark[] {
   return [...marks, box(bar, 2, { fill: 'ground' }), box({ ...bar, width: bar.width * life }, 2, { fill })];
 }
 
-/** The width below which a slot would lose its name. */
+/** The minimum width at which a slot can show its name. */
 export function leastWidth({ title, short, value = '' }: Slot, height: number): number {
   const parts = height < TWO_LINES || value !== '' ? [title] : title.split(' ');
   const lines = short === undefined ? [...parts, value] : [`${short}: ${value}`];

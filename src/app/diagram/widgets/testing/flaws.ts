@@ -1,11 +1,11 @@
-/** The flaws that a drawing must never have, in words. */
+/** Test helper that lists a drawing's flaws: overlaps, marks out of bounds, tiny or invalid text, duplicate keys. */
 import type { Box, Point } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
 import { ORIGIN, type Mark } from '../marks';
 import { USUAL_SIZE } from '../../../../ui/text-width';
 import { boxOf } from '../type';
 
-/** Rounding, and the room above and below small letters. */
+/** The tolerance in pixels, for rounding and for the blank space above and below lower-case letters. */
 const TOUCH = 1.5;
 const LEAST_SIZE = 12;
 

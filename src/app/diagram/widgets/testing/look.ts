@@ -1,4 +1,4 @@
-/** The picture of a run with opened cards, without a page: its flaws, and those of its still picture. */
+/** Test helpers that lay out a run's diagram without a browser, and list the flaws of it and of its still image. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { DetailsRequest } from '../../../../protocol/messages';
@@ -45,7 +45,7 @@ export async function detailsAt(session: Session, ask: DetailsRequest) {
   return details;
 }
 
-/** The first picture of a lab at the playhead. @returns a function that tells its flaws in a room */
+/** Prepares a lab's overview diagram at the playhead. Returns a function that lists its flaws for a viewport. */
 export async function lookAt(lab: Lab, session: Session) {
   const { sim, playheadUs, model } = session;
   const { opening = {} } = lab;
@@ -82,7 +82,7 @@ export async function lookAt(lab: Lab, session: Session) {
   };
 }
 
-/** The nodes that are down and have a card, a row or a column of their own in the first picture. */
+/** The nodes that are down and have their own card, row or column in the overview diagram. */
 function downIn({ opening = {}, folded = [] }: Lab, { sim, model }: Session): string[] {
   const asOne = (opening.opened ?? []).flatMap((card) => (card.asOne ? card.id : []));
   const joined = [...folded, ...(opening.folded ?? []), ...asOne];
@@ -93,7 +93,7 @@ function downIn({ opening = {}, folded = [] }: Lab, { sim, model }: Session): st
   });
 }
 
-/** The still picture of a run at the playhead, and its flaws. */
+/** The still image of a run at the playhead, and its flaws. */
 export async function stillAt(lab: Lab, session: Session, room: keyof typeof ROOMS) {
   const still = await drawRun(lab, session, room);
   const { marks, width, alt } = still;

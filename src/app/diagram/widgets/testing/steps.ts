@@ -1,4 +1,4 @@
-/** The steps of a lab as the page shows them when they pause. */
+/** Test helper that plays a lesson step up to the point at which the page pauses it. */
 import { loadLesson } from '../../../../labs/lessons';
 import { openLab } from '../../../../labs/testing/open-lab';
 import { playLessonRun, type LessonStepStart } from '../../../../run/lesson/play';
@@ -6,7 +6,7 @@ import { lessonStepsOf } from '../../../../scenario/lesson';
 import { builtIn } from '../../../../scenario/parts';
 import { askOf, detailsAt } from './look';
 
-/** The lab's own seed at two moments, and another seed. */
+/** Three ways to start a step: the lab's seed at two different times, and another seed. */
 export function pressesOf(seed: number): LessonStepStart[] {
   return [
     { seed, atSec: 10.9 },
@@ -15,7 +15,7 @@ export function pressesOf(seed: number): LessonStepStart[] {
   ];
 }
 
-/** @param index of the step, from 0 */
+/** @param index the zero-based index of the step */
 export async function pausedStep(id: string, index: number, press: LessonStepStart) {
   const [{ lab: own }, lesson] = await Promise.all([openLab(id), loadLesson(id)]);
   if (!lesson) throw new Error(`The lab ${id} has no steps.`);

@@ -15,11 +15,11 @@ const LINE = 19;
 const GAP = 11;
 const CHIP = { height: 24, gap: 3, pad: 9 };
 const ROW = CHIP.height + CHIP.gap;
-/** The room for the number of the variables that are left out. */
+/** The width reserved for the count of omitted variables. */
 const MORE = 26;
-/** So few fields are written in the first of these sizes that fits. */
+/** Up to `most` fields are drawn large, in the first of these font sizes that fits. */
 const LARGE = { most: 3, sizes: [36, 28, 22, 17] };
-/** In a narrower row the chips need the room of their name. */
+/** In a row narrower than this, the collection's name is omitted to leave space for the chips. */
 const NAMED_FROM = 150;
 const NAME: Type = { size: 12 };
 const VALUE: Type = { isBold: true, ink: 'ink' };
@@ -30,7 +30,7 @@ const LOOKS: Readonly<Record<NonNullable<Chip['is']> | 'held', [Paint, Type['ink
   wrong: [{ fill: 'bad' }, 'on-acc'],
 };
 
-/** A program's words have no shorter wording, so they are cut. */
+/** Truncates text with an ellipsis. Unlike other labels, a program's names and values have no shorter wording. */
 function cut(words: string, room: number, type: Type): string {
   if (widthOf(words, type) <= room) return words;
   const letters = Array.from(words);
@@ -38,7 +38,7 @@ function cut(words: string, room: number, type: Type): string {
   return `${letters.join('')}…`;
 }
 
-/** A variable on all cards that have it, and on this one. */
+/** A variable across cards: `all` holds it for every card that has it, and `own` for this card. */
 type Shared<T> = { name: string; all: T[]; own?: T };
 
 function shared<T extends { name: string }>(all: readonly T[], own: readonly T[]): Shared<T>[] {
@@ -54,7 +54,10 @@ const widest = (all: readonly { text: string }[], type: Type): number =>
 const stressOf = (field?: Field): Type => (field?.is ? { ink: field.is === 'sought' ? 'acc' : 'bad' } : {});
 const { compare } = new Intl.Collator('en', { numeric: true });
 
-/** The same places on all cards: around the marked one, or else the last. What a card does not hold leaves a gap. */
+/**
+ * Draws a collection's chips at the same positions on all cards. It shows those around the highlighted chip, or else
+ * the last ones. An element that this card lacks leaves a gap.
+ */
 function chipMarks({ all, own }: Shared<List>, left: number, y: number, room: number): Mark[] {
   const chips = all.flatMap((list) => list.chips);
   const keys = [...new Set(chips.map(({ key }) => key))].sort(compare);
@@ -92,14 +95,14 @@ function chipMarks({ all, own }: Shared<List>, left: number, y: number, room: nu
   });
 }
 
-/** The list may hold this key outside the chips that it has given. */
+/** Whether the key falls outside the chips that were sent, so that the collection may still contain it. */
 const isLeftOut = ({ chips, before, count }: List, key: string): boolean =>
   (before > 0 && compare(key, chips[0]?.key ?? '') < 0) ||
   (before + chips.length < count && compare(key, chips.at(-1)?.key ?? '') > 0);
 
 const sizeOf = (count = 0): string => (count === 0 ? 'empty' : `${count} ${count === 1 ? 'item' : 'items'}`);
 
-/** @param spared the room at the end of its first line that is not its own */
+/** @param reserved the width at the end of the first line that must stay free */
 function listMarks(list: Shared<List>, y: number, width: number, hasTitle: boolean, spared: number): Mark[] {
   const room = width - spared;
   if (hasTitle || list.all.every(({ chips }) => chips.length === 0)) {
@@ -113,7 +116,7 @@ function listMarks(list: Shared<List>, y: number, width: number, hasTitle: boole
   return [text(name, { x: 0, y: y + CHIP.height / 2 }, NAME), ...chipMarks(list, indent, y, room - indent)];
 }
 
-/** Large figures below their names; null when they do not fit. */
+/** Draws the fields as large values below their names; null if they do not fit. */
 function figureMarks(fields: readonly Shared<Field>[], width: number, height: number): Mark[] | null {
   for (const size of LARGE.sizes) {
     const widths = fields.map(({ name, all }) =>
@@ -136,7 +139,7 @@ function figureMarks(fields: readonly Shared<Field>[], width: number, height: nu
   return null;
 }
 
-/** From left to right, in as many lines as they need. */
+/** Lays out the fields from left to right, wrapping as needed. */
 function fieldsIn(fields: readonly Shared<Field>[], whole: number, spared: number) {
   let [x, row] = [0, 0];
   const room = whole - spared;
@@ -160,7 +163,7 @@ const namesOf = ({ fields, lists }: Values): string[] => [...fields, ...lists].m
 const isMarked = ({ all }: Shared<List>): boolean => all.some(({ chips }) => chips.some(({ is }) => is));
 
 function draw(own: Values, { width, height, alike }: Place<Values>): Mark[] {
-  // A store, or a node that is down, has other variables.
+  // Share the layout only with cards that have a variable in common. A store or a node that is down has others.
   const cards = [...alike.filter((one) => namesOf(one).some((name) => namesOf(own).includes(name))), own];
   const fields = shared(
     cards.flatMap((one) => one.fields),
@@ -172,7 +175,7 @@ function draw(own: Values, { width, height, alike }: Place<Values>): Mark[] {
   );
   const figures = lists.length === 0 && fields.length <= LARGE.most && figureMarks(fields, width, height);
   if (figures) return figures;
-  // At a failure, the collections that have no part in it are left out.
+  // When a failure highlights some collections, the others are omitted.
   const wanted = lists.some(isMarked) ? lists.filter(isMarked) : lists;
   const lines = Math.floor((height - (wanted.length > 0 ? CHIP.height : 0)) / LINE);
   const plan = (spared: number) => {

@@ -1,4 +1,7 @@
-/** Draws the `vessel` widget: a container that fills from the bottom. Free capacity is drawn as dots. */
+/**
+ * Draws the `vessel` widget: a container that fills from the bottom, with free capacity as dots. This file draws token
+ * buckets; `pile.ts` draws stored items, and `window.ts` circuit breakers.
+ */
 import type { Box, Point } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
 import { formatNumber } from '../../../../ui/format';
@@ -13,12 +16,12 @@ import { drawWindow } from './window';
 
 type Vessel = Named<'vessel'>;
 
-/** More items are drawn as a level. */
+/** Above this count, the content is drawn as a fill level instead of as separate tokens. */
 const MOST_ITEMS = 40;
 const EMPTY = { align: 'middle', ink: 'warn', isBold: true, size: 17 } as const;
 const CELL = { least: 13, most: 34 };
 
-/** The middles of so many places, from the floor up, and their size; null when they would be too small. */
+/** The centres of `count` cells, from the bottom up, and the cell size; null if they are too many or too small. */
 function placesIn({ x, y, width, height }: Box, count: number): { middles: Point[]; cell: number } | null {
   const cellOf = (across: number): number =>
     Math.min(CELL.most, width / across, height / Math.ceil(count / across));
@@ -49,7 +52,7 @@ function content({ level, limit }: Vessel, inner: Box): Mark[] {
     return [box({ ...inner, y: inner.y + inner.height - height, height }, 6, { fill: 'acc', tint: 0.8 })];
   }
   const { middles, cell } = places;
-  // An empty vessel has a word in its middle.
+  // Leave space for the label in the middle of an empty bucket.
   const free = middles
     .slice(Math.ceil(level))
     .filter(({ y }) => level >= 1 || Math.abs(y - inner.y - inner.height / 2) > 15)
@@ -113,7 +116,7 @@ function drawTokens(data: Vessel, { width, height }: Size): Mark[] {
 
 const BUCKET = { least: 84, most: 210, small: 26 };
 
-/** Small vessels with their levels, for the clients that have no large one. */
+/** Draws miniature buckets for the clients that do not get a large one. */
 function smallOnes(some: readonly Vessel[], count: number, { width, height }: Size): Mark[] {
   const across = Math.floor(width / BUCKET.small);
   const shown = some.slice(0, across * Math.floor((height - 24) / BUCKET.small));
@@ -165,7 +168,7 @@ function drawMany(
   ];
 }
 
-/** In an upright place a few buckets stand in two rows, the first alone in the lower one. */
+/** In portrait format a few buckets are drawn in two rows, with the first alone in the lower row. */
 function drawTwoRows(data: Vessel, others: readonly Vessel[], { width, height }: Size): Mark[] {
   const [top, pitch] = [26, width / others.length];
   const size = { width: pitch - 8, height: (height - top) / 2 - 8 };

@@ -1,4 +1,4 @@
-/** A vessel of items. The more there are, the smaller they get; its limit gives its height. */
+/** Draws a vessel that holds items. Items shrink as their number grows, and the limit sets the vessel's height. */
 import type { LabelledValue } from '../../../../protocol/messages';
 import { formatNumber } from '../../../../ui/format';
 import type { Box } from '../../canvas/geometry';
@@ -11,14 +11,14 @@ import { lacking, wall } from './wall';
 
 type Vessel = Named<'vessel'>;
 
-/** The cells in which items lie, from the largest. Only the first has room for words. */
+/** The cell sizes for items, largest first. Only the first has space for text. */
 const CELLS = [
   { width: 41, height: 27 },
   { width: 22, height: 22 },
   { width: 16, height: 16 },
   { width: 11, height: 11 },
 ] as const;
-/** A lower pile is one row. */
+/** Below this height the items are drawn in plain rows, without the container. */
 const LOW = 110;
 const WIDEST = 330;
 
@@ -83,7 +83,7 @@ function workerMarks({ workers }: Vessel, width: number, y: number): Mark[] {
   return [...seats, ...fitted([said.says], { x: width / 2, y: y + 25 }, width, { ...type, align: 'middle' })];
 }
 
-/** The count, with its words beside it or below it. @returns them and their height */
+/** Draws the count with its label beside or below it. Returns the marks and their height. */
 function headOf(data: Vessel, width: number, isNarrow: boolean): [Mark[], number] {
   const [said, x] = [countOf(data), width / 2];
   if (data.isOff) return [[], isNarrow ? 62 : 32];
@@ -96,7 +96,7 @@ function headOf(data: Vessel, width: number, isNarrow: boolean): [Mark[], number
   return [[...labelledValueMarks({ ...said, says: '' }, { x: x + 2, y: 13 }, 24, 'middle'), ...words], 62];
 }
 
-/** The items in a row: so many that a full vessel has only full rows, where these fit. */
+/** The number of items per row. Prefers one that divides the limit, so that a full vessel has only full rows. */
 function acrossOf(most: number, limit: number | null, rows: number): number {
   const even = [0, 1, 2]
     .map((less) => most - less)
@@ -104,12 +104,12 @@ function acrossOf(most: number, limit: number | null, rows: number): number {
   return even ?? most;
 }
 
-/** A caller who has gone keeps the shape of a ghost. */
+/** Draws an item as a dot. A request whose caller is no longer waiting keeps its ghost icon. */
 function smallMarks(item: NonNullable<Vessel['items']>[number], cell: number): Mark[] {
   return item.look === 'gone' ? itemMarks(item, cell - 2) : [disc(ORIGIN, cell * 0.4, { fill: inkOf(item) })];
 }
 
-/** A dashed line across the vessel, with its words above the row that overflows. */
+/** Draws a dashed line at the overflow level, with its label above the first overflowing row. */
 function brimMarks(says: string, { x, y: top, width }: Box, y: number): Mark[] {
   const type = { ink: 'bad', isBold: true, size: 15, align: 'middle' } as const;
   return [

@@ -1,4 +1,4 @@
-/** The wall of a vessel, and the dashed one of a defence that is off. */
+/** Draws the outline of a vessel, and the dashed placeholder of one whose defence is off. */
 import type { Box } from '../../canvas/geometry';
 import { line, type Leg, type Mark, type Paint } from '../marks';
 import { broken, paragraph } from '../type';

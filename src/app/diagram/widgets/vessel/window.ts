@@ -1,4 +1,4 @@
-/** A circuit breaker: a switch in the way of the calls, and below it the last calls, by which it decides. */
+/** Draws a circuit breaker: a switch in the path of the calls, and below it the sliding window of recent calls. */
 import type { Item } from '../../../../protocol/messages';
 import type { Box, Point } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
@@ -16,7 +16,7 @@ type Vessel = Named<'vessel'>;
 const ACROSS = 10;
 const CENTRED = { align: 'middle' } as const;
 const TITLE = { ...CENTRED, size: 17, isBold: true } as const;
-/** The end of the lever by the stress of the state, as parts of its length. */
+/** The tip of the switch's lever by the severity of the breaker's state, in fractions of the lever's length. */
 const TIPS = { calm: [1, 0], warns: [0.98, -0.2], hurts: [0.87, -0.5] } as const;
 
 const wire = (from: number, to: number, y: number, stroke: Ink): Mark =>
@@ -78,7 +78,7 @@ function switchMarks(stress: keyof typeof TIPS, width: number, y: number, length
   ];
 }
 
-/** The calls turn back at the hinge of the open switch. */
+/** Draws rejected calls turning back at the hinge of the open switch. */
 function returnMarks(words: string, { x, y }: Point): Mark[] {
   const top = y - 30;
   return [

@@ -10,7 +10,7 @@ interface VoteRowProps extends VoteSeats {
   size: number;
 }
 
-/** A circle for each voter, filled from the left, and a line behind the one that makes the majority. */
+/** A circle for each voter, filled from the left, and a line after the vote that completes the majority. */
 export function VoteRow({ seats, voters, needs, colour, size }: VoteRowProps) {
   const style: CSSProperties & Record<'--term' | '--size', string> = {
     '--term': colour,
