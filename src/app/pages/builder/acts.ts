@@ -1,4 +1,4 @@
-/** What pointer and keys do to the drawing. */
+/** The editing actions of the builder that pointer and keyboard share: add, paste, move, link and delete cards. */
 import { add } from '../../../builder/add';
 import { cardOf, cardsOf, type DrawnCard } from '../../../builder/cards';
 import { connect, disconnect, hostFor, linkProblem, portFor } from '../../../builder/connect';
@@ -13,9 +13,10 @@ import { atCard, attempt, select, useDoing, useShown, type Desk } from './desk';
 import { kinds } from '../../state/kinds';
 import { spotAt } from './layout';
 
-/** A link that is let go this near to a card reaches it. */
+/** A link that is dropped within this many pixels of a card connects to it. */
 const REACH = 18;
 
+/** The lane and row in which a card that is dropped at `point` would be placed. */
 export function spotOf(point: Point | null): Spot | undefined {
   const { picture } = useShown.getState();
   return point && picture ? spotAt(picture.layout, point).spot : undefined;
@@ -50,7 +51,7 @@ function addCards(desk: Desk, edit: Edit): void {
     .filter((name) => !cardOf(desk.scenario, name));
   select(...(desk.isTight ? [] : names));
   reveal(names[0] ?? '');
-  // Keys act on the card with the focus, and the next one is meant for the copy.
+  // Shortcuts act on the focused card, so the focus moves to the new one.
   if (document.activeElement?.closest('[data-card]')) focusCard(names[0]);
 }
 
@@ -68,7 +69,7 @@ export function moveCard(desk: Desk, name: string, spot: Spot): void {
 
 type Linking = NonNullable<ReturnType<typeof useDoing.getState>['linking']>;
 
-/** Tells whether the link that is being drawn is of the type that a card takes. */
+/** Whether the link that is being drawn may connect to the card `other`. */
 export function fits(scenario: Scenario, { card, port }: Linking, other: DrawnCard): boolean {
   const begun = cardOf(scenario, card);
   if (!begun) return false;
@@ -77,7 +78,7 @@ export function fits(scenario: Scenario, { card, port }: Linking, other: DrawnCa
   return linkProblem(kinds, scenario, begun, port, other) === null;
 }
 
-/** Tells beforehand that the link that is being drawn would make one card of two, if it ended at `other`. */
+/** A warning, if completing the link at `other` would merge two cards into one. */
 export function joinWords(scenario: Scenario, linking: Linking, other: DrawnCard): string | undefined {
   const begun = cardOf(scenario, linking.card);
   if (!begun || linking.port?.startsWith('.')) return undefined;
@@ -88,7 +89,10 @@ export function joinWords(scenario: Scenario, linking: Linking, other: DrawnCard
     : undefined;
 }
 
-/** Ends the link that is being drawn. One that began at the wrong port of a service takes the right one. */
+/**
+ * Completes the link at the card `name`, or cancels it. If it began at the wrong port of a service, the right port is
+ * used.
+ */
 export function endLink(desk: Desk, name: string | undefined): void {
   const { linking } = useDoing.getState();
   useDoing.setState({ linking: null });
@@ -97,7 +101,7 @@ export function endLink(desk: Desk, name: string | undefined): void {
   attempt(desk, connect(kinds, desk.scenario, from, linking.port?.startsWith('.') ? linking.port : null, to));
 }
 
-/** The selected link. It may have moved to another port since. */
+/** Finds the selected link in the scenario. An edit may have moved it to another port since it was selected. */
 export function linkIn(
   scenario: Scenario,
   chosen: Pick<DrawnLink, 'from' | 'port' | 'to'> | null,

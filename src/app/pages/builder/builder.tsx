@@ -22,21 +22,22 @@ import { TopBar, type BarProps } from './top-bar';
 
 interface BuilderProps extends BarProps {
   scenario: Scenario;
-  /** It is called only for an edit, so a lab that is opened stays as it is. */
+  /** Called only after an edit, so merely opening a lab does not change it. */
   onChange: (next: Scenario) => void;
-  /** The steps of undo are kept under it; the title when it is left out. */
+  /** The key of the undo history. Defaults to the title of the scenario. */
   id?: string;
-  /** At the right, in place of load and cost. */
+  /** Replaces the load and cost summary in the right-hand column. */
   panel?: ReactNode;
+  /** What a challenge allows. Edits that break these limits are rejected. */
   limits?: Limits;
-  /** On the canvas while it has no parts. */
+  /** Shown on the canvas while it has no components. */
   empty?: ReactNode;
-  /** Above the canvas. */
+  /** Shown above the canvas. */
   banner?: ReactNode;
   outcome?: Outcome;
 }
 
-/** The whole page on which a system is drawn. It needs a `TipProvider` around it. */
+/** The full builder page. It needs a `TipProvider` around it. */
 export function Builder({
   scenario: given,
   onChange,

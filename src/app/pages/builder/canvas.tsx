@@ -1,3 +1,4 @@
+/** The builder's canvas: lays out the cards and links of the scenario, and scales them to the available space. */
 import { ZoomIn, ZoomOut } from 'lucide-react';
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { keyOf, usedCards } from '../../../builder/links';
@@ -17,7 +18,7 @@ function useLayout(width: number, height: number): Layout {
   const { scenario, isPhone } = useDesk();
   const anew = (): Layout => layOut(kinds, scenario, width, isPhone, height);
   const [last, setLast] = useState(() => ({ scenario, width, layout: anew() }));
-  // The height also changes with the text of the narration, and they must not arrange the cards anew.
+  // The height is ignored: it changes with the length of the status line, which must not rearrange the cards.
   const hasSameRoom = last.width === width && last.layout.isTurned === isPhone;
   if (hasSameRoom && last.scenario === scenario) return last.layout;
   const layout = (hasSameRoom ? keptInPlace(kinds, scenario, last.layout) : null) ?? anew();
@@ -25,7 +26,10 @@ function useLayout(width: number, height: number): Layout {
   return layout;
 }
 
-/** The picture of the drawing. @param empty what stands there while it has no parts */
+/**
+ * The editable diagram.
+ * @param empty shown while it has no components
+ */
 export function Canvas({ empty }: { empty: ReactNode }) {
   const desk = useDesk();
   const { scenario, isPhone } = desk;

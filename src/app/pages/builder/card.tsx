@@ -1,3 +1,4 @@
+/** A card on the builder's canvas: one component with its replica count, its +/− buttons and its link ports. */
 import { hasStandby, type DrawnCard } from '../../../builder/cards';
 import { specOf, valuesOf } from '../../../builder/kinds';
 import { isGiven } from '../../../builder/limits';
@@ -108,7 +109,7 @@ function Stepper({ card: { name, count } }: { card: DrawnCard }) {
   const desk = useDesk();
   const step = (by: number) => (): void => {
     const edit = setCount(kinds, desk.scenario, name, count + by);
-    // Its settings ask what the new count is meant to be.
+    // The new count may be a mistake. Selecting the card opens its settings, which explain that and offer fixes.
     if (attempt(desk, edit) && edit.ok && trapOf(kinds, edit.value, name)) select(name);
   };
   return (

@@ -1,4 +1,4 @@
-/** What all pieces of the builder share: the drawing, the way to change it, and what the user is doing. */
+/** State that the builder's components share: the scenario, the way to edit it, and the user's selection. */
 import { createContext, use } from 'react';
 import { create } from 'zustand';
 import type { Limits } from '../../../builder/limits';
@@ -11,13 +11,16 @@ export interface Desk {
   scenario: Scenario;
   limits: Limits | undefined;
   isPhone: boolean;
-  /** Settings cover something else, so they open only when they are asked for. */
+  /** There is no free space for the settings panel, so adding a card does not open it. */
   isTight: boolean;
-  /** Why an edit would be refused, or null. */
+  /** Why an edit would be rejected, or null. */
   refusalOf: (edit: Edit) => string | null;
-  /** Makes an edit. @returns why it was refused, or null */
+  /**
+   * Applies an edit.
+   * @returns why it was rejected, or null
+   */
   apply: (edit: Edit) => string | null;
-  /** Takes another drawing as one step of undo, whatever the limits. */
+  /** Replaces the whole scenario as one undo step, without checking the limits. */
   replace: (next: Scenario) => void;
 }
 
@@ -32,10 +35,11 @@ export function useDesk(): Desk {
 interface Doing {
   /** Names of the selected cards. */
   cards: readonly string[];
+  /** The selected link. */
   link: Pick<DrawnLink, 'from' | 'port' | 'to'> | null;
-  /** The link that is being drawn. Without a port it began at its end. */
+  /** The link that is being drawn, and the card at which it began. `port` is null if it began at that card's inlet. */
   linking: { card: string; port: string | null } | null;
-  /** What the last edit has to tell. */
+  /** The message of the last edit, or the reason why it was rejected. */
   told: { text: string; isRefusal: boolean } | null;
 }
 
@@ -43,7 +47,7 @@ const IDLE: Doing = { cards: [], link: null, linking: null, told: null };
 
 export const useDoing = create<Doing>(() => IDLE);
 
-/** Ends what the user was doing. The message of an edit stays until the next edit; that of a rejected edit does not. */
+/** Resets the selection to `next`. The message of an applied edit stays until the next edit; a rejection is cleared. */
 export function turnTo(next: Partial<Doing>): void {
   useDoing.setState(({ told }) => ({ ...IDLE, told: told?.isRefusal ? null : told, ...next }));
 }
@@ -56,21 +60,24 @@ export function clearDesk(): void {
   useDoing.setState(IDLE);
 }
 
-/** Makes an edit, or lets the narration say why not. */
+/**
+ * Applies an edit, or shows in the status line why it was rejected.
+ * @returns whether it was applied
+ */
 export function attempt({ apply }: Desk, edit: Edit): boolean {
   const problem = apply(edit);
   if (problem !== null) useDoing.setState({ told: { text: problem, isRefusal: true } });
   return problem === null;
 }
 
-/** The picture on screen, for what is dragged over it. */
+/** The mounted canvas, for drag handlers that run outside of React. */
 export const useShown = create<{ picture: { desk: Desk; layout: Layout; element: HTMLElement } | null }>(
   () => ({
     picture: null,
   }),
 );
 
-/** Calls `act` with the button of a card, once the card is drawn. */
+/** Calls `callback` with the button of a card, once the card is rendered. */
 export function atCard(name: string, act: (button: HTMLElement) => void): void {
   requestAnimationFrame(() => {
     const button = document.querySelector<HTMLElement>(`[data-card="${name}"] > button`);

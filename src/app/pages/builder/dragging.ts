@@ -1,13 +1,13 @@
-/** Dragging with a mouse, a pen or a finger. Only what follows the pointer is drawn again while it moves. */
+/** Dragging with a mouse, a pen or a finger. During a drag, only the elements that follow the pointer render again. */
 import type { PointerEvent as PressEvent } from 'react';
 import { create } from 'zustand';
 import type { Part } from '../../../builder/palette';
 import type { Point } from '../../diagram/canvas/geometry';
 import { useShown, type Desk } from './desk';
 
-/** A press that moves less than this is a tap. */
+/** A pointer that moves fewer pixels than this has tapped, not dragged. */
 const TAP = 6;
-/** This near to its edge, the canvas scrolls. */
+/** The canvas scrolls while the pointer is within this many pixels of its edge. */
 const EDGE = 28;
 
 export interface Carried {
@@ -15,7 +15,7 @@ export interface Carried {
   part: Part | undefined;
 }
 
-/** `screen` is in the window. `point` is in the picture, and null outside the canvas. */
+/** The pointer in window coordinates (`screen`) and in diagram coordinates (`point`, null outside the canvas). */
 export const usePointer = create<{ screen: Point | null; point: Point | null; carried?: Carried }>(() => ({
   screen: null,
   point: null,
@@ -41,7 +41,7 @@ function scrollAtEdge({ x, y }: Point): void {
   if (dx !== 0 || dy !== 0) canvas.scrollBy(dx, dy);
 }
 
-/** The end of a drag is no click. */
+/** Suppresses the click event that the browser fires at the end of a drag. */
 function swallowClick(): void {
   const swallow = (event: Event): void => {
     event.stopPropagation();
@@ -58,13 +58,16 @@ function swallowClick(): void {
 interface Drag {
   carried?: Carried;
   onStart?: () => void;
-  /** With null it ended outside the canvas, or was cancelled. The press may have changed the drawing, by leaving a field. */
+  /**
+   * `point` is null if the drag was cancelled or ended outside the canvas. `builder` is the current context: starting
+   * the drag blurs a text field, which may have changed the scenario.
+   */
   onEnd: (point: Point | null, now: Desk) => void;
 }
 
 export function drag(press: PressEvent, { carried, onStart, onEnd }: Drag): void {
   if (press.button !== 0 || !press.isPrimary) return;
-  // A finger does not move the focus, and what was typed would be lost.
+  // A touch does not move the focus. Blurring the field commits its text, which would otherwise be lost.
   if (document.activeElement instanceof HTMLInputElement) document.activeElement.blur();
   const listening = new AbortController();
   let screen: Point | null = null;

@@ -1,4 +1,4 @@
-/** Small controls. Each hands its value to `set`, and shows the sentence with which that refuses it. */
+/** Form fields of the builder. Each passes its value to `set`, and shows the error message if `set` rejects it. */
 import { useId, useState, type ReactNode } from 'react';
 import { paramProblem, type NumberSpec, type ParamSpec, type ParamValue } from '../../../kernel/params';
 import { readingOf, typedValue } from '../../../scenario/typed';
@@ -14,7 +14,7 @@ interface RowProps {
   help?: string;
   problem: string | null;
   note?: string | null;
-  /** The value is a guess, and this takes it as it is. */
+  /** Present if the value was guessed. Accepts the value as it is. */
   confirm?: () => void;
   children: ReactNode;
 }
@@ -32,7 +32,7 @@ function Row({ id, title, help, problem, note, confirm, children }: RowProps) {
             aria-label={`Confirm the guess: ${title}`}
             onClick={({ detail }) => {
               confirm();
-              // The button goes, so a keyboard needs another place. A finger would get a keypad.
+              // The button disappears, so keyboard users need a new focus. On touch, that would open the keypad.
               if (detail === 0) document.getElementById(id)?.focus();
             }}
           >
@@ -48,7 +48,7 @@ function Row({ id, title, help, problem, note, confirm, children }: RowProps) {
 interface TextProps extends Pick<RowProps, 'title' | 'help' | 'note' | 'confirm'> {
   value: string;
   set: Setter<string>;
-  /** With a unit, even an empty one, it takes a number. */
+  /** With a unit, even an empty one, the field is numeric. */
   unit?: string;
   placeholder?: string;
 }
@@ -98,7 +98,7 @@ interface NumberProps extends Pick<TextProps, 'note' | 'placeholder' | 'confirm'
   spec: Pick<NumberSpec, 'title' | 'help' | 'unit' | 'min' | 'max'> & Partial<NumberSpec>;
   value: number | undefined;
   set: Setter<number>;
-  /** The field may be emptied. */
+  /** Called when the field is emptied. Without it, a value is required. */
   clear?: () => string | null;
 }
 

@@ -1,4 +1,4 @@
-/** The keys of the builder, and its clipboard. */
+/** Keyboard shortcuts and clipboard handling of the builder. */
 import { useEffect } from 'react';
 import { cardsOf } from '../../../builder/cards';
 import { copy } from '../../../builder/copying';
@@ -24,14 +24,17 @@ const isElsewhere = (): boolean =>
 const focusedCard = (): string | undefined =>
   document.activeElement?.closest<HTMLElement>('[data-card]')?.dataset.card;
 
-/** Keys act on the card with the focus, unless it is one of several that are selected. */
+/** The cards that a shortcut acts on. If the focused card is not selected, it becomes the selection. */
 function aimed(): readonly string[] {
   const name = focusedCard();
   if (name !== undefined && !useDoing.getState().cards.includes(name)) select(name);
   return useDoing.getState().cards;
 }
 
-/** An arrow leads to the next card. With Shift the card goes along: out of a shared lane, and then into the next. */
+/**
+ * An arrow key focuses the neighbouring card. With Shift it moves the card: first out of a shared lane, then into the
+ * next lane.
+ */
 function onArrow(desk: Desk, name: string, [x, y]: readonly [number, number], moves: boolean): void {
   const [along, across] = desk.isPhone ? [y, x] : [x, y];
   const lanes = lanesOf(desk.scenario);
@@ -52,7 +55,7 @@ function onArrow(desk: Desk, name: string, [x, y]: readonly [number, number], mo
   focusCard(name);
 }
 
-/** @returns whether the key was one of the builder */
+/** @returns whether the key is a shortcut of the builder */
 function onKey(
   desk: Desk,
   { undo, redo }: History,

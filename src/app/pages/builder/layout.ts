@@ -1,6 +1,6 @@
 /**
- * The places of cards, ports and links. Lanes are columns, and rows on a phone. So places are found *along* the way of
- * a request and *across* it, and turned into x and y at the end.
+ * Computes the positions of cards, ports and links in the builder. Cards are arranged in lanes, which are columns, or
+ * rows on a phone. The layout is computed with x along the request path and y across it, and is transposed for a phone.
  */
 import { widthOf } from '../../../ui/text-width';
 import { cardOf, cardsOf, type DrawnCard } from '../../../builder/cards';
@@ -36,26 +36,27 @@ export interface Layout {
   links: readonly { link: DrawnLink; path: string; middle: Point }[];
   width: number;
   height: number;
+  /** Lanes are rows instead of columns, as on a phone. */
   isTurned: boolean;
-  /** Cards say less before they are drawn smaller. */
+  /** Cards are narrow and show less. This is tried before the diagram is scaled down. */
   isSlim: boolean;
-  /** The places of cards that have joined another one. */
+  /** The former positions of cards that were merged into another card, each with a note. */
   vacated?: readonly (Box & { says: string })[];
 }
 
 const [MARGIN, CARD_GAP, FIRST_PORT, PORT_STEP, REMARK] = [28, 32, 84, 28, 20];
-/** At this scale, nobody sees that the picture is smaller. */
+/** Scaling down to this factor is not noticeable, so it is preferred to slim cards. */
 const NEARLY = 0.92;
-/** A picture that would have to be smaller than this scrolls. */
+/** The smallest scale. A diagram that still does not fit scrolls. */
 export const READABLE = 0.72;
 const LANE_GAP = { least: 44, most: 112, turned: 56 };
 const LEAST = { width: 156, slim: 108, height: 112 };
-/** A slim card has its − and + in a row of their own. */
+/** The extra height of a slim card, whose − and + buttons have a row of their own. */
 const STEPPER = 14;
 
 /**
- * A lab or a file gets the lanes of its running picture, unless links would go backwards there. Only places change, and
- * no run depends on them.
+ * Arranges a scenario from a lab or a file in the lanes that it has while it runs, or by request flow if links would
+ * point backwards there. Only positions change, and they do not affect the simulation.
  */
 export function inLanes(kinds: Kinds, scenario: Scenario): Scenario {
   if (isArranged(scenario)) return scenario;
@@ -78,12 +79,12 @@ export function inLanes(kinds: Kinds, scenario: Scenario): Scenario {
   );
 }
 
-/** Between x and y, and along and across. It is its own reverse. */
+/** Swaps the axes if `isTurned`. It is its own inverse. */
 function turned<T extends Point>(isTurned: boolean, one: T & Partial<Box>): T {
   return isTurned ? { ...one, x: one.y, y: one.x, width: one.height, height: one.width } : one;
 }
 
-/** A card at 0, 0. */
+/** Computes the size and the ports of a card, placed at the origin. */
 function sized(
   kinds: Kinds,
   scenario: Scenario,
@@ -137,7 +138,7 @@ export const pointOf = (card: Box, port: Point | null | undefined): Point => ({
   y: card.y + (port?.y ?? 0),
 });
 
-/** A smooth line through points, each of which it passes forwards, or backwards with `heading` −1. */
+/** An SVG path through the points. It passes each one forwards, or backwards if its `heading` is −1. */
 export function pathThrough(points: readonly (Point & { heading?: number })[], isTurned: boolean): string {
   const text = (x: number, y: number): string => (isTurned ? `${y},${x}` : `${x},${y}`);
   return points
@@ -156,7 +157,9 @@ const extentOf = (lane: readonly Box[]) => ({
   end: Math.max(...lane.map(({ x, width }) => x + width)),
 });
 
-/** The points of a link, along and across. It passes each lane on its way through the nearest gap between cards. */
+/**
+ * The waypoints of a link, before transposing. It crosses each lane in between through the nearest gap between cards.
+ */
 function route(start: Point, end: Point, passed: readonly (readonly Box[])[], heading: number) {
   const between = passed.flatMap((lane, i) => {
     const wish = start.y + ((end.y - start.y) * (i + 1)) / (passed.length + 1);
@@ -178,7 +181,9 @@ function lanesIn({ cards, isTurned }: Pick<Layout, 'cards' | 'isTurned'>): Box[]
   return lanes;
 }
 
-/** Points of a curve, as shares of its way along and across. Where links cross, their buttons take different ones. */
+/**
+ * Candidate positions for a link's button, as fractions of its curve, so that crossing links can use different ones.
+ */
 const ON_CURVE = [
   { x: 0.5, y: 0.5 },
   { x: 0.66, y: 0.78 },
@@ -226,7 +231,7 @@ function placeLinks(
   });
 }
 
-/** Spreads the lanes over a width. A picture that is drawn smaller for its height has more of it. */
+/** Spreads the lanes over `width`. A diagram that is scaled down to fit `height` gains width accordingly. */
 export function layOut(
   kinds: Kinds,
   scenario: Scenario,
@@ -241,8 +246,8 @@ export function layOut(
 }
 
 /**
- * An edited drawing with all cards where they were, so that the next drag finds them.
- * @returns null when a card was added, deleted or moved, or has another size
+ * The layout after an edit, with every card where it was, so that cards do not jump away before the next drag.
+ * @returns null if a card was added, deleted, moved or resized
  */
 export function keptInPlace(kinds: Kinds, scenario: Scenario, before: Layout): Layout | null {
   const { isTurned, isSlim } = before;
@@ -285,7 +290,7 @@ function placeCards(
   const gap = isTurned
     ? LANE_GAP.turned
     : Math.floor(Math.min(LANE_GAP.most, Math.max(LANE_GAP.least, free)));
-  // The last card of a column counts as a low one, so that the ports of single cards are in one line.
+  // The last card of a column counts with the minimum height, so that the ports of single cards line up.
   const spanOf = (lane: readonly Box[]): number =>
     lane.reduce(
       (sum, { height }, i) => sum + CARD_GAP + (isTurned || i < lane.length - 1 ? height : LEAST.height),
@@ -311,7 +316,9 @@ function placeCards(
   };
 }
 
-/** Where a card goes that is dropped at a point: into a lane or between two. `mark` shows that beforehand. */
+/**
+ * Where a card that is dropped at `point` goes: into a lane or between two. `mark` is the box of the drop indicator.
+ */
 export function spotAt(layout: Layout, point: Point): { spot: Spot; mark: Box | null } {
   const { isTurned } = layout;
   const [lanes, { x, y }] = [lanesIn(layout), turned(isTurned, point)];

@@ -1,3 +1,4 @@
+/** The status line below the builder's canvas: what the system still needs, the result of the last edit, and fixes. */
 import { useMemo, type ReactNode } from 'react';
 import { cardsOf } from '../../../builder/cards';
 import { check } from '../../../builder/check';
@@ -9,7 +10,7 @@ import styles from './builder.module.css';
 import { attempt, select, useDesk, useDoing } from './desk';
 import { kinds } from '../../state/kinds';
 
-/** A sentence in which each name in braces selects its card. */
+/** A sentence in which each `{name}` becomes a button that selects that card. */
 export function Words({ text }: { text: string }) {
   return text.split(/[{}]/).map((piece, i) =>
     i % 2 === 0 ? (
@@ -41,17 +42,16 @@ export function Fixes({ finding }: { finding: Finding }) {
     ));
 }
 
-/** What runs have shown of the drawing. The narration says it in place of its estimate. */
+/** A result from actual runs of the system. The status line shows it in place of its static estimate. */
 export interface Outcome {
   /** Empty when there is only a button. */
   says: string;
   hint: string;
-  /** It also goes before what the drawing lacks. */
+  /** It also takes precedence over problems in the diagram, and not only over the load estimate. */
   isFirst?: boolean;
   button?: ReactNode;
 }
 
-/** The narration. */
 export function Line({ outcome }: { outcome: Outcome | undefined }) {
   const { scenario } = useDesk();
   const finding = useMemo(() => check(kinds, scenario), [scenario]);

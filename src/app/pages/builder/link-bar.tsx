@@ -1,3 +1,4 @@
+/** The popover with the settings of the selected link: timeout, attempts, share of requests and network delay. */
 import { Trash2, X } from 'lucide-react';
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import { cardOf } from '../../../builder/cards';
@@ -73,7 +74,6 @@ function standAtLink(bar: HTMLElement, ends: readonly string[]): void {
   bar.style.setProperty('--y', `${Math.max(8, top)}px`);
 }
 
-/** The bar of the selected link. */
 export function LinkBar({ link }: { link: DrawnLink }) {
   const desk = useDesk();
   const { scenario, limits, apply } = desk;

@@ -1,3 +1,4 @@
+/** The builder's palette of components, and the label that follows the pointer during a drag. */
 import { PALETTE, PART_FAMILIES, type Part } from '../../../builder/palette';
 import { addPart, spotOf } from './acts';
 import styles from './builder.module.css';
@@ -5,7 +6,7 @@ import { useDesk } from './desk';
 import { drag, usePointer } from './dragging';
 import { PartIcon } from './part-icon';
 
-/** The parts on offer. */
+/** The components that can be added. A challenge may restrict them. */
 export function Palette() {
   const { limits } = useDesk();
   const offered = PALETTE.filter(({ id }) => limits?.offers.includes(id) ?? true);
@@ -59,7 +60,7 @@ function Offer({ part }: { part: Part }) {
   );
 }
 
-/** The part or card that is being dragged. */
+/** The label of the component or card that is being dragged. */
 export function Ghost() {
   const { screen, carried } = usePointer();
   if (!screen || !carried) return null;

@@ -1,3 +1,4 @@
+/** The parameters of the selected card: the main ones, and a searchable list of the others. */
 import { useState } from 'react';
 import { groupOf, nodesCalled, type DrawnCard } from '../../../builder/cards';
 import { setParam } from '../../../builder/edits';
@@ -13,19 +14,19 @@ import { Field } from './fields';
 import { kinds } from '../../state/kinds';
 import styles from './settings.module.css';
 
-/** A kind that is not in the palette offers so many of its parameters first. */
+/** For a kind that is not in the palette, this many of its first parameters count as the main ones. */
 const MAIN = 4;
 
 interface Setting {
   node: ScenarioNode;
   param: string;
   spec: ParamSpec;
-  /** Its place among the main settings, or −1. */
+  /** Its index among the main settings, or −1. */
   rank: number;
   group: string;
 }
 
-/** The settings that have an effect now. References with a port are drawn, and not typed. */
+/** The settings that currently have an effect. References with a port are left out, because they are drawn as links. */
 function settingsOf(node: ScenarioNode, limits: Limits | undefined, heading: string | null): Setting[] {
   const { params, groups = {} } = specOf(kinds, node);
   const all = Object.entries(params).filter(
@@ -45,7 +46,7 @@ function settingsOf(node: ScenarioNode, limits: Limits | undefined, heading: str
         heading ??
         named ??
         (above?.type === 'switch' && main.some((one) => params[one] === above) ? above.title : 'General');
-      // Beside the number of servers, *Workers* alone reads as that number.
+      // Next to the number of servers, "Workers" alone could be mistaken for that number.
       const title = param === 'workers' ? `${spec.title} per ${unitOf(partOf(node))[0]}` : spec.title;
       return { node, param, spec: { ...spec, title }, rank: main.indexOf(param), group };
     })
@@ -69,7 +70,7 @@ export function Params({ card }: { card: DrawnCard }) {
     ),
   );
   const keyOf = ({ node, param }: Setting): string => `${node.kind} ${param}`;
-  // Guesses are in sight, and stay in their places once they are settled.
+  // Guessed values are listed with the main settings, and stay there after they are confirmed.
   const [guessed] = useState(() =>
     card.nodes.flatMap(({ kind, guessed = [] }) => guessed.map((param) => `${kind} ${param}`)),
   );

@@ -1,3 +1,4 @@
+/** The icon of a component in the palette and on its card. */
 import {
   Archive,
   BellRing,
@@ -19,7 +20,7 @@ import type { Part } from '../../../builder/palette';
 import { GlyphMark } from '../../../ui/glyph';
 import { kinds } from '../../state/kinds';
 
-/** For the parts that the glyph of their kind would not tell apart. */
+/** Icons for components that the glyph of their kind would not distinguish. */
 const ICONS: Readonly<Record<string, LucideIcon>> = {
   cdn: Globe,
   limiter: Gauge,

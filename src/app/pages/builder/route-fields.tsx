@@ -1,3 +1,4 @@
+/** The fields of a routed link: which operations take the route, and what share of them. */
 import type { DrawnLink } from '../../../builder/links';
 import { routeOn, setRoute } from '../../../builder/routes';
 import { useDesk } from './desk';
@@ -11,7 +12,7 @@ const SHARE = {
   max: 100,
 };
 
-/** The settings of a route in the bar of its link. */
+/** Renders nothing if the link is not a route. */
 export function RouteFields({ link }: { link: DrawnLink }) {
   const { scenario, apply } = useDesk();
   const route = routeOn(scenario, link);

@@ -1,8 +1,8 @@
+/** A scrolling column with a "Scroll down" button while more is below, because many browsers hide their scroll bars. */
 import { ChevronDown } from 'lucide-react';
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import styles from './builder.module.css';
 
-/** A column that says when it goes on below: many browsers hide their scroll bars. */
 export function Scroller({ children }: { children: ReactNode }) {
   const column = useRef<HTMLDivElement>(null);
   const end = useRef<HTMLDivElement>(null);

@@ -1,3 +1,4 @@
+/** The builder's settings panel for the selected cards: name, replica count, zones, note and parameters. */
 import { CopyPlus, Trash2, X } from 'lucide-react';
 import type { DrawnCard } from '../../../builder/cards';
 import { copy } from '../../../builder/copying';
@@ -32,7 +33,6 @@ const COUNT_SPEC = {
 };
 const ZONES = ['east', 'west', 'north'];
 
-/** The panel of the selected cards. */
 export function Settings({ cards }: { cards: readonly DrawnCard[] }) {
   const desk = useDesk();
   const card = cards.length === 1 ? cards[0] : undefined;

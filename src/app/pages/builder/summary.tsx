@@ -1,3 +1,4 @@
+/** The builder's side panel for the whole system: monthly cost, estimated utilization and keyboard shortcuts. */
 import { cardsOf } from '../../../builder/cards';
 import { BUSY } from '../../../builder/overload';
 import { costOf, PRICED_CORES } from '../../../builder/cost';
@@ -30,7 +31,6 @@ const KEYS = [
   ['Ctrl Z, Y', 'undo and redo'],
 ] as const;
 
-/** The panel of the whole drawing: its load and its cost. */
 export function Summary() {
   const { scenario, apply } = useDesk();
   const { prices, zoneLatencyMs = 0 } = scenario;

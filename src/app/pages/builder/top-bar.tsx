@@ -1,3 +1,4 @@
+/** The builder's top bar: title, undo, redo and *Run*. */
 import { Play, Redo2, Undo2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';

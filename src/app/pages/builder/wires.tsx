@@ -1,3 +1,4 @@
+/** Draws the links on the builder's canvas, their buttons, and the preview during a drag. */
 import { callFacts } from '../../../builder/link-settings';
 import { keyOf, type DrawnLink } from '../../../builder/links';
 import { routeWords } from '../../../builder/routes';
@@ -9,7 +10,7 @@ import { usePointer } from './dragging';
 import { kinds } from '../../state/kinds';
 import { pathThrough, pointOf, spotAt, type Layout } from './layout';
 
-/** What sets a link apart, the most telling first. */
+/** Short labels for the link's non-default settings, the most important first. */
 function wordsOf(scenario: Scenario, link: DrawnLink): string[] {
   const facts = callFacts(kinds, scenario, link);
   const { share, timeoutMs, attempts, connections, optional, sideBySide } = facts?.settings ?? {};

@@ -1,4 +1,4 @@
-/** What an address below `#/challenges` asks for. */
+/** Parses a URL below `#/challenges` into the challenge and the design to show. */
 import { CHALLENGES } from '../../../challenges/list/index';
 import {
   challengePath,
@@ -13,9 +13,9 @@ import { findLinks } from '../../../scenario/result-links';
 
 export interface Asked {
   challenge: Challenge;
-  /** The path of the user's own design. */
+  /** The URL path of this challenge with the user's own design. */
   home: string;
-  /** A design that is shown in its place. */
+  /** A design to show instead of the user's: a submitted one, or the reference solution. */
   guest: DesignResult | 'reference' | null;
 }
 

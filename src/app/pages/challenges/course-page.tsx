@@ -1,3 +1,4 @@
+/** The page layout that the list of challenges and the list of exercises share. */
 import { Check } from 'lucide-react';
 import { useEffect, type ReactNode } from 'react';
 import { Link } from 'wouter';

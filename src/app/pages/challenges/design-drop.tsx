@@ -1,3 +1,4 @@
+/** Handles scenario files that are dropped on a challenge. */
 import { useShown } from '../builder/desk';
 import { FileDrop } from '../../features/commands/file-drop';
 import { loadAndRun } from '../../state/loading/on-demand';
@@ -15,7 +16,9 @@ function take(files: readonly File[]): void {
   );
 }
 
-/** Makes a dropped scenario the design. The verdict tells what the challenge does not allow in it. */
+/**
+ * Replaces the design with the dropped scenario. The verdict then reports anything that the challenge does not allow.
+ */
 export function DesignDrop() {
   return <FileDrop take={take} says="Drop a scenario to make it your design" />;
 }

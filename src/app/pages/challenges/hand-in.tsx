@@ -1,3 +1,4 @@
+/** The button that submits the design of a challenge, as a link or as a file. */
 import { useCallback } from 'react';
 import { resultPath } from '../../../challenges/result';
 import type { Challenge } from '../../../challenges/types';

@@ -1,4 +1,7 @@
-/** What the browser keeps for each challenge. It is read before each change, so that two tabs lose nothing else. */
+/**
+ * Stores the progress of each challenge in the browser. Every write first reads the stored value, so that it does not
+ * overwrite fields that another tab has changed.
+ */
 import { markOf } from '../../../challenges/result';
 import type { Challenge } from '../../../challenges/types';
 import { checkScenario } from '../../../scenario/schema';
@@ -38,8 +41,9 @@ export function keepFor(challenge: Challenge, change: Partial<Kept>): void {
 }
 
 /**
- * Tells when another tab or a backup changes a field, so that an open challenge does not write over it.
- * @returns a function that ends it
+ * Calls `onChange` when another tab or a restored backup changes `field`, so that an open challenge does not overwrite
+ * it.
+ * @returns a function that unsubscribes
  */
 export function followKept(challenge: Challenge, field: keyof Kept, take: (kept: Kept) => void): () => void {
   const name = nameOf(challenge);

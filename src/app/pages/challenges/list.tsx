@@ -1,3 +1,4 @@
+/** The list of design challenges, with the user's progress in each. */
 import { Link } from 'wouter';
 import { CHALLENGES } from '../../../challenges/list/index';
 import { euros } from '../../../challenges/words';

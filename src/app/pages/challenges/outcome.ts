@@ -1,4 +1,4 @@
-/** What the narration says in a challenge. */
+/** Turns the state of a challenge's check into the text of the builder's status line. */
 import { SEEDS, SPARED_SEEDS, type Challenge } from '../../../challenges/types';
 import { euros, reasonsOf, verdictWords } from '../../../challenges/words';
 import type { Outcome } from '../builder/line';

@@ -1,3 +1,4 @@
+/** The side panel of a challenge: its task, targets, budget, hints and verdict. */
 import { ArrowRight, Lightbulb } from 'lucide-react';
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { navigate } from 'wouter/use-hash-location';
@@ -22,9 +23,9 @@ interface PanelProps {
   home: string;
   design: Scenario;
   judging: JudgingState;
-  /** All seeds are asked for, and not only the first. */
+  /** The full check with all seeds was requested, and not just the quick one with the first seed. */
   isWhole: boolean;
-  /** The main button, unless the narration has it. */
+  /** The main button, unless the status line shows it. */
   button: ReactNode;
   watch: Watch;
   /** Further buttons. */
@@ -186,7 +187,7 @@ function Afterwards({
     const made = challenge.reference && designOf(kinds, challenge, challenge.reference);
     return made?.ok ? made.value : null;
   }, [challenge]);
-  // Only runs tell what a system with spare members costs.
+  // The cost of a system with spare members depends on when they run, so it has to be measured.
   const varies = design?.nodes.some(({ present }) => present === false);
   const measured = useVerdict(challenge, varies ? design : null, SEEDS).verdict?.cost;
   const cost = design && !varies ? costOf(design) : measured;

@@ -1,3 +1,4 @@
+/** The page of one challenge: the builder, with the design checked in the background after every edit. */
 import { ChevronLeft } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { Link, useLocation } from 'wouter';
@@ -37,7 +38,7 @@ export function Solving(asked: Asked) {
   return start.ok ? <Drawing {...asked} start={start.value} /> : <ChallengeList problem={start.problem} />;
 }
 
-/** Plays a run of a design on the page of own systems. */
+/** Opens a run of the design on the page for user-built systems, with a button that leads back to the challenge. */
 function visit(
   design: Scenario,
   run: TrialRun | null | undefined,
@@ -77,7 +78,7 @@ function Drawing({ challenge, home, guest, start }: Asked & { start: Scenario })
   const [design, setDesign] = useState(() =>
     guest === 'reference' ? start : (guest?.design ?? keptFor(challenge).design ?? start),
   );
-  /** The design that gets all seeds. Any other gets one. */
+  /** The design for which the full check was requested. Any other design is checked with one seed. */
   const [checked, setChecked] = useState<Scenario | null>(guest && design);
   const id = `challenge ${guest ? path : markOf(challenge)}`;
   const isWhole = checked === design;
@@ -104,7 +105,7 @@ function Drawing({ challenge, home, guest, start }: Asked & { start: Scenario })
   };
   const check = (): void => {
     clearDesk();
-    // After a failure of the workers, a copy starts them again.
+    // If the workers failed, a copy of the design makes the check start again.
     const next = judging.failure === null ? design : { ...design };
     setDesign(next);
     setChecked(next);
@@ -114,7 +115,7 @@ function Drawing({ challenge, home, guest, start }: Asked & { start: Scenario })
       recordExternalEdit(id, design, fixed);
       change(fixed);
     };
-    // The design of a guest is not kept, so it accepts no fixes.
+    // A submitted or reference design is not saved, so it accepts no fixes.
     const isHinted = !guest && keptFor(challenge).hints >= challenge.hints.length;
     visit(verdict?.scenario ?? design, run, atSec, path, { limits: challenge, isHinted, take });
   };

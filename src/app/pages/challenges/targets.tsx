@@ -1,4 +1,4 @@
-/** The targets, the budget and the rules of a challenge, each with its figure. */
+/** The targets, the budget and the rules of a challenge, each with its measured value. */
 import { Check, Minus, Play, X } from 'lucide-react';
 import { RULES, type Challenge, type TrialRun, type ChallengeVerdict } from '../../../challenges/types';
 import { unitOf } from '../../../challenges/verdict';
@@ -12,7 +12,7 @@ export type Watch = (run: TrialRun, atSec: number) => void;
 
 interface Props {
   challenge: Challenge;
-  /** Null while nothing was run. */
+  /** Null until the design has been run. */
   verdict: ChallengeVerdict | null;
 }
 
@@ -26,7 +26,7 @@ function Mark({ isMet }: { isMet: boolean | null }) {
 export function Targets({ challenge, verdict, watch }: Props & { watch: Watch }) {
   return challenge.targets.map((target, i) => {
     const measured = verdict?.targets[i];
-    // Answers without data are quick, and prove nothing.
+    // A system that never reaches a data store responds quickly, so meeting the target would prove nothing.
     const isHollow = verdict?.broken.stored !== undefined && !measured?.worst?.miss;
     const { worst = null, each = [] } = (isHollow ? undefined : measured) ?? {};
     const miss = worst?.miss;
@@ -78,7 +78,7 @@ export function Targets({ challenge, verdict, watch }: Props & { watch: Watch })
   });
 }
 
-/** For the bar at the top, where it stays in sight. */
+/** The cost against the budget, for the top bar, where it is always visible. */
 export function Cost({ cost, budget }: { cost: number; budget: number }) {
   return (
     <span className={classes(styles.cost, toneOf(cost <= budget))}>

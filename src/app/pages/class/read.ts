@@ -1,4 +1,4 @@
-/** Reads the results of a class, and has a worker of its own judge them. */
+/** Parses the results that students have submitted, and grades them in a separate worker pool. */
 import { useEffect, useState } from 'react';
 import { challengeTables } from '../../../challenges/class';
 import {
@@ -15,14 +15,15 @@ import { jobRunnerOf, type WorkerPool } from '../../state/run/worker-pool';
 
 export interface Reading {
   tables: ClassTable[];
+  /** One message for each result that could not be read or graded. */
   unread: string[];
   notes: string[];
-  /** The share that is judged, while that goes on. */
+  /** The fraction that has been graded, or null if no grading is in progress. */
   done: number | null;
 }
 
 const NOTHING: Reading = { tables: [], unread: [], notes: [], done: null };
-/** Reading begins when nothing has been typed for so long. */
+/** Grading starts this long after the last change of the input. */
 const READ_AFTER_MS = 200;
 
 async function sourceOf(file: File): Promise<ResultSource> {

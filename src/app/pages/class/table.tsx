@@ -1,4 +1,4 @@
-/** The results of one guide, by student and question. */
+/** The table of a class's results for one assignment: a row for each student, and a column for each question. */
 import { Check, FileDown, Minus, X } from 'lucide-react';
 import { useState } from 'react';
 import { csvOfTables, type Cell, type ClassTable, type Row } from '../../../scenario/class-table';
@@ -15,7 +15,7 @@ const OUTCOMES = { good: 'One point', bad: 'No point', skipped: 'Left out' };
 
 export function Table({ table }: { table: ClassTable }) {
   const { title, columns, rows, students, findings, remarks } = table;
-  /** The column whose points come first: an index, `points`, or none for the order of the names. */
+  /** The sort order: by the column with this index, by total `points`, or by name (null). */
   const [order, setOrder] = useState<number | 'points' | null>(null);
   const rank = (row: Row): number =>
     order === null

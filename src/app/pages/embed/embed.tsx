@@ -79,7 +79,7 @@ function useOptions(options: readonly string[]): void {
   }, [hasArrived, isPaused, speed]);
 }
 
-/** Play and the clock, or the stops of a guide. */
+/** Play/pause and the clock or, with a guide, buttons for its previous and next stop. */
 function Time() {
   const { guide, index, phase } = useGuide();
   const isPlaying = useLab(({ life }) => life === 'running');
@@ -120,6 +120,7 @@ function Time() {
   );
 }
 
+/** The buttons that inject or heal a fault, or the actions for the selected node or link. */
 function Breaking() {
   const hasGuide = useGuide(({ guide }) => guide !== null);
   const { isOffered, staged, isHealthy, isBusy } = useLessonProgress();
@@ -133,7 +134,7 @@ function Breaking() {
       </div>
     );
   if (hasGuide) return null;
-  // The frame does not name the lesson steps, so it offers no way back to them after another act.
+  // An embed does not list the lesson steps, so it offers no way back to them after another action.
   if (isOffered && (staged || isHealthy || isBusy))
     return (
       <span className={styles.break}>

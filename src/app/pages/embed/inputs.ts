@@ -1,4 +1,4 @@
-/** Gives the run an input that the page around the frame has sent in words. */
+/** Applies an input, such as "crash s1", that the host page has sent to an embedded lab as text. */
 import { firstBreak } from '../../../scenario/first-break';
 import type { Lab } from '../../../scenario/types';
 import { awaitMoment } from '../../features/narration/breaks';
@@ -6,10 +6,10 @@ import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { wordsOfBreak } from '../../features/share/embed-offers';
 
-/** An input for a role waits for somebody to have it: so often, and so long each time. */
+/** An input that names a role, such as the leader, waits until a node has it: at most `times` steps of `us` each. */
 const WAITS = { times: 100, us: 100_000 };
 
-/** @returns the reason why it was refused; null when it is done */
+/** @returns why the input was rejected, or null if it was applied */
 export async function giveInput(does: string): Promise<string | null> {
   await controller.leaveReplay?.();
   const { lab } = useLab.getState();

@@ -1,14 +1,17 @@
-/** A click in a frame takes the keys from the page around it. So the frame hands the keys of a remote back. */
+/**
+ * Forwards presentation keys to the host page. A click in an iframe takes the keyboard focus from the host, whose
+ * slides would then no longer respond to a presenter's remote.
+ */
 import { select, useLab } from '../../state/run/store';
 
-/** Keys that no control of the frame uses, with the numbers by which reveal.js knows them. */
+/** Keys that no control in the iframe uses, with the key codes that reveal.js expects. */
 const ALWAYS = new Map([
   ['PageUp', 33],
   ['PageDown', 34],
   ['b', 66],
   ['.', 190],
 ]);
-/** A control keeps these when the visitor has come to it by Tab. */
+/** Keys that are forwarded unless a menu is open or the visitor has reached a control with Tab. */
 const SHARED = new Map([
   ['Escape', 27],
   [' ', 32],
@@ -21,7 +24,7 @@ const SHARED = new Map([
 ]);
 const KEEPS_ALL = 'input, textarea, select';
 
-/** @returns a function that ends it */
+/** @returns a function that removes the listeners */
 export function handKeysTo(post: (message: unknown) => void): () => void {
   let isByTab = true;
   const onPointerDown = (): void => {

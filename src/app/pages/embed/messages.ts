@@ -1,4 +1,4 @@
-/** The messages between an embedded lab and the page around it. `docs/embedding.md` describes them. */
+/** The `postMessage` protocol between an embedded lab and its host page. `docs/embedding.md` describes it. */
 import { US_PER_S } from '../../../kernel/time';
 import { MOMENT_LIMITS } from '../../../scenario/moment';
 import { awaitsCause } from '../../features/guide/on-call';
@@ -30,7 +30,7 @@ function stateNow(): Fields {
   };
 }
 
-/** @returns the reason why the command was refused; null when it is done */
+/** @returns why the command was rejected, or null if it was executed */
 async function obey({ faultline: command, seconds, back, to, does, play }: Fields): Promise<string | null> {
   if (command === 'play') controller.play();
   else if (command === 'pause') controller.pause();
@@ -54,17 +54,19 @@ async function seek(seconds: unknown): Promise<string | null> {
 async function input(does: unknown, plays: boolean): Promise<string | null> {
   const says =
     typeof does === 'string' ? await giveInput(does) : '“does” of input must be a text, such as "crash s1".';
-  // Somebody has clicked a link, and looks at the frame.
+  // The visitor has clicked a link in the host page and is watching the iframe, so the error is shown there too.
   if (says !== null) notify(says, 'warn');
   // A guide plays by itself.
   else if (plays && !isGuideLeading(useGuide.getState())) controller.play();
   return says;
 }
 
-/** The stop at which the guide stands or to which it plays, from 1. It stays while the visitor tries something else. */
+/**
+ * The stop (1-based) that the guide is at or is playing towards. It does not change while the visitor leaves the guide.
+ */
 let heading = 0;
 
-/** Follows a deck: plays to the next stop, and jumps to any other. */
+/** Follows the host's slide deck: plays to the next stop, and jumps to any other. */
 async function leadTo(to: number): Promise<void> {
   if (to === heading) return;
   const { index, phase, act } = useGuide.getState();
@@ -84,9 +86,9 @@ async function goTo(to: unknown, plays: boolean): Promise<string | null> {
 }
 
 /**
- * Obeys the page around the frame, one command after the other, and tells it of every change. Any origin may hear
- * that: an embedded lab shows only what its address says, and none of the visitor's runs.
- * @returns a function that ends it
+ * Executes the host page's commands in order, and reports every change to it. Posting to any origin is safe: an
+ * embedded lab shows only what its URL contains, and none of the visitor's saved runs.
+ * @returns a function that disconnects
  */
 export function talkToParent(): () => void {
   if (window.parent === window) return () => undefined;

@@ -1,3 +1,4 @@
+/** The diagram of an embedded lab. It reports the height that the iframe needs to show everything without scrolling. */
 import { ArrowDown } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { Button } from '../../../ui/button';
@@ -14,7 +15,6 @@ import styles from './embed.module.css';
 import { Picture } from '../../views/picture';
 import { GOOD_HEIGHT, requestEmbedHeight, USABLE_HEIGHT } from '../../state/embed-height';
 
-/** The picture of an embedded lab. It tells how high the frame must be, so that nothing scrolls. */
 export function Room({ isLocked, chartsHeight }: { isLocked: boolean; chartsHeight: number }) {
   const room = useRef<HTMLDivElement>(null);
   const picture = useRef<HTMLDivElement>(null);
@@ -28,7 +28,7 @@ export function Room({ isLocked, chartsHeight }: { isLocked: boolean; chartsHeig
   const [isScrolled, setScrolled] = useState(false);
   const hasMore = !isScrolled && size && roomSize && size.height > roomSize.height;
   useEffect(() => {
-    // At a new width the parts find their places first.
+    // After a change of width, wait for the layout to settle before measuring.
     const timer = setTimeout(() => {
       if (isShown && room.current && picture.current) reportNeed(room.current, picture.current, chartsHeight);
     }, 150);
@@ -51,7 +51,7 @@ export function Room({ isLocked, chartsHeight }: { isLocked: boolean; chartsHeig
         ref={picture}
         inert={isLocked}
         className={styles.picture}
-        // The wheel scrolls the page, and does not zoom the picture.
+        // The wheel must scroll the page instead of zooming the diagram.
         onWheelCapture={(event) => {
           event.stopPropagation();
         }}
@@ -81,7 +81,7 @@ export function Room({ isLocked, chartsHeight }: { isLocked: boolean; chartsHeig
 
 function reportNeed(room: HTMLElement, picture: HTMLElement, chartsHeight: number): void {
   const below = room.parentElement?.nextElementSibling?.getBoundingClientRect().height ?? 0;
-  // For a moment the picture takes no more than it must.
+  // Briefly stop the diagram from stretching, to measure its minimum height.
   picture.style.flexGrow = '0';
   const least = picture.offsetHeight;
   picture.style.flexGrow = '';

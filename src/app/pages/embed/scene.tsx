@@ -1,3 +1,4 @@
+/** The upper area of an embedded lab: the diagram and the charts. */
 import { useRef } from 'react';
 import { isOutage } from '../../../scenario/guide';
 import { useSize } from '../../../ui/use-size';
@@ -9,16 +10,18 @@ import { useShare } from '../../state/share';
 import styles from './embed.module.css';
 import { Room } from './room';
 
-/** From this width of the frame on it has the whole row of charts, and below it the first chart, as a phone has. */
+/**
+ * An iframe of at least this width shows the whole row of charts. A narrower one shows only the first, like a phone.
+ */
 const WIDE = 1100;
 const CHARTS_HEIGHT = { wide: 164, narrow: 124 };
 
-/** The picture, and below it the charts if the frame is high enough for both. */
+/** The charts are left out if the iframe is not tall enough for both. */
 export function Scene({ isLocked }: { isLocked: boolean }) {
   const scene = useRef<HTMLDivElement>(null);
   const size = useSize(scene);
   const awaitsGuide = useShare((share) => share.awaitsGuide);
-  // The words of an outage bring their own chart.
+  // The story of an outage includes its own chart.
   const isOfOutage = useGuide(
     (state) => isGuideLeading(state) && state.guide !== null && isOutage(state.guide),
   );

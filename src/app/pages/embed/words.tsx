@@ -1,3 +1,4 @@
+/** The text below the diagram of an embedded lab. */
 import { useEffect } from 'react';
 import { isOutage } from '../../../scenario/guide';
 import { lazyComponent } from '../../state/loading/lazy-component';
@@ -13,7 +14,7 @@ import styles from './embed.module.css';
 
 const Story = lazyComponent('The outage', async () => (await import('../../features/outage/story')).Story);
 
-/** The narration, or all that the stop of a guide says and asks. */
+/** Shows the narration or, with a guide, the caption and the question of its current stop. */
 export function Words({ isLocked }: { isLocked: boolean }) {
   const { guide, index, phase } = useGuide();
   const isOfOutage = guide !== null && phase !== 'astray' && isOutage(guide);
@@ -52,7 +53,7 @@ function OfStop({ isLocked, ...at }: AtStop & { isLocked: boolean }) {
   const verdict = verdictOf(guide, index - 1, state);
   const hasTried =
     Object.keys(state.guesses).length + state.done.length + Object.keys(state.tries).length > 0;
-  // Visitors of a locked frame break nothing: *Next* does the task.
+  // Visitors of a locked embed cannot inject faults, so *Next* performs the task for them.
   const { task, goal } = isLocked ? { task: undefined, goal: undefined } : stop;
   return (
     <>

@@ -1,4 +1,7 @@
-/** Opens an exercise with the code that its address asks for: that of a link, the draft, or the starter. */
+/**
+ * Opens an exercise with the code that the URL selects: the code in a shared link, the saved draft, or the starter
+ * code.
+ */
 import { endUsOf } from '../../../exercises/fitting';
 import type { Exercise } from '../../../exercises/list';
 import { programAsMade } from '../../../exercises/moment';
@@ -20,7 +23,7 @@ import { stopCheck } from './run-check';
 import { BASELINE, useExercise } from '../../state/exercise';
 import { followFindings, leaveRun, watch } from './watching';
 
-/** A frame of another page does not get the visitor's draft. */
+/** The code to open when the URL contains none. An embed never shows the visitor's draft. */
 function ownCode(exercise: Exercise): Program {
   if (displayModeOf(location.hash)[0] !== 'embed') return keptCode(exercise.id) ?? starterFor(exercise);
   const film = window.frameElement?.hasAttribute('data-film') ? (window.frameElement as SetFrame) : null;
@@ -47,12 +50,12 @@ async function arrive(exercise: Exercise): Promise<void> {
   const { seed, log } = linked?.moment ?? { ...BASELINE, log: null };
   const inputs = log?.branches.find(({ id }) => id === log.current)?.inputs ?? [];
   await watch({ program, trial: { seed, inputs }, failure: null }, log ? 'linked' : 'paused');
-  // The desk and the verdict say what the link holds. Its banner is needed only for a warning.
+  // The editor pane and the verdict already describe the link, so its banner is kept only for a warning.
   useShare.setState(({ arrival }) => ({ arrival: arrival?.warning ? arrival : null }));
   if (read?.ok === false) notify(read.problem, 'bad');
 }
 
-/** *Inspect* is open while a node is selected, unless another tool is. */
+/** Opens the *Inspect* tool while a node is selected, unless another tool is open. */
 function followSelection(): () => void {
   let hasOpened = false;
   return useLab.subscribe(({ selection }, before) => {
@@ -71,14 +74,14 @@ function followSelection(): () => void {
   });
 }
 
-/** The causes stand in the tool *More*. When they go, the editor gets its room back. */
+/** The causal chain is shown in the *More* tool. Closing the tool with the chain gives the editor its space back. */
 function followWhy(): () => void {
   return useWhy.subscribe(({ chain }, before) => {
     if (before.chain && !chain) closeTool('more');
   });
 }
 
-/** The timeline ends with the run or its failure, and names the moment of the cause. */
+/** Makes the timeline end with the run or at its failure, and flags the time of the cause. */
 function fitTimeline(): () => void {
   const end = useExercise.subscribe(({ watched }, before) => {
     if (watched === before.watched) return;

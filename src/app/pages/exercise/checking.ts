@@ -1,4 +1,4 @@
-/** Has workers in the background check a program. */
+/** Checks a learner's program in a pool of web workers. */
 import { check } from '../../../exercises/check';
 import { exerciseOf } from '../../../exercises/list';
 import { scenarioOf } from '../../../exercises/scenario';
@@ -9,13 +9,13 @@ import { poolSize, WorkerPool } from '../../state/run/worker-pool';
 const MOST_WORKERS = 8;
 
 interface Options extends CheckOptions {
-  /** Ends the workers at once, also within a run. */
+  /** Terminates the workers immediately, even in the middle of a run. */
   signal?: AbortSignal;
   /** Gets the failure of each seed, before it is shrunk. */
   onFailure?: (failure: Failure) => void;
 }
 
-/** Rejects with a sentence when a worker fails or the watchdog ends one, and after the signal. */
+/** Rejects with a readable message if a worker fails or the watchdog terminates one. Also rejects when aborted. */
 export async function checkInWorkers(plan: CheckPlan, options: Options = {}): Promise<Checking> {
   const { signal, onFailure } = options;
   const exercise = exerciseOf(plan.exercise);

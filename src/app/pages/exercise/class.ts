@@ -1,9 +1,10 @@
+/** Grades code submissions for the class results page. */
 import { exerciseTables } from '../../../exercises/class';
 import type { CollectedResults } from '../../../run/grading/class-results';
 import type { ClassTable } from '../../../scenario/class-table';
 import { checkInWorkers } from './checking';
 
-/** Checks the code that a class has handed in, until the signal. */
+/** Checks every submitted program, unless `signal` aborts first, and returns the tables of results. */
 export function codeTables(
   gathered: CollectedResults,
   onWay: (share: number) => void,

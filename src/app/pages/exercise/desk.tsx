@@ -1,4 +1,4 @@
-/** The left half: the task, the editor, and *Check*. */
+/** The left pane of an exercise: the task, the code editor, the *Check* button and the help panels. */
 import { ChevronDown, Play } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { Link } from 'wouter';
@@ -37,15 +37,15 @@ const LANGUAGES = { js: 'JavaScript', ts: 'TypeScript' };
 export function Desk({ exercise }: { exercise: Exercise }) {
   const visit = useExercise((code) => code.visit);
   const isWide = useMedia(WIDE_SCREEN);
-  // A tool takes the place of the task, so that the picture keeps its size.
+  // An open tool replaces the task, so that the diagram keeps its size.
   const tools = usePrefs((prefs) => prefs.tools);
   const tool = isWide ? tools.at(-1) : undefined;
-  // In a low window the editor gets the room of messages that the code already handles.
+  // In a short window, collapse the list of messages if the code of an earlier exercise already handles them.
   const knowsMessages = useMedia('(max-height: 799px)') && Boolean(exercise.startsFrom);
   const hasCauses = useWhy(({ chain }) => chain !== null);
-  // The cause of a failure is sought in the code, and code from a link is there to be read.
+  // The task is collapsed while the user reads code: to find the cause of a failure, or from a link.
   const isAtWork = useExercise(({ linked, watched }) => linked !== null || Boolean(watched?.failure?.cause));
-  // There is one main button. Until the code changes, it is that of the verdict.
+  // Only one button is primary. Until the code changes, that is the verdict's button.
   const isTold = useExercise(
     ({ check, watched, program }) =>
       (check?.now?.verdict === 'passed' || Boolean(watched?.failure?.cause)) &&
@@ -132,7 +132,7 @@ function bringInSight(element: HTMLElement | null): void {
   element?.scrollIntoView({ block: 'nearest' });
 }
 
-/** Says so when the code in the editor is not stored. */
+/** A notice that the code in the editor is not saved: it came from a link, or the browser did not store it. */
 function Origin({ id }: { id: string }) {
   const linked = useExercise((code) => code.linked);
   const isUnstored = useExercise(() => isDraftUnstored(id));

@@ -1,4 +1,4 @@
-/** What this browser keeps of an exercise: the draft, the code that was last replaced, and runs that failed. */
+/** Browser storage for an exercise: the draft, the code that was last replaced, and the runs that failed. */
 import { starterOf, type Exercise } from '../../../exercises/list';
 import type { Trial } from '../../../exercises/types';
 import type { Program } from '../../../scenario/types';
@@ -28,7 +28,7 @@ export function keptCode(id: string, slot: Slot = 'draft'): Program | null {
   return programIn(loadFields(nameOf(id, slot), FORM));
 }
 
-/** The versions that backups have put beside the draft, with the time of each backup. */
+/** Other versions of the draft that came from restored backups, with the time of each backup. */
 export function otherCode(id: string): { name: string; program: Program; savedAtMs: number }[] {
   return otherNames(nameOf(id, 'draft')).flatMap((name) => {
     const fields = loadFields(name, FORM);
@@ -52,7 +52,7 @@ export function starterFor(exercise: Exercise): Program {
   return { language: earlier?.language ?? 'js', source: starterOf(exercise, earlier?.source) };
 }
 
-/** The newest comes first. */
+/** The stored failing runs, newest first. */
 export function keptFailures(id: string): Trial[] {
   const { runs } = loadFields(nameOf(id, 'failures'), FORM);
   return (Array.isArray(runs) ? runs : []).flatMap((run) => {
@@ -65,7 +65,7 @@ export function keptFailures(id: string): Trial[] {
   });
 }
 
-/** It replaces an earlier failure of its seed. */
+/** Stores a failing run, replacing any earlier one with the same seed. */
 export function keepFailure(id: string, trial: Trial): void {
   const runs = [trial, ...keptFailures(id).filter(({ seed }) => seed !== trial.seed)]
     .slice(0, FAILURES_KEPT)

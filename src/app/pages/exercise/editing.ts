@@ -1,4 +1,4 @@
-/** Changes of the code. Each is stored at once, unless the code came by a link. */
+/** Edits to the code of an exercise. Each is saved immediately, unless the code came from a link. */
 import { readCodeFile } from '../../../exercises/code-file';
 import { CODE_LAB, type Program } from '../../../scenario/types';
 import { requestPersistence } from '../../state/storage/persistence';
@@ -8,7 +8,7 @@ import { isDraftUnstored, isSameCode, keepCode, keptCode } from './drafts';
 import { useExercise } from '../../state/exercise';
 
 const ABOUT = 'code';
-/** More than a node may have, in any encoding. */
+/** Larger files are not read: in any encoding, they exceed the size limit for a node's code. */
 const READ_BYTES = 1 << 21;
 
 export function edit(change: Partial<Program>): void {
@@ -68,7 +68,11 @@ export function takeFiles(files: readonly File[]): void {
     );
 }
 
-/** All tabs show one draft, so none writes over the work of another. @returns a function that ends it */
+/**
+ * Keeps the draft in sync between tabs, so that none overwrites another, and warns before closing with an unsaved
+ * draft.
+ * @returns a function that removes the listeners
+ */
 export function guardDraft(id: string): () => void {
   const listening = new AbortController();
   const { signal } = listening;
@@ -77,7 +81,7 @@ export function guardDraft(id: string): () => void {
     const kept = keptCode(id);
     if (exercise?.id !== id || linked || !kept || isSameCode(kept, program)) return;
     useExercise.setState({ program: kept });
-    // The event of a backup comes from this page, which says itself what came back.
+    // Restoring a backup dispatches a synthetic event from this page, and shows its own notice.
     if (event.isTrusted) notify('Another tab has changed this code.', 'calm', undefined, ABOUT);
   };
   for (const type of ['storage', 'focus', 'pageshow']) window.addEventListener(type, follow, { signal });

@@ -1,4 +1,4 @@
-/** Marked lines of the editor, each with a sentence below it. They move with their text. */
+/** A CodeMirror extension that highlights lines and shows a message below each. Marks move with their text. */
 import { StateEffect, StateField, type Text } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType, type DecorationSet } from '@codemirror/view';
 
@@ -26,7 +26,7 @@ export const markedLines = StateField.define<DecorationSet>({
   create: () => Decoration.none,
   update(marks, { effects, changes, startState }) {
     for (const effect of effects) if (effect.is(setMarks)) return effect.value;
-    // A mark ends when its line is edited.
+    // A mark is removed when its line is edited.
     const filter = (at: number): boolean => {
       const { from, to } = startState.doc.lineAt(at);
       return changes.touchesRange(from, to) === false;
@@ -36,7 +36,7 @@ export const markedLines = StateField.define<DecorationSet>({
   provide: (field) => EditorView.decorations.from(field),
 });
 
-/** The effects that show these marks, and bring the first into sight. */
+/** The effects that show these marks and scroll the first into view. */
 export function marking(doc: Text, marks: readonly Mark[]): StateEffect<unknown>[] {
   const ranges = marks
     .filter(({ line }) => Number.isInteger(line) && line >= 1 && line <= doc.lines)

@@ -1,4 +1,4 @@
-/** How CodeMirror behaves here: colours, completion and keys. */
+/** The CodeMirror configuration: syntax colours, autocompletion and key bindings. */
 import {
   acceptCompletion,
   autocompletion,
@@ -47,7 +47,7 @@ const completeApi: CompletionSource = (context) => {
 
 const DAY_MS = 86_400_000;
 
-/** Tab passes through the editor until another key or a click shows that the user means to write. */
+/** Tab moves the focus past the editor, until another key or a click shows that the user wants to type. */
 const passingTab = EditorView.domEventHandlers({
   focus: (_event, view) => {
     view.setTabFocusMode(DAY_MS);

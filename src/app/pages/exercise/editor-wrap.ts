@@ -1,4 +1,4 @@
-/** Long lines wrap, and their rest stands further in than their start. */
+/** A CodeMirror extension that wraps long lines with a hanging indent. */
 import { Decoration, EditorView } from '@codemirror/view';
 import { countColumn, type Extension } from '@codemirror/state';
 

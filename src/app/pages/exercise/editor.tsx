@@ -1,4 +1,4 @@
-/** Keeps CodeMirror and the store in step. */
+/** The code editor. It keeps CodeMirror and the exercise store in sync. */
 import { isolateHistory } from '@codemirror/commands';
 import { javascriptLanguage, typescriptLanguage } from '@codemirror/lang-javascript';
 import { Compartment, EditorState, Transaction } from '@codemirror/state';
@@ -15,7 +15,10 @@ import { withoutAside } from './words';
 const GRAMMARS = { js: javascriptLanguage, ts: typescriptLanguage };
 const grammar = new Compartment();
 
-/** Undo and the cursor survive a look at the other tab of a phone, or at the stage. */
+/**
+ * Preserves the undo history and the cursor while the editor is unmounted: on a phone's other tab, or in presentation
+ * mode.
+ */
 let left: { visit: number; state: EditorState } | null = null;
 
 function tell(transactions: readonly Transaction[], view: EditorView): void {
@@ -53,7 +56,7 @@ function mount(parent: HTMLDivElement): () => void {
   const view = new EditorView({ parent, state, dispatchTransactions: tell });
   showCode(view);
   showMarks(view);
-  // A tool or a hint takes room from the editor. The marked line stays in sight.
+  // Opening a tool or a hint shrinks the editor. Keep the marked line visible.
   const resized = new ResizeObserver(() => {
     const { value, from } = view.state.field(markedLines).iter();
     if (value && !view.hasFocus) view.dispatch({ effects: EditorView.scrollIntoView(from, { y: 'center' }) });

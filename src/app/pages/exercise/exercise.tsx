@@ -1,3 +1,4 @@
+/** The page of one coding exercise: the editor beside the run. */
 import { Tabs } from 'radix-ui';
 import { useEffect } from 'react';
 import type { Exercise } from '../../../exercises/list';
@@ -14,7 +15,7 @@ import { useSheet, WIDE_SCREEN } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
 import { RunColumn } from '../shell/workbench';
 import { enterExercise } from './arrival';
-// As text, because all modules of styles are one file, which every lab loads.
+// Imported as a string, because all CSS modules are bundled into one file that every lab loads.
 import css from './styles/index.css?inline';
 import { Desk } from './desk';
 import { takeFiles } from './editing';

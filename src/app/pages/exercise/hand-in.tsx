@@ -1,3 +1,4 @@
+/** The button that submits the code of an exercise, as a link or as a file. */
 import { useCallback } from 'react';
 import { codeResultPath } from '../../../exercises/result';
 import type { CheckPlan } from '../../../exercises/types';

@@ -1,3 +1,4 @@
+/** The list of coding exercises, with the user's progress in each. */
 import { Link } from 'wouter';
 import { exercises } from '../../../exercises/list';
 import { counted } from '../../../scenario/wording';

@@ -1,4 +1,4 @@
-/** The button *Check*: it leads from the code in the editor to a verdict and its run. */
+/** Implements the *Check* button: runs the code under many seeds, and opens the run that the verdict is about. */
 import { FAULT_KINDS } from '../../../exercises/faults';
 import { labOf } from '../../../exercises/lab';
 import { termsOf, withTerms } from '../../../exercises/terms';
@@ -48,7 +48,7 @@ export async function runCheck(more?: Pick<CheckOptions, 'firstSeed' | 'seeds'>)
     if (signal.aborted) return;
     change({ now });
     const { failure, phase } = now;
-    // The run opens at once, and once more when it is shrunk.
+    // A failing run opens immediately, and again when shrinking has finished.
     if (!failure || failure === told || (told && phase === 'shrinking')) return;
     if (!linked && !isBaseline(failure)) keepFailure(id, failure);
     if (!told || isUntouched(told)) void watch({ program, trial: failure, failure });
@@ -80,13 +80,13 @@ export async function runCheck(more?: Pick<CheckOptions, 'firstSeed' | 'seeds'>)
   }
 }
 
-/** Nothing is stored of code from a link, so its kept failure is the one on screen. */
+/** Failures of code from a link are not stored, so the only one to retry is the one on screen. */
 function linkedFailures() {
   const failure = useExercise.getState().watched?.failure;
   return failure && !isBaseline(failure) ? [failure] : [];
 }
 
-/** Opens the run of a seed in the strip. */
+/** Opens the run of one seed of the last check. */
 export function watchSeed(seed: number): void {
   const { check } = useExercise.getState();
   const drawn = check?.now?.trials[seed - check.now.firstSeed];

@@ -1,13 +1,14 @@
+/** A grid with one cell for each seed of a check, which shows its result and opens its run. */
 import { memo, useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import type { Checking } from '../../../exercises/types';
 import { useSize } from '../../../ui/use-size';
 import { watchSeed } from './run-check';
 
 const WORDS = { waits: 'not run', held: 'no failure', failed: 'fails', unsure: 'no verdict' };
-/** Up to so many failures stand out. More of them would drown the verdict. */
+/** Up to this many failures are emphasized. More would distract from the verdict. */
 const FEW = 15;
 
-/** A cell for each seed. It is one stop of Tab, and arrow keys move within it. */
+/** The grid is a single tab stop, and arrow keys move within it. */
 export function SeedStrip({ now: { seeds, firstSeed }, shown }: { now: Checking; shown: number | null }) {
   const box = useRef<HTMLDivElement>(null);
   const width = useSize(box)?.width ?? 0;

@@ -1,4 +1,4 @@
-/** The course in the bar at the top. */
+/** Navigation between exercises in the top bar: a menu, and a row of numbered links. */
 import { Check, ChevronDown } from 'lucide-react';
 import { Link, useLocation } from 'wouter';
 import { exercises } from '../../../exercises/list';

@@ -1,4 +1,4 @@
-/** The words beside the editor. */
+/** The text beside the editor: the task, the message formats, the hints and the API reference. */
 import { useState } from 'react';
 import { Link } from 'wouter';
 import type { Exercise } from '../../../exercises/list';
@@ -7,7 +7,7 @@ import { labTitle } from '../../features/share/title';
 import { API } from './api';
 import { unbroken } from './words';
 
-/** Code stands between backticks. */
+/** Renders text between backticks as code. */
 function Prose({ text }: { text: string }) {
   return text.split('`').map((piece, i) => (i % 2 === 0 ? unbroken(piece) : <code key={i}>{piece}</code>));
 }

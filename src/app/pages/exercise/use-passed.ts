@@ -1,7 +1,8 @@
+/** Reads the user's progress in the exercises. */
 import { exercises } from '../../../exercises/list';
 import { doneLabs, exerciseTick, useProgress } from '../../features/progress/store';
 
-/** The exercises that have passed in this browser. */
+/** The ids of the exercises that were passed in this browser. */
 export function usePassed(): ReadonlySet<string> {
   useProgress();
   const done = doneLabs();

@@ -1,4 +1,7 @@
-/** Below the picture: the result of the check. While the learner steps or acts, the narration is shown, as in a lab. */
+/**
+ * The result of the check, below the diagram. While the learner steps through the run or injects faults, it is
+ * shortened and the narration is shown, as in a lab.
+ */
 import { ArrowRight, Rewind, Square, StepBack } from 'lucide-react';
 import { useLocation } from 'wouter';
 import { triedText } from '../../../exercises/faults';
@@ -24,7 +27,7 @@ import { captionOf, faultsOf, leadOf, partsOf, runsMade, standingOf, unbroken, w
 
 const MORE_SEEDS = 1_000;
 
-/** On a phone a check hides the editor, which had the focus. */
+/** On a phone, starting a check hides the focused editor, so the verdict takes the focus. */
 function takeFocus(verdict: HTMLElement | null): void {
   if (
     useExercise.getState().check?.isRunning &&
@@ -148,7 +151,7 @@ function Tally({ now, caption }: { now: Checking; caption: string }) {
   );
 }
 
-/** The figures of the run without faults, beside their limits. */
+/** The metrics of the fault-free run, next to their limits. */
 function Figures({ now }: { now: Checking }) {
   if (now.figures.length === 0) return null;
   return (
@@ -174,7 +177,7 @@ function StepBackButton({ refusal }: { refusal?: string | null }) {
   );
 }
 
-/** The ways from a failure to its cause. */
+/** Buttons that lead from a failure to its cause. */
 function Ways({ failure, isOlder }: { failure: Finding; isOlder: boolean }) {
   const isThere = useLab(({ opened, position }) => !opened || position.events === failure.events);
   const refusal = useLab(({ opened }) => (opened ? null : 'The run is being opened.'));
@@ -211,7 +214,7 @@ function Ways({ failure, isOlder }: { failure: Finding; isOlder: boolean }) {
   );
 }
 
-/** The run that the verdict is about, while another one is on screen. */
+/** A button that opens the run that the verdict is about, while another run is on screen. */
 function OtherRun({ check: { now, program, isRunning } }: { check: Check }) {
   const shown = useExercise(({ watched }) => watched?.failure);
   const unsure = now?.verdict === 'unsure' ? now.seeds.indexOf('unsure') : -1;

@@ -1,4 +1,4 @@
-/** Puts runs of an exercise on screen, and goes to the moments of a failure. */
+/** Opens runs of an exercise on screen, and seeks to a failure or its cause. */
 import { endUsOf } from '../../../exercises/fitting';
 import { labOf } from '../../../exercises/lab';
 import type { CodeVerdict } from '../../../nodes/own-code/view';
@@ -17,9 +17,10 @@ import { askWhy } from '../../state/why/ask-why';
 import { useWhy } from '../../state/why/store';
 import { useExercise, type Finding, type WatchedRun } from '../../state/exercise';
 
+/** Incremented whenever a run is closed, so that a pending `openRun` can tell that it is out of date. */
 let openings = 0;
 
-/** Undo must not lead to a run of other code. */
+/** Closes the run and clears the undo history, which must not lead to a run of different code. */
 export function leaveRun(): void {
   openings++;
   controller.leave();
@@ -27,7 +28,7 @@ export function leaveRun(): void {
   useFailureSearch.setState({ says: null });
 }
 
-/** Opens a run: paused at its failure or its start, playing from its start, at its end, or at the moment of the address. */
+/** Opens a run: paused at its failure or its start, playing from its start, at its end, or at the time in the URL. */
 export async function watch(
   watched: WatchedRun,
   how: 'paused' | 'playing' | 'ended' | 'linked' = 'paused',
@@ -56,7 +57,7 @@ export async function watch(
 
 const isChangedByHand = (): boolean => useHistory.getState().past.length > 0;
 
-/** Tells whether a failure is on screen as it was opened, so that nobody misses it when it is replaced. */
+/** Whether the failure is on screen exactly as it was opened, so that replacing it does not interrupt the user. */
 export function isUntouched(failure: Finding): boolean {
   const { opened, life, position, step, selection } = useLab.getState();
   const { chain, replay } = useWhy.getState();
@@ -89,7 +90,10 @@ export function findingIn({
   };
 }
 
-/** A run that no check has made, such as that of a link, tells its failure itself. @returns what ends it */
+/**
+ * Picks up the failure of a run that did not come from a check, such as one from a link.
+ * @returns a function that unsubscribes
+ */
 export function followFindings(): () => void {
   return useLab.subscribe((state) => {
     const { watched } = useExercise.getState();
@@ -101,7 +105,7 @@ export function followFindings(): () => void {
   });
 }
 
-/** Goes back to the run as it was opened, and there to its failure. */
+/** Discards the user's own actions in the run, and seeks to its failure. */
 export async function goToFailure(): Promise<void> {
   const { watched } = useExercise.getState();
   await controller.leaveReplay?.();

@@ -1,4 +1,4 @@
-/** The sentences about a check. */
+/** Formats the status and the failures of a check as text. */
 import type { Exercise } from '../../../exercises/list';
 import type { Checking, Trial } from '../../../exercises/types';
 import { FAULT_SETS } from '../../../nodes/own-code/rules';
@@ -9,7 +9,7 @@ import { isBaseline, type Check, type Finding, type WatchedRun } from '../../sta
 export const runsMade = (now: Checking | null): number =>
   now?.seeds.filter((is) => is !== 'waits').length ?? 0;
 
-/** A check that has found no failure, or none yet. */
+/** The status text while there is no failure to show: before, during or after a check. */
 export function standingOf(check: Check | null, { seeds, nodes, faults }: Exercise): string {
   if (!check)
     return `Check runs your code ${seeds} times on ${counted(nodes, 'node')}, with ${FAULT_SETS[faults].title}.`;
@@ -29,7 +29,7 @@ export function leadOf(failure: Finding): string {
   return isBaseline(failure) ? 'It fails without a fault:' : `Seed ${failure.seed} breaks it:`;
 }
 
-/** A number stays in one row with its unit, with the word *line*, or with the type of its message. */
+/** Inserts non-breaking spaces between a number and its unit, the word *line*, or the type of its message. */
 export const unbroken = (text: string): string =>
   text.replace(/(?<=\d) (?=(m?s|[KM]B)\b|%)|(?<=\bline) (?=\d)| (?=\d+”)/g, '\u00a0');
 
@@ -38,7 +38,7 @@ export const withoutAside = ({ says, aside = '' }: NonNullable<Finding['cause']>
 
 const NAMED = /((?<=^| )n\d+(?![\w-])|(?<=the (?:value|id) )(?:"[^" ]{1,20}"|\d{1,20})(?=[,.]? ))/;
 
-/** The sentence, in which the nodes that it is about are links, and its value stands out. */
+/** Splits a failure message into parts, with node names as links and the offending value highlighted. */
 export function partsOf({ says, nodes }: Pick<Finding, 'says' | 'nodes'>): NarrationPart[] {
   const parts: NarrationPart[] = [];
   for (const [index, text] of unbroken(says).split(NAMED).entries()) {
@@ -54,7 +54,7 @@ export function partsOf({ says, nodes }: Pick<Finding, 'says' | 'nodes'>): Narra
 export const faultsOf = ({ inputs }: Trial): string =>
   inputs.length === 0 ? 'no fault' : counted(inputs.length, 'fault');
 
-/** Above the strip. */
+/** The caption above the grid of seeds. */
 export function captionOf({ now, isRunning }: Check, watched: WatchedRun | null): string {
   const failure = now?.failure;
   if (failure && isRunning && now.phase === 'shrinking')

@@ -1,9 +1,9 @@
+/** The front page's links to the coding exercises, with a tick for each one that is passed. */
 import { Check, Code } from 'lucide-react';
 import { TITLES } from '../../../exercises/titles';
 import { doneLabs, exerciseTick, useProgress } from '../../features/progress/store';
 import styles from './entry-points.module.css';
 
-/** The entry point to the exercises, with a stop for each. */
 export function CodeEntryPoint() {
   useProgress();
   const done = doneLabs();

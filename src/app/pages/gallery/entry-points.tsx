@@ -1,3 +1,4 @@
+/** The front page's links to the exercises, the builder, challenges, tours, talks, interviews and classes. */
 import {
   ArrowRight,
   Blocks,
@@ -31,7 +32,6 @@ const ENTRY_POINTS = [
   { Icon: GraduationCap, title: 'Teach a class', says: 'Set a task, read the results', to: '/class' },
 ];
 
-/** Ways into the labs for a designer, a newcomer, a speaker, a student and a teacher. */
 export function EntryPoints() {
   return (
     <div className={styles.doors}>

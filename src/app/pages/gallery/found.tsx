@@ -1,3 +1,4 @@
+/** The search results on the front page: labs, outages and exercises. */
 import { OUTAGE_LAB } from '../../../scenario/types';
 import { bestExercise, searchExercises } from '../../features/search/exercises';
 import { bestOutage, searchOutages } from '../../features/search/outages';
@@ -9,7 +10,7 @@ import styles from './map.module.css';
 const SHOWN = 4;
 const QUOTED = 60;
 
-/** How many labs match, and the best of them: on the map they may be out of sight. */
+/** The number of matching labs and the best matches, which may be off screen on the map. */
 export function Found({ text, hits }: { text: string; hits: readonly Hit[] }) {
   const quoted = `“${text.length > QUOTED ? `${text.slice(0, QUOTED)}…` : text}”`;
   const best = hits.at(0)?.lab.title;

@@ -26,9 +26,12 @@ const Playing = lazyComponent('The running system', loadPlaying, {
   frame: (trouble) => <Still>{trouble}</Still>,
 });
 
-/** In narrower windows the picture has the height of its lab, and another one would move the map under the pointer. */
+/**
+ * Hovering over a lab previews it only in windows this wide. In narrower ones the diagram's height depends on the lab,
+ * so switching labs would move the map under the pointer.
+ */
 const BESIDE = '(min-width: 1000px)';
-/** With less of the picture in sight, nobody would see another lab play. */
+/** The preview switches labs only while more than this many pixels of it are visible. */
 const IN_SIGHT_PX = 200;
 
 const loadSearch = async (wanted: string) => (wanted === '' ? null : import('./searching'));
@@ -48,7 +51,7 @@ export function Gallery({ notice }: { notice?: string }) {
     document.title = 'Faultline';
   }, []);
   const openBest = async (): Promise<void> => {
-    // When the search does not come, its place says so.
+    // If the search module fails to load, the results area shows the error.
     const best = (await loadSearch(text).catch(() => null))?.bestPath(text);
     if (best) navigate(best);
   };

@@ -1,3 +1,4 @@
+/** The header of pages that have no open lab. */
 import type { ReactNode } from 'react';
 import { BrandMark } from '../shell/brand-mark';
 import { Notices } from '../shell/notices';
@@ -5,7 +6,7 @@ import { ThemeButton } from '../shell/theme-button';
 import styles from './gallery.module.css';
 import { Drop } from './later';
 
-/** The bar at the top of a page without a lab. It stays in sight, and so do its notices. */
+/** It stays visible while the page scrolls, and so do its notices. */
 export function Head({ children }: { children: ReactNode }) {
   return (
     <header className={styles.head}>

@@ -1,10 +1,11 @@
+/** The link to a lab on the front page. */
 import type { ComponentProps } from 'react';
 import { Link } from 'wouter';
 import type { LabEntry } from '../../../labs/index';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import styles from './map.module.css';
 
-/** Its frame is there before it, so nothing moves when it comes. A link is whole without it. */
+/** Its space is reserved, so nothing shifts when it loads. The link also works if it never does. */
 const Thumb = lazyComponent(
   'The picture',
   async () => (await import('../../features/thumbnails/index')).Thumb,

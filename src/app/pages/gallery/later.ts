@@ -1,7 +1,7 @@
-/** The parts of the front page that come with the code of a run. */
+/** Components of the front page that load lazily, in the same chunk as the simulation. */
 import { lazyComponent } from '../../state/loading/lazy-component';
 
-/** When that code does not come, the place of the running system says so, and its next try brings these too. */
+/** These show no loading or error state. The lab preview reports a failed load, and its retry loads these too. */
 const QUIET = { waiting: null, frame: () => null };
 
 export const Drop = lazyComponent(

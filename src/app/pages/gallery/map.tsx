@@ -1,3 +1,4 @@
+/** The map of all labs on the front page, grouped into routes (sequences of labs), with the user's progress. */
 import { ArrowRight, Check, ChevronDown } from 'lucide-react';
 import { useRef, useState, type ReactNode } from 'react';
 import { Link } from 'wouter';
@@ -7,7 +8,7 @@ import { doneLabs, lastPlace, useProgress } from '../../features/progress/store'
 import { LabLink } from './lab-link';
 import styles from './map.module.css';
 
-/** A lab plays when the pointer has rested on it this long. On its way to the button the pointer crosses others. */
+/** A lab is previewed after the pointer has rested on it this long, so that labs it merely crosses are not. */
 const REST_MS = 180;
 /** The number of labs that a folded route shows. */
 const FOLDED = 5;
@@ -16,7 +17,7 @@ const [START, ...FURTHER] = ROUTES;
 interface MapProps {
   /** Ids of the labs that match a search; null without a search. */
   matches: readonly string[] | null;
-  /** The pointer or the focus rests on a lab. */
+  /** Called when the pointer or the focus rests on a lab. */
   onRest: (labId: string) => void;
 }
 
@@ -98,7 +99,10 @@ interface RouteProps {
   title: string;
   labs: readonly string[];
   done: number;
-  /** The labs below the fold that match or come next. The route opens for them, until it is folded by hand. */
+  /**
+   * The joined ids of the collapsed labs that match the search or come next. The route expands to show them, until the
+   * user collapses it.
+   */
   wanted: string;
   stops: (ids: readonly string[]) => ReactNode;
 }

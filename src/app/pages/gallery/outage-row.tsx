@@ -1,7 +1,7 @@
+/** The front page's row of links to reconstructions of real outages. */
 import { outageCards } from '../../../labs/outages/cards';
 import styles from './outage-row.module.css';
 
-/** The outages, on one line of the map. */
 export function OutageRow() {
   return (
     <nav className={styles.row} aria-label="Real outages">

@@ -1,3 +1,4 @@
+/** Starts and stops the simulation behind the front page's lab preview. */
 import { loadLab } from '../../../labs/index';
 import { controller } from '../../state/run/controller';
 import { useHistory } from '../../state/run/history';
@@ -5,8 +6,8 @@ import { select, useLab } from '../../state/run/store';
 import { loadWithRetry } from '../../state/run/load-with-retry';
 
 /**
- * Runs a lab in the gallery. Nothing of this run stays: it has no draft, and undo still leads to the user's own runs.
- * @returns a function that ends it
+ * Runs a lab without leaving a trace: no draft is saved, and the undo history is restored afterwards.
+ * @returns a function that stops the run
  */
 export function play(labId: string): () => void {
   let ended = false;

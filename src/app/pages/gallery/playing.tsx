@@ -1,3 +1,4 @@
+/** The live lab preview on the front page: a running diagram, a button that injects a fault, and then the narration. */
 import { ArrowRight, Pause, Play } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { Link } from 'wouter';
@@ -21,9 +22,6 @@ import styles from './gallery.module.css';
 import { play } from './play';
 import { Still } from './still';
 
-/**
- * A lab that runs in the gallery: its picture, the button of its first break, and then the narration of what followed.
- */
 export function Playing({ labId }: { labId: string }) {
   const [round, setRound] = useState(0);
   useEffect(() => play(labId), [labId, round]);
@@ -70,7 +68,9 @@ export function Playing({ labId }: { labId: string }) {
   );
 }
 
-/** The larger part of the lab's first picture. A view needs a wide window; in its place the canvas has all cards. */
+/**
+ * The larger half of the lab's overview. A view needs a wide window; otherwise the topology is shown with all cards.
+ */
 function LargerPart({ opening: { view, cards, beside } = {} }: { opening?: Opening }) {
   const isWide = useMedia(WIDE_SCREEN);
   const id = view && (view.share >= 0.5 || beside) ? view.id : null;
@@ -99,7 +99,7 @@ function Caption({ title, isOpen }: { title?: string; isOpen: boolean }) {
   );
 }
 
-/** The button that had the focus is gone. */
+/** Takes the focus if it was lost, which happens when the fault button disappears. */
 function takeFocus(link: HTMLAnchorElement | null): void {
   if (document.activeElement === document.body) link?.focus({ preventScroll: true });
 }

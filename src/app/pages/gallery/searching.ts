@@ -1,4 +1,4 @@
-/** What the front page loads when somebody searches. */
+/** The search code of the front page, which is loaded on demand. */
 import { OUTAGE_LAB } from '../../../scenario/types';
 import { bestExercise } from '../../features/search/exercises';
 import { bestOutage } from '../../features/search/outages';

@@ -1,10 +1,11 @@
+/** The static placeholder that the front page shows until the lab preview runs. */
 import type { ReactNode } from 'react';
 import styles from './gallery.module.css';
 
-/** The lab that plays first. The still picture shows its system. */
+/** The lab that is previewed first. The placeholder shows its topology. */
 export const FIRST_LAB = 'load-balancing';
 
-/** The middle of each card, and its height, in percent of the picture. */
+/** The centre and the height of each card, in percent of the diagram. */
 const SERVERS = [11, 37, 63, 89].map((y, i) => ({ id: `s${i + 1}`, x: 87, y, height: 17 }));
 const CARDS = [
   { id: 'clients', x: 13, y: 50, height: 28 },
@@ -14,8 +15,8 @@ const CARDS = [
 const LINKS = ['M26 50H37', ...SERVERS.map(({ y }) => ['M63 50C69 50 68', y, 74, y].join(' '))].join('');
 
 /**
- * Words and a picture until a system runs. The picture has no numbers, because nothing has been measured yet.
- * @param children what stands in place of the words
+ * The diagram has no numbers, because nothing has been measured yet.
+ * @param children replaces the default text
  */
 export function Still({ children }: { children?: ReactNode }) {
   return (

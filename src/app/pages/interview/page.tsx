@@ -1,5 +1,5 @@
 /**
- * The page of interview practice across a route (a sequence of labs): the choice of a round, its questions, and a
+ * The interview practice page: choose a round of questions from a route (a sequence of labs), answer them, and see a
  * summary.
  */
 import { useEffect } from 'react';
@@ -23,7 +23,7 @@ export function InterviewPage() {
   useProgress();
   useEffect(() => {
     document.title = 'Interview · Faultline';
-    // After a visit to a lab, its tool would else be open in every lab.
+    // After a visit to a lab from here, the interview tool would otherwise stay open in every lab.
     if (usePrefs.getState().tools.includes('interview')) closeTool('interview');
   }, []);
   const last = roundOf(ROUTE_ROUND);

@@ -1,3 +1,4 @@
+/** The form that starts a round of interview questions. */
 import { ArrowRight } from 'lucide-react';
 import { useState } from 'react';
 import { ROUTES } from '../../../labs/routes';
@@ -14,10 +15,13 @@ import { choose, roundWith } from '../../features/interview/round';
 
 const LENGTHS = [5, 10, 20, Infinity];
 const MINUTES_EACH = 2;
-/** The number of labs that a topic names. */
+/** The number of labs that are listed by name under a topic. */
 const NAMED = 3;
 
-/** The choice of a route and a length. @param last the topic of the round before */
+/**
+ * Lets the user choose a route and a number of questions.
+ * @param last the topic of the previous round
+ */
 export function Setup({ last }: { last?: string }) {
   const [topic, setTopic] = useState(TOPICS.find(({ id }) => id === last)?.id ?? ROUTES[0].id);
   const [wanted, setWanted] = useState(10);
@@ -26,7 +30,7 @@ export function Setup({ last }: { last?: string }) {
   const most = questions?.length ?? Infinity;
   const length = wanted < most ? wanted : Infinity;
   const start = async (): Promise<void> => {
-    // When the questions do not come, their place says so.
+    // If the questions fail to load, the form shows the error.
     const all = questions ?? (await loadTopic(topic).catch(() => null));
     const chosen = all && choose(all, wanted, ({ lab, words }) => marksOf(lab).get(words));
     if (chosen) turnTo(ROUTE_ROUND, roundWith(topic, chosen));

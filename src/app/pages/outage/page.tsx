@@ -2,7 +2,7 @@
 import { useLocation } from 'wouter';
 import { outages } from '../../../labs/outages/index';
 import { OUTAGE_LAB } from '../../../scenario/types';
-// As text, because all modules of styles are one file, which every lab loads.
+// Imported as a string, because all CSS modules are bundled into one file that every lab loads.
 import css from '../../features/outage/outage.css?inline';
 import { WayBack } from '../../features/outage/way-back';
 import { Gallery } from '../gallery/gallery';

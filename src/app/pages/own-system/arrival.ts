@@ -1,4 +1,4 @@
-/** Finds the system that the address asks for: that of a link, the one that this tab had open, or the newest. */
+/** Decides which user-built system to open: the one in the URL, the one that this tab had open, or the newest. */
 import { OWN_LAB } from '../../../scenario/types';
 import type { SetFrame } from '../../features/film/shot';
 import { displayModeOf, pathOf } from '../../state/address';
@@ -9,7 +9,10 @@ import { openOwnMoment } from '../../features/open-system/open';
 import { loadSystem } from '../../state/storage/systems';
 import { openSavedSystem, openNewest, openSystem, useOwnSystem } from '../../state/own-system';
 
-/** The number of opened systems when the page was last left. A higher one was opened on the way here. */
+/**
+ * The value of the `opened` counter when this page was last left. If it is higher now, another page has opened a
+ * system.
+ */
 let leftAt = 0;
 
 /** @returns why a link was not opened, or null */
@@ -30,7 +33,7 @@ export async function followOwnAddress(): Promise<string | null> {
   return null;
 }
 
-/** The entry of the browser's history names the open system, so that a reload and *Back* return to it. */
+/** Unless a system was just opened, opens the one that the browser's history entry names, or else the newest. */
 export function openUnlessOpen(): void {
   if (useOwnSystem.getState().opened > leftAt) return;
   const { system, isEditing } = { ...(history.state as Partial<Record<string, unknown>> | null) };
@@ -43,7 +46,10 @@ export function openUnlessOpen(): void {
   else openNewest(opening);
 }
 
-/** @returns a function that ends it */
+/**
+ * Records the open system in the browser's history entry, so that a reload and *Back* return to it.
+ * @returns a function that unsubscribes
+ */
 export function noteInHistory(): () => void {
   const note = (): void => {
     const { system, isEditing } = useOwnSystem.getState();

@@ -1,3 +1,4 @@
+/** Connects the builder to the open user-built system. */
 import { Zap } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { Button } from '../../../ui/button';
@@ -11,7 +12,6 @@ import { Starts } from './starts';
 import { changeScenario, runSystem, useOwnSystem } from '../../state/own-system';
 import { TitleMenu } from './title-menu';
 
-/** The open system while it is edited. */
 export function Editor() {
   const {
     system: { id, scenario },
@@ -35,7 +35,7 @@ export function Editor() {
     </>
   );
   const applied = useAppliedFix();
-  // The button stays through later edits. The words hold only for the drawing that the fix gave.
+  // The button stays through later edits, but the text is true only of the scenario that the fix produced.
   const outcome = {
     says: (applied.nodes === scenario.nodes && applied.says) || '',
     hint: 'Break it again to get the next mend.',

@@ -1,4 +1,4 @@
-/** How the run goes on that the user left to edit its system. */
+/** Plans how a run resumes after the user has left it to edit the system. */
 import { changesSystem } from '../../../builder/after-joins';
 import { joined } from '../../../builder/joining';
 import { US_PER_S } from '../../../kernel/time';
@@ -11,7 +11,7 @@ import type { RunOptions } from '../../state/own-system';
 /** Changes take effect at the next tenth of a second. */
 const STEP_US = US_PER_S / 10;
 
-/** What *Run* will do, in a sentence. Without `from` the run starts anew. */
+/** What *Run* will do: a sentence for the user, and the options to resume with. Without `from`, the run restarts. */
 export function goingOn(
   { spec, position }: ResumePoint,
   before: Scenario,
@@ -20,10 +20,10 @@ export function goingOn(
   const result = joined(kinds, { running: spec.scenario, before, after });
   if (!result.ok) return { says: `The run will start anew: ${result.problem}.` };
   const { scenario, acts } = result.value;
-  // A knob of the start holds for the members of then.
+  // A knob that was set at the start applies only to the nodes that existed then.
   if (acts.length > 0 && Object.keys(spec.knobs).length > 0)
     return { says: 'The run will start anew: it began with other knobs than this drawing.' };
-  // After a rewind, earlier edits are still to come, and these build on them.
+  // After a rewind, earlier edits may still lie ahead of the playhead. The new ones depend on them, so they go later.
   const earlier = acts.length > 0 ? currentBranch(spec.log).inputs.filter(changesSystem) : [];
   const fromUs = Math.max(position.us, ...earlier.map((input) => input.atUs));
   const atUs = (Math.floor(fromUs / STEP_US) + 1) * STEP_US;

@@ -1,3 +1,4 @@
+/** The dialog that imports a system from a Mermaid flowchart. */
 import { useState } from 'react';
 import { fromMermaid, type Imported } from '../../../builder/mermaid/from-mermaid';
 import { Button } from '../../../ui/button';
@@ -10,7 +11,7 @@ const EXAMPLE = `flowchart LR
   users --> lb[Load balancer] --> api[API x3]
   api --> cache[(Redis)] & db[(Orders)]`;
 
-/** Asks for a flowchart, shows the guesses, and opens it as a new system. */
+/** Asks for a flowchart, shows which component was guessed for each box, and opens the result as a new system. */
 export function FromMermaid({ onClose }: { onClose: () => void }) {
   const [text, setText] = useState('');
   const [problem, setProblem] = useState<string | null>(null);

@@ -1,3 +1,4 @@
+/** The dialog that renames the open user-built system. */
 import { useEffect, useRef, useState } from 'react';
 import { LIMITS } from '../../../scenario/schema';
 import { Button } from '../../../ui/button';
@@ -13,7 +14,6 @@ function rename(title: string): void {
   if (lab && !isEditing) useLab.setState({ lab: { ...lab, scenario: { ...lab.scenario, title } } });
 }
 
-/** Asks for the title of the open system. */
 export function Rename({ onClose }: { onClose: () => void }) {
   const [title, setTitle] = useState(useOwnSystem.getState().system.scenario.title);
   const field = useRef<HTMLInputElement>(null);

@@ -1,3 +1,4 @@
+/** The top bar's buttons while a user-built system runs: the resilience report, and *Edit* or a way back. */
 import { ArrowLeft, Pencil } from 'lucide-react';
 import { navigate } from 'wouter/use-hash-location';
 import { withoutGuess } from '../../../scenario/guessed';
@@ -8,12 +9,12 @@ import { afterRunCloses } from '../../state/run/after-run';
 import styles from './own.module.css';
 import { changeScenario, editSystem, useOwnSystem } from '../../state/own-system';
 
-/** Knobs belong to a run. The user decides whether the drawing takes their values. */
+/** Returns to the builder. Knob changes belong to the run, so a notice offers to copy them into the scenario. */
 function edit(): void {
   const turned = Object.entries(currentKnobs(useLab.getState()))
     .map(([target, value]) => [...splitTarget(target), value] as const)
     .filter(([name, param]) => name !== 'links' && param !== 'present')
-    // Edits that have joined the run are in the drawing already.
+    // Edits that were applied to the live run are in the scenario already.
     .filter(([name, param, value]) =>
       useOwnSystem
         .getState()
@@ -38,7 +39,6 @@ function edit(): void {
   afterRunCloses(() => notify('You turned knobs in the run.', 'calm', { title: 'Keep their values', run }));
 }
 
-/** What the bar at the top has for an own system that runs. */
 export function RunTools() {
   const back = useOwnSystem(({ from }) => from.back);
   return (

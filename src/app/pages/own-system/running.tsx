@@ -1,3 +1,4 @@
+/** Runs the open user-built system on the same page as a lab. */
 import { useEffect } from 'react';
 import { createLog } from '../../../run/history/log';
 import { labForOwnSystem } from '../../../run/history/saved-moment';
@@ -27,7 +28,7 @@ async function load(): Promise<Entry> {
   return { lab, start, brought: from.brought, onOpen: from.onOpen };
 }
 
-/** A card that is moved during the run has that place in the drawing too. */
+/** Copies the position of a card that is moved during the run into the scenario. */
 function followPlaces(): () => void {
   return useOwnPlaces.subscribe((places) => {
     if (displayModeOf(location.hash)[0] === 'embed') return;
@@ -40,7 +41,9 @@ function followPlaces(): () => void {
   });
 }
 
-/** All own systems have one lab id. What the page holds under it must not pass to the next system. */
+/**
+ * Clears the state of the run. All user-built systems share one lab id, so it would otherwise leak into the next one.
+ */
 function forgetRun(): void {
   useOwnPlaces.setState({}, true);
   useHistory.setState({ past: [], future: [] });
@@ -49,7 +52,6 @@ function forgetRun(): void {
   useLab.setState({ labId: '' });
 }
 
-/** The open system as a lab. */
 export function Running() {
   useEffect(() => {
     const end = followPlaces();

@@ -1,3 +1,4 @@
+/** The builder's *Share* button. It copies a link to the system and opens the share dialog. */
 import { Share2 } from 'lucide-react';
 import { useState } from 'react';
 import type { Scenario } from '../../../scenario/types';
@@ -7,7 +8,6 @@ import { systemLink } from '../../features/share/system-link';
 import styles from './own.module.css';
 import { ShareSystem } from './share-system';
 
-/** Shares a drawing. */
 export function ShareButton({ scenario }: { scenario: Scenario }) {
   const [shared, setShared] = useState<Linked | null>(null);
   return (

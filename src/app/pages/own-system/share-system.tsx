@@ -1,3 +1,4 @@
+/** The dialog that shares a user-built system as a link, as an iframe or as a file. */
 import { FileDown } from 'lucide-react';
 import type { Scenario } from '../../../scenario/types';
 import { Button } from '../../../ui/button';
@@ -7,7 +8,6 @@ import { saveAsFile, type Linked } from '../../features/share/actions';
 import { CopyField } from '../../features/share/copy-field';
 import styles from '../../features/share/share-dialog.module.css';
 
-/** The dialog that shares a drawing. */
 export function ShareSystem(props: Linked & { scenario: Scenario; onClose: () => void }) {
   const { scenario, link, reason, copied, onClose } = props;
   return (

@@ -1,3 +1,4 @@
+/** Starting points for a new system: the examples in `docs/systems`, or a Mermaid flowchart. */
 import { useState } from 'react';
 import { checkScenario } from '../../../scenario/schema';
 import { Button } from '../../../ui/button';

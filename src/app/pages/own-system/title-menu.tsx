@@ -1,3 +1,6 @@
+/**
+ * The menu behind the title of a user-built system: rename, copy, save, delete, create another, or open a saved one.
+ */
 import { ChevronDown } from 'lucide-react';
 import { useState } from 'react';
 import { cardsOf } from '../../../builder/cards';
@@ -28,7 +31,6 @@ const FromMermaid = lazyComponent('The dialog', async () => (await import('./mer
 
 type Asked = 'name' | 'mermaid' | 'example' | null;
 
-/** The title of the open system. Its menu has all that is done with systems as a whole. */
 export function TitleMenu() {
   const title = useOwnSystem(({ system }) => system.scenario.title);
   const [asked, ask] = useState<Asked>(null);
@@ -81,7 +83,7 @@ function thisSystem(ask: (asked: Asked) => void): MenuGroup {
   };
   const remove = (): void => {
     const run = deleteSystem();
-    // This tone stays until it is dismissed, and so does the way back.
+    // A notice with this tone stays until it is dismissed, so the undo button does too.
     afterRunCloses(() => notify(`Deleted “${scenario.title}”.`, 'bad', { title: 'Bring it back', run }));
   };
   return {
@@ -114,7 +116,7 @@ function newSystem(ask: (asked: Asked) => void): MenuGroup {
   };
 }
 
-/** The title, with a number if a kept system has it already. */
+/** The title, with a number appended if a saved system already has it. */
 function freeTitle(wanted: string): string {
   const taken = new Set(savedSystems().map(({ scenario }) => scenario.title));
   let title = wanted;

@@ -1,4 +1,4 @@
-/** The sign of the playground: a line that breaks out. */
+/** The Faultline logo: a flat line with a spike. */
 export function BrandMark() {
   return (
     <svg width="20" height="20" viewBox="0 0 32 32" aria-hidden="true">

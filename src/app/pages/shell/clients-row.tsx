@@ -1,10 +1,11 @@
+/** One row with the total throughput and errors of all clients in the diagram. */
 import { formatRate } from '../../../scenario/signal-format';
 import { errorWords, signalsOfAll, windowWords } from '../../diagram/canvas/client-words';
 import { NONE, useLab } from '../../state/run/store';
 import { useShownCards } from '../../state/open-views';
 import styles from './shell.module.css';
 
-/** The signals of all clients on screen, for a picture in which their cards and the charts can be out of sight. */
+/** For narrow screens, where the clients' cards and the charts can be scrolled out of view. */
 export function ClientsRow() {
   const cards = useShownCards((shown) => shown.cards);
   const nodes = useLab((state) => state.opened?.nodes) ?? NONE;

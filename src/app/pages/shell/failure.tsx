@@ -1,9 +1,9 @@
+/** The error screen for a run that cannot continue: the reason, and a button that opens the lab again. */
 import { Button } from '../../../ui/button';
 import { useLab } from '../../state/run/store';
 import { openHome } from './open-home';
 import styles from './shell.module.css';
 
-/** Shown when a lab cannot continue: the reason, and a way to open it again. */
 export function Failure({ text }: { text: string }) {
   const { lab } = useLab.getState();
   return (

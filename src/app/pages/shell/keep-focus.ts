@@ -1,18 +1,22 @@
-/** When a key removes the element that has the focus, the focus goes to what takes its place, and never to the body. */
+/**
+ * Keeps the keyboard focus from falling back to the body. When a key press removes the focused element, the focus moves
+ * to the control that takes its place.
+ */
 
 const FOCUSABLE = 'a[href], button, input, select, textarea, summary, [tabindex="0"]';
-/** The button that leads on, whatever it says now. */
+/** The primary button of the page, whatever its current label. */
 const MAIN_BUTTON = '[data-main-button]';
-/** A screen that takes the focus itself, because its controls are meant to fade. */
+/** A container that takes the focus itself, because its controls fade out. */
 const TAKES_FOCUS = '[data-takes-focus]';
-/** These show only with the focus, and would then cover the top bar. */
+/** Skip links. They appear when focused and would cover the top bar, so the focus is never moved to them. */
 const SKIPS = '[data-skips]';
 
+/** The focused element and its position, recorded while it is still in the document. */
 interface Held {
   element: Element;
   /** From the nearest to the farthest. */
   ancestors: readonly Element[];
-  /** What came before it in the order of Tab. */
+  /** The controls that came before it in tab order. */
   earlier: ReadonlySet<Element>;
 }
 
@@ -34,7 +38,7 @@ function hold(element: Element, root: Element): Held {
   return { element, ancestors, earlier: new Set(all.filter(isEarlier)) };
 }
 
-/** The nearest control that is left: the one in its place or after it, or else the one before it. */
+/** The nearest remaining control: the one in the element's place or after it, or else the one before it. */
 function heirOf({ ancestors, earlier }: Held): HTMLElement | undefined {
   for (const ancestor of ancestors) {
     const whole = ancestor.querySelector<HTMLElement>(TAKES_FOCUS);
@@ -63,7 +67,7 @@ export function keepFocus(root: Element): void {
     if (isMain || document.activeElement === document.body)
       changes.observe(root, { childList: true, subtree: true });
   };
-  // Parts that move the focus themselves go first.
+  // Deferred, so that components that move the focus themselves go first.
   const soon = (): void => void requestAnimationFrame(() => setTimeout(rescue));
   const changes = new MutationObserver(soon);
   const follow = (element: Element | null): void => {

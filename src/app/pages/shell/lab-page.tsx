@@ -21,7 +21,7 @@ import { TopBar, type OwnBar } from './top-bar';
 import { useMedia } from '../../../ui/use-media';
 import { Workbench } from './workbench';
 
-/** A film is drawn in a frame, too. */
+/** Video export also renders the lab in an iframe, which is marked with `data-film`. */
 const Embed = lazyComponent<{ options: readonly string[] }>('The lab', async () =>
   window.frameElement?.hasAttribute('data-film')
     ? (await import('../../features/film/set')).FilmSet
@@ -33,7 +33,7 @@ interface LabPageProps extends Pick<RunPageProps, 'labId' | 'title' | 'line'> {
   own?: OwnBar & { load: () => Promise<Entry> };
 }
 
-/** The page of one lab: whole, on a stage, or in a frame of another page. */
+/** Loads a lab from the URL and shows it: as a full page, in presentation mode, or as an embed. */
 export function LabPage(props: LabPageProps) {
   const [[form]] = useState(() => displayModeOf(location.hash));
   const problem = useArrival(props.labId, form !== 'embed', props.own?.load);
@@ -43,16 +43,16 @@ export function LabPage(props: LabPageProps) {
 interface RunPageProps {
   labId: string;
   own?: OwnBar;
-  /** An outage brings its title, and a line below the bar. */
+  /** An outage passes its own title, and a banner for below the top bar. */
   title?: string;
   line?: ReactElement;
   problem?: string | null;
-  /** These replace the taker of dropped files, and all that is below the bar. */
+  /** `drop` replaces the default file drop target, and `children` replaces everything below the top bar. */
   drop?: ReactElement;
   children?: ReactElement;
 }
 
-/** The page around a run, whoever opens that. */
+/** The page layout around a run. The caller is responsible for opening the run. */
 export function RunPage({ labId, own, title: brought, line, problem, drop, children }: RunPageProps) {
   const [[form, ...options]] = useState(() => displayModeOf(location.hash));
   const failure = useLab((state) => problem ?? state.failure);

@@ -1,10 +1,13 @@
+/** The lab switcher in the top bar. */
 import { ChevronDown } from 'lucide-react';
 import { PopoverButton } from '../../state/loading/popover-button';
 import { useSheet } from '../../state/sheet';
 import { Sidebar } from './lazy-sidebar';
 import styles from './top-bar.module.css';
 
-/** The name of the open lab. It opens the list of labs: at its place on a wide screen, else as a sheet. */
+/**
+ * A button with the name of the open lab. It opens the list of labs: as a popover on a wide screen, or else as a sheet.
+ */
 export function LabsMenu({ title, wide }: { title: string; wide: boolean }) {
   const open = useSheet((state) => state.open === 'labs');
   const setOpen = (is: boolean): void => {

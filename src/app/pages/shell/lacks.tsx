@@ -1,3 +1,4 @@
+/** Warns about what the components of a user-built or modified system are missing. */
 import { useEffect, useState } from 'react';
 import { releasedRevision } from '../../../labs/index';
 import { OWN_LAB } from '../../../scenario/types';
@@ -9,7 +10,7 @@ import { useLab } from '../../state/run/store';
 import { useShare } from '../../state/share';
 import styles from './shell.module.css';
 
-/** What the parts of an own system lack, one sentence at a time. It stays until the user has read all. */
+/** Shows one warning at a time, until the user dismisses them. */
 export function Lacks() {
   const home = useShare((state) => (state.home?.id === OWN_LAB ? null : state.home?.lab.scenario));
   const spec = useLab(({ spec }) =>

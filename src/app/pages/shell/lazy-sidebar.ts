@@ -1,4 +1,4 @@
+/** Loads the list of labs lazily, when it is first opened. */
 import { lazyComponent } from '../../state/loading/lazy-component';
 
-/** The list of labs is loaded when it is opened. */
 export const Sidebar = lazyComponent('The list of labs', async () => (await import('./sidebar')).Sidebar);

@@ -1,3 +1,4 @@
+/** An ARIA live region through which screen readers announce the narration. */
 import { useEffect, useState } from 'react';
 import { useHeldLine } from '../../features/narration/held-narration';
 import { aloud } from '../../features/narration/hold';
@@ -5,7 +6,7 @@ import { useWhy } from '../../state/why/store';
 
 const EVERY_MS = 500;
 
-/** Reads the narration aloud: once its words have stood, and never for other numbers alone. */
+/** Announces a sentence once its wording is stable, and not again if only its numbers change. */
 export function LiveRegion() {
   const [text, setText] = useState('');
   useEffect(() => {

@@ -1,3 +1,4 @@
+/** Transient notifications in the top bar. */
 import { useEffect, type ReactNode } from 'react';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
@@ -8,10 +9,7 @@ import styles from './shell.module.css';
 
 const SHOWN_MS = 7_000;
 
-/**
- * Messages to the user, in the bar at the top. They disappear by themselves, except error messages. A routine one gives
- * way to any newer one.
- */
+/** Notices disappear by themselves, except for errors. An informational one is hidden by any newer notice. */
 export function Notices({ children }: { children?: ReactNode }) {
   const notices = useLab((state) => state.notices);
   return (

@@ -1,10 +1,11 @@
+/** Recovers from a run that cannot continue. */
 import { openingKnobs } from '../../state/lesson/store';
 import { forPrograms } from '../../state/programs/load';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { useShare } from '../../state/share';
 
-/** Opens the lab from its beginning with its own scenario. This helps when a file in the lab cannot run. */
+/** Restarts the lab with its original scenario, for example when a file that was loaded into it cannot run. */
 export function openHome(): void {
   const { labId, lab } = useLab.getState();
   const own = useShare.getState().home?.lab ?? lab;

@@ -1,3 +1,4 @@
+/** The sidebar section that lists the notable outcomes of the open lab. Each starts a search for a run that has it. */
 import { outcomesOf } from '../../../scenario/outcome';
 import { Button } from '../../../ui/button';
 import { Tip } from '../../../ui/tip';
@@ -5,7 +6,6 @@ import { openFailureSearch } from '../../state/dialogs';
 import { NONE, useLab } from '../../state/run/store';
 import styles from './sidebar.module.css';
 
-/** Outcomes worth finding in the open lab. */
 export function Outcomes({ onLeave }: { onLeave?: () => void }) {
   const declared = useLab((state) => state.lab?.outcomes) ?? NONE;
   const invariants = useLab((state) => state.opened?.invariants) ?? NONE;

@@ -1,3 +1,4 @@
+/** Persists the sizes of resizable panels in the browser's storage. */
 import { useMemo } from 'react';
 import type { Layout } from '../../../ui/panels';
 import { fieldsOf, writeText, readText, reportStorageFailure } from '../../state/storage/storage';
@@ -16,8 +17,8 @@ function sizesFrom(text: string | null, panels: readonly string[]): Layout | und
 }
 
 /**
- * The sizes of panels, and a function that stores new ones. Each set of panels has its own stored sizes. The format
- * is that of the package that the first pages used for this.
+ * The stored sizes of a set of panels, and a function that stores new ones. The key and the format are those of
+ * `react-resizable-panels`, so that sizes stored by earlier versions still load.
  */
 export function usePanelSizes(id: string, panelIds: readonly string[]) {
   const panels = panelIds.join(':');

@@ -1,3 +1,4 @@
+/** The bottom sheet that shows a tool, the charts or the list of labs on a narrow screen. */
 import { Dialog } from 'radix-ui';
 import { ChartRow } from '../../charts/live/chart-row';
 import { MainSettings } from '../../features/panels/main-settings';
@@ -8,7 +9,7 @@ import { TOOL_TITLES } from '../../state/tools';
 import { Sidebar } from './lazy-sidebar';
 import styles from './shell.module.css';
 
-/** A tool on a narrow screen. The sheet has no backdrop, and stays open while the picture is used. */
+/** The sheet has no backdrop, and stays open while the user works with the diagram. */
 export function Sheet({ id }: { id: SheetId }) {
   return (
     <Dialog.Root open modal={false} onOpenChange={showCanvas}>

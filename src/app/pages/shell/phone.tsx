@@ -1,3 +1,4 @@
+/** The layout of a lab on a narrow screen. */
 import { useEffect, useRef, type ReactNode } from 'react';
 import { classes } from '../../../ui/classes';
 import { useLessonProgress } from '../../state/lesson/store';
@@ -26,8 +27,8 @@ const LINE_PX = 180;
 const ROOM_FOR_CHART_PX = 680;
 
 /**
- * A narrow screen: diagram, narration and time from top to bottom. The narration stays in sight, and a tool is a sheet
- * below.
+ * Stacks the diagram, the narration and the timeline. The narration stays visible, and tools open in a bottom sheet.
+ * @param line an exercise's verdict, which replaces the narration
  */
 export function Phone({ line }: { line?: ReactNode }) {
   const hasGuide = useGuide(({ guide }) => guide !== null);
@@ -41,7 +42,7 @@ export function Phone({ line }: { line?: ReactNode }) {
   const effectPx = useSize(effect)?.height ?? 0;
   const time = useRef<HTMLDivElement>(null);
   const timePx = useSize(time)?.height ?? 0;
-  // With the guided steps, the lesson chart and the timeline stay in sight too.
+  // While a lesson is offered, its chart and the timeline stay visible too.
   const { isOffered } = useLessonProgress();
   const chartPx = isOffered && !isGuided && roomPx >= ROOM_FOR_CHART_PX ? timePx : 0;
   useEffect(() => {

@@ -1,3 +1,4 @@
+/** Status banners below the top bar: why the run has stopped or is waiting, and what the last failure search found. */
 import { Button } from '../../../ui/button';
 import { DismissButton } from '../../../ui/dismiss-button';
 import { useReportRun } from '../../state/resilience/opened';
@@ -14,7 +15,6 @@ const OpenedLine = lazyComponent(
   { waiting: null },
 );
 
-/** One line each for why the run does not go on, and for what the last search has found. */
 export function RunLines() {
   const stopped = useLab((state) => state.stopped);
   const isLab = useLab(isInLab);
@@ -38,7 +38,7 @@ export function RunLines() {
   );
 }
 
-/** The result of the last search in this lab, with the way back to the run before it. */
+/** The result of the last failure search in this lab, with a button that returns to the previous run. */
 function Found() {
   const labId = useLab((state) => state.labId);
   const says = useFailureSearch((state) => state.says);

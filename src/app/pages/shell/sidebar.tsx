@@ -1,3 +1,4 @@
+/** The searchable list of labs. */
 import { Check, CircleAlert } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { Link } from 'wouter';
@@ -19,8 +20,8 @@ import { Outcomes } from './outcomes';
 import styles from './sidebar.module.css';
 
 /**
- * The labs by route, or those that a search finds, with the best first. The current lab also lists its scenarios to start from, its outcomes and its
- * invariants.
+ * Lists the labs by route, or the search results with the best first. The current lab also lists its presets, outcomes
+ * and invariants.
  */
 export function Sidebar({ onLeave }: { onLeave?: () => void }) {
   const [text, setText] = useState('');
@@ -139,8 +140,8 @@ function Presets({ onLeave }: { onLeave?: () => void }) {
 }
 
 /**
- * The invariants of the lab. A broken invariant links to its moment. For the others, the user can search for a run that
- * breaks them.
+ * The invariants of the lab. Clicking a violated one seeks to the violation. Clicking any other searches for a run that
+ * violates it.
  */
 function Invariants() {
   const known = useLab((state) => state.opened?.invariants) ?? NONE;

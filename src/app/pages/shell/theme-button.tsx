@@ -1,3 +1,4 @@
+/** The button that switches between the light and the dark theme. */
 import { Moon, Sun } from 'lucide-react';
 import { IconButton } from '../../../ui/button';
 import { currentTheme, toggleTheme, usePrefs } from '../../state/storage/prefs';

@@ -1,3 +1,4 @@
+/** The area below the diagram, in its two forms: for a lab, and for an exercise. */
 import { useRef, type ReactNode } from 'react';
 import { useSize } from '../../../ui/use-size';
 import { GuideCard } from '../../features/guide/lazy-card';
@@ -8,7 +9,7 @@ import { Transport } from '../../features/timeline/transport';
 import { ReplayPlace } from '../../features/why/replay-places';
 import styles from './shell.module.css';
 
-/** Below the picture: the narration, and the run over time, or the card of a guide. */
+/** The narration and the timeline, or the card of a guide. */
 export function TimeSheet() {
   const hasGuide = useGuide(({ guide }) => guide !== null);
   const isGuided = useGuide(isGuideLeading);
@@ -26,7 +27,7 @@ export function TimeSheet() {
   );
 }
 
-/** The time as one row at the foot of the picture, and a verdict below it. */
+/** A one-row timeline, with an exercise's verdict below it. */
 export function VerdictSheet({ children }: { children: ReactNode }) {
   return (
     <>

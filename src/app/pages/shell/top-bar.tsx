@@ -1,3 +1,4 @@
+/** The top bar of a running lab, exercise or user-built system. */
 import { Ellipsis, Presentation, Share2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
@@ -18,11 +19,11 @@ import { showCanvas, useSheet, WIDE_SCREEN } from '../../state/sheet';
 import styles from './top-bar.module.css';
 import { useMedia } from '../../../ui/use-media';
 
-/** What an own system brings to the bar. */
+/** Custom content for the top bar, from a user-built system or an exercise. */
 export interface OwnBar {
   name: ReactNode;
   tools?: ReactNode;
-  /** The steps of a course. They take the room of the badge, and of all tools but *More*. */
+  /** Links to the exercises. They replace the invariant badge and all tool buttons except *More*. */
   steps?: ReactNode;
 }
 
@@ -88,7 +89,7 @@ export function TopBar({ labId, title, own }: { labId: string; title: string; ow
   );
 }
 
-/** The first thing the keyboard reaches: it leads straight to the system. */
+/** The first tab stop of the page. It moves the focus straight to the diagram. */
 function SkipLink() {
   return (
     <button

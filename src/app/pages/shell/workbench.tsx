@@ -1,3 +1,4 @@
+/** The layout of a lab on a wide screen. */
 import { Fragment, type ReactNode } from 'react';
 import { Group, Panel, Separator } from '../../../ui/panels';
 import { isGuideLeading, useGuide } from '../../state/guide';
@@ -19,12 +20,15 @@ const MainSettings = lazyComponent(
   { waiting: null },
 );
 
-/** An own system has none of these tools. */
+/** Tools that only labs have, and user-built systems do not. */
 const OF_LABS = ['story', 'code', 'interview'];
 
-/** The picture with the time below it. @param line stands in place of the narration */
+/**
+ * The diagram with the timeline below it.
+ * @param line an exercise's verdict, which replaces the narration
+ */
 export function RunColumn({ line }: { line?: ReactNode }) {
-  // A verdict and the card of a guide stand in place of the charts, which show what a setting does.
+  // A verdict or a guide's card replaces the charts. Without charts, the effect of a setting would not be visible.
   const hasCharts = !useGuide(isGuideLeading) && !line;
   return (
     <div className={styles.middle}>
@@ -42,7 +46,7 @@ export function RunColumn({ line }: { line?: ReactNode }) {
   );
 }
 
-/** A wide screen: the picture with the time below it, and the open tools at the right. Sizes are remembered. */
+/** The diagram and the timeline, with the open tools to their right. Panel sizes are remembered. */
 export function Workbench() {
   const isLab = useLab(isInLab);
   const tools = usePrefs((prefs) => prefs.tools).filter((id) => isLab || !OF_LABS.includes(id));

@@ -1,3 +1,4 @@
+/** The large text of presentation mode: the caption below the diagram, and the closing screen. */
 import { Fragment, memo, type ReactNode } from 'react';
 import { labEntries } from '../../../labs/index';
 import type { Narration } from '../../../protocol/messages';
@@ -19,12 +20,12 @@ import { useTalk } from './talk-store';
 
 interface CaptionText {
   main: ReactNode;
-  /** The length of the main words, which decides their size. */
+  /** The length of the main text, which determines its font size. */
   letters: number;
   below?: ReactNode;
 }
 
-/** The caption of the stop. Without a guide, and beside it, the narration is shown. */
+/** The caption of the guide's current stop (slide). Without a guide, or after leaving it, the narration is shown. */
 export function Caption() {
   const { guide, index, phase, right } = useGuide();
   const isMoving = useTalk((talk) => talk.isMoving);
@@ -39,7 +40,7 @@ export function Caption() {
   const stop = phase === 'astray' ? undefined : guide?.stops[index];
   const said = (): CaptionText => {
     if (stop && phase === 'playing') return onTheWay(stop, narration && !isSecret ? textOf(narration) : '');
-    // At a stop its caption stands until the speaker takes a step.
+    // A stop keeps its caption until the speaker single-steps away from it.
     if (step && (!stop || step.at.us !== stopUs(stop))) return plain(textOf(step));
     if (!stop && failure && (!narration || narration.rule === 'invariant')) return plain(failure);
     if (!stop)
@@ -72,17 +73,19 @@ function asking({ question }: Stop): ReactNode {
   );
 }
 
-/** The caption of the stop that the run has left would not be true any more. */
+/** The text while the run plays towards the next stop, when the caption of the previous one may no longer be true. */
 function onTheWay(stop: Stop, sentence: string): CaptionText {
   const below = asking(stop);
   if (stop.task) return plain(stop.task.says, below ?? sentence);
   return plain((!below && sentence) || 'The run goes on. Watch what follows.', below);
 }
 
-/** So many letters fit two lines; above the charts, `short` ones fit one. */
+/**
+ * The number of characters that fit two lines at each font size. `short` is the limit for one line above the charts.
+ */
 const LETTERS = { short: 56, large: 88, middle: 118 };
 
-/** While one run gives way to another, the old words stay. */
+/** Keeps the old text during a transition between runs. */
 const Words = memo(
   function Words({ main, letters, below }: CaptionText & { isMoving: boolean }) {
     const size = below || letters > LETTERS.middle ? styles.long : letters > LETTERS.large && styles.middle;
@@ -96,7 +99,7 @@ const Words = memo(
   (_, { isMoving }) => isMoving,
 );
 
-/** The narration with its numbers in their colours. Keys have the names that the picture gives them. */
+/** The narration with its numbers colour-coded. Data keys get the same names as in the diagram. */
 function Marked({ parts }: Narration) {
   const keys = useLab(({ lab }) => lab?.names?.keys);
   return parts.map(({ text, mark }, i) => (

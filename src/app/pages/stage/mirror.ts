@@ -1,4 +1,7 @@
-/** Shows the stage in another window. It copies what is drawn, so there is no second run and no network. */
+/**
+ * Mirrors the presentation into the speaker's window by copying its DOM, which needs no second simulation and no
+ * network.
+ */
 import { controller } from '../../state/run/controller';
 
 const EVERY_MS = 125;
@@ -32,11 +35,11 @@ function copyOf(stage: HTMLElement, to: Document): HTMLElement {
 }
 
 /**
- * Keeps a copy of the stage in a frame. The frame has the size of the stage's window, and is scaled to its parent.
- * @returns a function that ends this
+ * Keeps a copy of the stage in an iframe, which has the size of the stage's window and is scaled to fit its parent.
+ * @returns a function that stops mirroring
  */
 export function mirror(stage: HTMLElement, frame: HTMLIFrameElement): () => void {
-  // Canvases are painted a moment after the elements change, and tell nobody.
+  // Canvases are painted shortly after the DOM changes and fire no event, so each change triggers several copies.
   let due = 0;
   const wake = (): void => {
     due = 8;

@@ -1,11 +1,14 @@
-/** The picture for a stop of a guide where it stands alone: it has the cards that the stop names. Pure. */
+/**
+ * Pure functions that choose the cards of the diagram for a guide's stop, so that it shows the nodes that the stop
+ * mentions.
+ */
 import type { NodeDescription } from '../../../protocol/messages';
 import type { Stop } from '../../../scenario/guide';
 import type { Opening } from '../../../scenario/types';
 
 type Nodes = readonly Pick<NodeDescription, 'id' | 'group' | 'isSource'>[];
 
-/** A row has no room for more cards. */
+/** The maximum number of cards in a row. */
 const MOST_IN_ROW = 4;
 
 /** Ids of the nodes and groups that a stop names in its caption or points at, in the order of the scenario. */
@@ -19,7 +22,10 @@ export function namedBy({ caption, look }: Stop, nodes: Nodes): string[] {
   return [...new Set(named)];
 }
 
-/** Cards beside each other, a group as one. Only neighbours are linked, so that no link runs behind a card. */
+/**
+ * A layout with the cards in one row, and each group as one card. Only neighbours are linked, so that no link runs
+ * behind a card.
+ */
 export function rowOf(ids: readonly string[], nodes: Nodes): Opening {
   const cards = ids.slice(0, MOST_IN_ROW);
   const placed = nodes.flatMap(({ id, group }) => {
@@ -32,7 +38,7 @@ export function rowOf(ids: readonly string[], nodes: Nodes): Opening {
   return { cards, columns: cards.map(() => 1), folded: cards, unused };
 }
 
-/** A picture with these cards too. They get a column of their own: sources at the left, and others at the right. */
+/** Adds missing cards to a layout, in new columns: traffic sources on the left, and others on the right. */
 export function withCards(opening: Opening, ids: readonly string[], nodes: Nodes): Opening {
   const { cards, columns } = opening;
   if (!cards) return opening;
@@ -48,7 +54,7 @@ export function withCards(opening: Opening, ids: readonly string[], nodes: Nodes
   return { ...opening, cards: all, columns: counts };
 }
 
-/** A picture of these cards alone. Those that the first picture opens are opened here too. */
+/** A layout with only these cards. Those that are expanded in the lab's overview are expanded here too. */
 export function onlyCards(opening: Opening | null, cards: readonly string[]): Opening {
   const opened = opening?.opened?.filter(({ id }) => cards.includes(id));
   return { cards, opened, folded: opening?.folded };

@@ -1,3 +1,4 @@
+/** The progress indicator of a talk, and its button for the next stop (slide). */
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { actionOf, partOf, titleOf } from './script';
@@ -5,7 +6,7 @@ import styles from './stage.module.css';
 import { goOn, standAt } from './talk';
 import { BEFORE, isOver, usePhase, useTalk } from './talk-store';
 
-/** The stops as dots, the place among them, and what comes next. A click on a dot goes there. */
+/** A clickable dot for each stop, the current position, and what comes next. */
 export function Progress() {
   const [talk, phase] = [useTalk(), usePhase()];
   const { stops, at, isMoving } = talk;

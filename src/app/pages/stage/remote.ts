@@ -1,4 +1,4 @@
-/** The keys of a presenter's remote. On the stage they come before all other keys. */
+/** Handles the keys of a presenter's remote. In presentation mode they take precedence over all other shortcuts. */
 import { keyName } from '../../state/actions/keys';
 import { controller } from '../../state/run/controller';
 import { select, useLab } from '../../state/run/store';
@@ -6,12 +6,13 @@ import { closeChain } from '../../state/why/store';
 import { leaveStage, useOnStage } from '../../state/stage';
 import { goBack, goHome, goOn, inTurn } from './talk';
 
+/** Whether the run was playing when the screen was blanked. */
 let wasPlaying = false;
 
 function toggleBlank(): Promise<void> {
   const isBlank = !useOnStage.getState().isBlank;
   useOnStage.setState({ isBlank });
-  // A move that is under way may start the run.
+  // Queued, because a transition that is still in progress may start the run.
   return inTurn(() => {
     if (isBlank) {
       wasPlaying = controller.playing;
@@ -20,6 +21,7 @@ function toggleBlank(): Promise<void> {
   });
 }
 
+/** Escape closes the causal chain, or else clears the selection, or else leaves presentation mode. */
 function leaveLayer(): void {
   if (closeChain()) return;
   if (useLab.getState().selection) select(null);
@@ -45,12 +47,12 @@ function onKeyDown(event: KeyboardEvent): void {
   event.preventDefault();
   event.stopImmediatePropagation();
   if (event.repeat) return;
-  // Any key brings the picture back first, so that no stop passes unseen.
+  // On a blank screen, any of these keys only restores the display, so that no stop passes unseen.
   if (useOnStage.getState().isBlank) void toggleBlank();
   else run();
 }
 
-/** @returns a function that ends the listening */
+/** @returns a function that removes the listener */
 export function listenToRemote(to: Window): () => void {
   to.addEventListener('keydown', onKeyDown, true);
   return () => {

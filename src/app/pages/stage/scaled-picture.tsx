@@ -1,3 +1,6 @@
+/**
+ * The diagram in presentation mode. It is laid out at the smallest usable size and then scaled up to fill the screen.
+ */
 import { useMemo, useRef, type ReactNode } from 'react';
 import type { Stop } from '../../../scenario/guide';
 import { OWN_LAB, type Scenario, type Opening } from '../../../scenario/types';
@@ -15,18 +18,18 @@ import { useOpeningCards } from '../../views/opening';
 import { Picture } from '../../views/picture';
 import { useShownViews } from '../../views/use-shown-views';
 
-/** So few cards stand in one row. */
+/** Up to this many cards are shown in one row. */
 const FEW = 3;
 
-/** The least room in which a picture loses nothing that matters. */
+/** The smallest size at which a diagram still shows everything important. */
 function leastRoom(open: readonly string[], cards: number): Size {
-  // On a stage two views show less, so that their words can be large.
+  // In presentation mode, two views side by side show less detail, so that their text can be large.
   if (open.length > 1) return { width: 780, height: 340 };
   if (open[0] !== TOPOLOGY) return { width: 760, height: 330 };
   return cards <= FEW ? { width: 290 * Math.max(2, cards), height: 262 } : { width: 780, height: 330 };
 }
 
-/** Nobody has chosen the cards of an own system for a stage. It needs room for all its lanes and parts. */
+/** A user-built system has no curated selection of cards, so it needs space for all its lanes and components. */
 function roomOfOwn({ nodes }: Scenario): Size {
   const lanes = [...new Set(nodes.map(({ at }) => at[0]))].map(
     (x) => new Set(nodes.filter(({ at }) => at[0] === x).map(({ id, group }) => group ?? id)).size,
@@ -35,13 +38,13 @@ function roomOfOwn({ nodes }: Scenario): Size {
 }
 
 interface ScaledPictureProps {
-  /** It takes the place of the picture, as large as one of few cards. */
+  /** Replaces the diagram, and is scaled like a diagram with few cards. */
   instead?: ReactNode;
-  /** The stop of a guide, whose cards the picture must have. */
+  /** The current stop of a guide. The diagram must include the cards that it mentions. */
   stop?: Stop;
 }
 
-/** The open views and their cards, and the row of cards that stands above views which have none. */
+/** The open views and their layout, plus a row of cards to show above views that have none. */
 function usePictureOf(stop: Stop | undefined, hasChart: boolean) {
   const { open, opening: first } = useShownViews();
   const nodes = useLab((state) => state.opened?.nodes) ?? NONE;
@@ -57,7 +60,7 @@ function usePictureOf(stop: Stop | undefined, hasChart: boolean) {
   return { open, ...pictures };
 }
 
-/** The open views without any control around them, scaled to their room. */
+/** The open views, without controls, scaled to the available space. */
 export function ScaledPicture({ instead, stop }: ScaledPictureProps) {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
@@ -66,7 +69,7 @@ export function ScaledPicture({ instead, stop }: ScaledPictureProps) {
   const missing = useLab((state) => state.missing);
   const nodes = useLab((state) => state.opened?.nodes);
   const shown = nodes?.filter(({ id, group }) => !cards || cards.includes(id) || cards.includes(group));
-  // Opened cards take the room of many.
+  // Expanded cards need as much space as many collapsed ones.
   const count = useOpenedCards(opening).length > 0 ? Infinity : (shown?.length ?? 0);
   const least = instead ? leastRoom([TOPOLOGY], row ? Infinity : 0) : leastRoom(open, count);
   const own = useLab(({ labId, lab }) => (labId === OWN_LAB && !lab?.opening ? lab?.scenario : undefined));

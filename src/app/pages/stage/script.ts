@@ -1,4 +1,4 @@
-/** What the stage and the speaker's window say about the stops of a talk. Pure. */
+/** Pure functions that produce the titles, key hints and speaker's notes for the stops (slides) of a talk. */
 import { labEntries } from '../../../labs/index';
 import { lessonStepsOf, type LessonStep } from '../../../scenario/lesson';
 import type { Stop } from '../../../scenario/guide';
@@ -20,7 +20,7 @@ function bare(sentence: string): string {
   return sentence.replace(/\.$/, '');
 }
 
-/** The part of the talk in a word or two: `Cure`. A guide that is the whole talk needs none. */
+/** A short label for the section of the talk, such as `Opening`. Empty if a guide is the whole talk. */
 export function partOf({ stops, lesson, guide }: Talk, at: number): string {
   const stop = stops[at];
   if (!stop || !lesson) return '';
@@ -28,7 +28,7 @@ export function partOf({ stops, lesson, guide }: Talk, at: number): string {
   return stop.part === 'opening' ? 'Opening' : (stepTitles(lesson)[stop.index] ?? '');
 }
 
-/** What the first stop of the second part says about that part; empty at all other stops. */
+/** The heading of the second part if the talk is at its first stop, and otherwise empty. */
 export function newPartOf(talk: Talk): string {
   const stop = stopOf(talk);
   if (talk.at === 0 || stop?.index !== 0 || stop.part === 'lessonStep') return '';
@@ -40,7 +40,7 @@ export function secondPartOf({ guide }: Talk, first: TalkStop): string {
   return `Part 2, in a new run: ${first.part === 'guide' ? (guide?.title ?? '') : 'the lab in three short scenes'}`;
 }
 
-/** A stop in one line. */
+/** The one-line title of a stop. */
 export function titleOf(talk: Talk, at: number): string {
   if (at === BEFORE) return 'PageDown starts the talk.';
   if (at === talk.stops.length) return 'The talk is over.';
@@ -49,7 +49,7 @@ export function titleOf(talk: Talk, at: number): string {
   return guideStop(talk, at)?.caption ?? 'Opening: the system before any trouble';
 }
 
-/** The violet words at the foot of the stage: what the next press does, or else what was done last. */
+/** The hint in the stage's footer: what the next key press does, or else what was done last. */
 export function actionOf(talk: Talk, phase: Phase): string {
   const { at, stops } = talk;
   if (at === BEFORE) return 'Press PageDown or → to start the talk';
@@ -66,7 +66,7 @@ export function actionOf(talk: Talk, phase: Phase): string {
   return done ? `Done: ${bare(done.says)}` : '';
 }
 
-/** The same for the speaker, who is told of every press. */
+/** The hint in the speaker's window, which always says what the next key press does. */
 export function pressOf(talk: Talk, phase: Phase): string {
   const { at, stops } = talk;
   if (at === BEFORE || isOver(talk) || phase !== 'standing') return actionOf(talk, phase);

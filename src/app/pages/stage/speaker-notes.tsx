@@ -1,3 +1,4 @@
+/** The speaker's window: a mirror of the presentation, the notes for the current stop, and a timer. */
 import { useEffect, useRef, useState, type RefObject } from 'react';
 import { createPortal } from 'react-dom';
 import { Button } from '../../../ui/button';
@@ -103,7 +104,7 @@ function Notes({ stage }: OfStage) {
   );
 }
 
-/** What the hall sees. */
+/** What the audience sees. */
 function Screen({ stage }: OfStage) {
   const frame = useRef<HTMLIFrameElement>(null);
   useEffect(

@@ -131,7 +131,7 @@ function Controls({ stage }: { stage: RefObject<HTMLElement | null> }) {
       timer = setTimeout(setShown, SHOWN_MS, false);
     };
     window.addEventListener('pointermove', show);
-    // Whoever has the remote in hand needs no buttons in front of the picture.
+    // The speaker is using the remote, so hide the buttons that cover the diagram.
     const end = useTalk.subscribe(({ at }, before) => {
       if (at !== before.at && !document.querySelector('[aria-label="Controls"]:hover')) setShown(false);
     });

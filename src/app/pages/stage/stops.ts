@@ -1,14 +1,19 @@
-/** The stops of a talk on the stage: the lab's opening, its lesson steps, and the stops of a guide. Pure. */
+/**
+ * Pure functions that list the stops (slides) of a talk: the lab's opening, its lesson steps, and the stops of a guide.
+ */
 import { lessonStepsOf, type Lesson } from '../../../scenario/lesson';
 import type { Guide } from '../../../scenario/guide';
 
 export interface TalkStop {
   part: 'opening' | 'lessonStep' | 'guide';
-  /** Of the lesson step, or of the stop in its guide. */
+  /** The index of the lesson step, or of the stop within its guide. */
   index: number;
 }
 
-/** The talk, and the second part that a speaker may add. A talk that was written for the stage comes before the lesson steps. */
+/**
+ * The stops of the main talk and of an optional second part. A guide that was written as a talk comes before the lesson
+ * steps; any other comes after them.
+ */
 export function partsOf(lesson: Lesson | null, guide: Guide | null): [TalkStop[], TalkStop[]] {
   const played: TalkStop[] = lesson
     ? [

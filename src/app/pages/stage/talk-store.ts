@@ -1,4 +1,4 @@
-/** The talk on the stage, and how far the speaker has come in it. */
+/** The state of the talk in presentation mode: its stops (slides), and the speaker's position in them. */
 import { create } from 'zustand';
 import type { Lesson } from '../../../scenario/lesson';
 import type { Guide } from '../../../scenario/guide';
@@ -7,6 +7,7 @@ import { useGuide, type GuideState } from '../../state/guide';
 import { useLab, type LabState } from '../../state/run/store';
 import type { TalkStop } from './stops';
 
+/** The position before the first stop. */
 export const BEFORE = -1;
 
 export interface Talk {
@@ -17,9 +18,9 @@ export interface Talk {
   more: readonly TalkStop[];
   /** The index of the stop. It is `BEFORE` until the talk starts, and the number of stops at its end. */
   at: number;
-  /** A press of the remote is being carried out. */
+  /** A transition between stops is in progress. */
   isMoving: boolean;
-  /** The sentences with which the lesson steps have ended, by their index. */
+  /** The final narration of each lesson step that has been shown, by its index. */
   outcomes: Readonly<Partial<Record<number, string>>>;
 }
 
@@ -43,6 +44,7 @@ export function isOver({ stops, at }: Talk): boolean {
   return at === stops.length;
 }
 
+/** Whether the run is at the stop (`standing`), playing towards one (`playing`), or off the script (`astray`). */
 export type Phase = GuideState['phase'];
 
 function phaseOf(stop: TalkStop | undefined, ofGuide: Phase, state: LabState): Phase {

@@ -1,4 +1,4 @@
-/** Leads the run on screen through the stops of the talk. */
+/** Navigates the run on screen through the stops (slides) of a talk. */
 import { guideIds, loadGuide } from '../../../labs/guides';
 import type { Guide } from '../../../scenario/guide';
 import { lessonStepSentence } from '../../state/lesson/narration';
@@ -16,11 +16,11 @@ import { setOpenViews } from '../../state/open-views';
 import { partsOf, placeOf, type TalkStop } from './stops';
 import { BEFORE, isOver, NO_TALK, phaseNow, stopOf, useTalk } from './talk-store';
 
-/** Moves run one after the other, however fast a remote is pressed. */
+/** The tail of the queue of transitions. They run one at a time, however fast the remote is pressed. */
 let turn: Promise<void> = Promise.resolve();
 let moves = 0;
 
-/** A press so soon after the run has reached a stop by itself was meant to skip the way there. */
+/** A key press this soon after the run has reached a stop by itself was meant to skip to that stop, and is ignored. */
 const LATE_MS = 500;
 let isOnTheWay = false;
 let arrivedMs = -Infinity;
@@ -47,7 +47,7 @@ export function inTurn(move: () => void | Promise<void>): Promise<void> {
 /** The lab's talk, or else its tour. */
 let ownGuide: Guide | null = null;
 
-/** Finds the stops of the open lab. A guide or a lesson step that is on screen already is the place in them. */
+/** Builds the list of stops for the open lab. A guide or a lesson step that is already on screen sets the position. */
 export function planTalk(): Promise<void> {
   return inTurn(async () => {
     const { labId } = useLab.getState();
@@ -57,7 +57,7 @@ export function planTalk(): Promise<void> {
   });
 }
 
-/** A guide that the address or the speaker has chosen is the whole talk. */
+/** Sets the stops of the talk. Any guide other than the lab's default is the whole talk, without the lesson steps. */
 function plan(guide: Guide | null): void {
   const lesson = guide === ownGuide ? useLesson.getState().lesson : null;
   const [stops, more] = partsOf(lesson, guide);
@@ -69,13 +69,15 @@ function addSecondPart(): void {
   useTalk.setState(({ stops, more }) => ({ stops: [...stops, ...more], more: [] }));
 }
 
-/** Whoever is at a stop of the second part has chosen that part. */
+/** Sets the current stop. Reaching a stop of the second part adds that part to the talk. */
 function notePlace(part: TalkStop['part'], index: number): void {
   if (placeOf(useTalk.getState().more, part, index) >= 0) addSecondPart();
   useTalk.setState(({ stops }) => ({ at: placeOf(stops, part, index) }));
 }
 
-/** A guide reaches its stops by itself, and other keys than those of the remote open and close guides. */
+/**
+ * Updates the talk from the guide's state: a guide reaches stops by itself, and other shortcuts open and close guides.
+ */
 function follow(): void {
   const [{ guide, index }, talk] = [useGuide.getState(), useTalk.getState()];
   if (talk.stops.length === 0 || (guide === talk.guide && isOver(talk))) return;
@@ -134,7 +136,7 @@ function noteOutcome(): void {
   if (narration) useTalk.setState({ outcomes: { ...outcomes, [staged.index]: textOf(narration) } });
 }
 
-/** Stands at a stop, wherever the run is. */
+/** Jumps to a stop, wherever the run is. */
 export function standAt(at: number): Promise<void> {
   return inTurn(() => open(at));
 }
@@ -147,7 +149,7 @@ export function beginSecondPart(): Promise<void> {
   });
 }
 
-/** Plays on to the next stop. On the way there, it jumps there. */
+/** Plays to the next stop. If the run is already playing towards it, skips to it. */
 export function goOn(): Promise<void> {
   if (performance.now() - arrivedMs < LATE_MS) return turn;
   return inTurn(async () => {
@@ -163,19 +165,19 @@ export function goOn(): Promise<void> {
   });
 }
 
-/** Stands at the last stop that the run has left. */
+/** Jumps back to the last stop that the run has left. */
 export function goBack(): Promise<void> {
   return inTurn(async () => {
     const talk = useTalk.getState();
     const phase = phaseNow();
-    // A lesson step is the place from its press on. A guide is on its way from the stop that it has left.
+    // While a lesson step plays, `at` is already that step. While a guide plays, `at` is the stop that it left.
     const isLeft = phase === 'astray' || (phase === 'playing' && stopOf(talk)?.part === 'guide');
     const hasAct = useGuide.getState().act !== null;
     if (talk.at !== BEFORE) await open(Math.max(0, isLeft || hasAct ? talk.at : talk.at - 1));
   });
 }
 
-/** Goes to the start of this stop, and from there to the first stop. */
+/** Returns to the start of the current stop or, if the run is already there, to the first stop. */
 export function goHome(): Promise<void> {
   return inTurn(() => {
     const [{ at }, phase] = [useTalk.getState(), phaseNow()];

@@ -1,3 +1,4 @@
+/** Preloading for presentation mode. */
 import { useEffect, useState } from 'react';
 import { preloadLetters } from '../../diagram/canvas/letter/parts';
 import { Plot } from '../../charts/live/lazy-plot';
@@ -11,8 +12,8 @@ import { VIEWS } from '../../views/views';
 import { planTalk } from './talk';
 
 /**
- * Loads all that a talk can need, so that it goes on without a network.
- * @returns whether the loading is over
+ * Loads everything that a talk can need, so that it can continue offline.
+ * @returns whether loading has finished
  */
 export function usePrepared(): boolean {
   const isOpen = useShare(({ hasArrived }) => hasArrived);
