@@ -22,7 +22,7 @@ export function loadBackup(file: File): Promise<void> {
   );
 }
 
-/** @param isPromised the browser has promised to keep the data */
+/** @param isPersistent the browser has granted persistent storage, so it will not evict the data */
 export function saveItem(isPromised: boolean): MenuItem {
   const note = isPromised ? undefined : 'This browser may delete your work.';
   return { id: 'backup', title: 'Save all work', note, run: saveAllWork };

@@ -1,4 +1,7 @@
-/** Every name in `localStorage`, and what a backup does with it. A test fails for a name that is not here. */
+/**
+ * Lists every `localStorage` key that the page uses, and how a backup validates and merges it, or why it leaves it out.
+ * A test fails for a key that is not listed here.
+ */
 import * as v from 'valibot';
 import { between, outlawProblem } from '../../../scenario/checking';
 import { checkResult } from '../../../scenario/guide-result';
@@ -22,7 +25,7 @@ export type Thing = 'system' | 'challenge' | 'exercise' | 'guide draft' | 'kept 
 
 interface Kind {
   name: RegExp;
-  /** What a sentence counts it as. */
+  /** What the entry is counted as in the notification after a save or a restore. */
   thing: Thing;
   schema: v.GenericSchema;
   merge: Merge;
@@ -94,7 +97,7 @@ const KINDS: readonly Kind[] = [
   },
 ];
 
-/** The names that are not in the field `stored` of a backup, and why. */
+/** The keys that are left out of the `stored` field of a backup, each with the reason. */
 const OTHERS: readonly [name: RegExp, why: string][] = [
   [/^faultline\.(done$|place$|answers\.|marks\.|round\.)/, 'It is in the field `progress`.'],
   [/^faultline\.draft\./, 'It is in the field `runs`, with the runs of the database.'],
@@ -109,7 +112,7 @@ export const kindOf = (name: string): Kind | undefined => KINDS.find((kind) => k
 
 export const whyNotStored = (name: string): string | undefined => OTHERS.find(([one]) => one.test(name))?.[1];
 
-/** Saving and restoring both ask this, so a file that the page has saved is never refused. */
+/** Saving and restoring use this same check, so a file that the page has saved is never rejected. */
 export function isValid(name: string, fields: unknown): fields is Fields {
   const kind = kindOf(name);
   if (!kind || fields !== fieldsOf(fields)) return false;

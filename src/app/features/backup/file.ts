@@ -1,4 +1,4 @@
-/** The file of a backup. Reading checks all of it. */
+/** The format of a backup file, and a parser that validates the whole file. */
 import * as v from 'valibot';
 import type { Checked } from '../../../patterns/reading/checked';
 import { describeIssue, outlawProblem, shorten, type Whereabouts } from '../../../scenario/checking';
@@ -27,7 +27,7 @@ const fileSchema = v.strictObject({
 export type Backup = v.InferOutput<typeof fileSchema>;
 export type Run = v.InferOutput<typeof runSchema>;
 
-/** The problem is the end of a sentence. */
+/** On failure, `problem` completes the sentence "<file> was not opened: …". */
 export function readBackup(bytes: Uint8Array): Checked<Backup> {
   const refused = (problem: string): Checked<never> => ({ ok: false, problem });
   const json = jsonOf(bytes);

@@ -1,4 +1,6 @@
-/** How an entry of a backup joins what the browser has. Nothing that the browser has is lost. */
+/**
+ * Merges each kind of backup entry (`theirs`) with the browser's entry (`ours`). Nothing in the browser is overwritten.
+ */
 import { canonical } from '../../../challenges/fairness';
 import { checkResult, writeResult, type Result } from '../../../scenario/guide-result';
 import { LIMITS } from '../../../scenario/schema';
@@ -27,7 +29,9 @@ function hasSystem(plan: Plan, scenario: unknown): boolean {
   });
 }
 
-/** Adds a drawing as an own system, with a title that tells it from the browser's version. */
+/**
+ * Stores a scenario as a new user-built system, with a title suffix that distinguishes it from the browser's version.
+ */
 function addCopy(plan: Plan, drawing: unknown, savedAtMs: unknown): boolean {
   const title = String(fieldsOf(drawing).title).slice(0, LIMITS.titleLength - FROM_BACKUP.length);
   const scenario = { ...fieldsOf(drawing), title: title + FROM_BACKUP };
@@ -37,7 +41,7 @@ function addCopy(plan: Plan, drawing: unknown, savedAtMs: unknown): boolean {
   return true;
 }
 
-/** A later time does not show that one version contains the other: two machines can change one system. */
+/** Keeps both versions when they differ. A later timestamp does not prove that one includes the other's edits. */
 export const mergeSystem: Merge = (plan, name, theirs) => {
   if (plan.has(name))
     return !hasSystem(plan, theirs.scenario) && addCopy(plan, theirs.scenario, theirs.savedAtMs);
@@ -60,7 +64,7 @@ export const mergeChallenge: Merge = (plan, name, theirs) => {
   return differs && addCopy(plan, theirs.design, plan.savedAtMs);
 };
 
-/** Drafts have no time, so the browser's draft stays, and the file's is put beside it. */
+/** Drafts may have no timestamp, so the browser's draft is kept, and the backup's is stored under another key. */
 function mergeDraft(draftOf: (name: string) => string, contentOf: (fields: Fields) => string): Merge {
   return (plan, name, theirs) => {
     const draft = draftOf(name);
@@ -89,7 +93,7 @@ export const mergeGuideDraft = mergeDraft(firstParts, (fields) => {
 
 const listIn = (list: unknown): Fields[] => (Array.isArray(list) ? list.map(fieldsOf) : []);
 
-/** The browser's items, and behind them those that only the file has. */
+/** The browser's items, followed by the backup's items whose `key` the browser does not have. */
 function joined(ours: unknown, theirs: unknown, key: string): Fields[] {
   const known = new Set(listIn(ours).map((one) => one[key]));
   return [...listIn(ours), ...listIn(theirs).filter((one) => !known.has(one[key]))];
@@ -100,13 +104,15 @@ export const mergeFailures: Merge = (plan, name, theirs) => {
   return false;
 };
 
-/** Each stop has two characters: the number of the answer or 0, and whether its task is done. */
+/**
+ * `answers` has two characters per guide stop: the chosen answer (0 for none), and whether the task is done (`n`: no).
+ */
 function joinResults(ours: Result, theirs: Result): Result {
   const answers = ours.answers.replace(/[0n]/g, (own, at: number) => theirs.answers.at(at) ?? own);
   return { ...ours, answers, tries: { ...theirs.tries, ...ours.tries } };
 }
 
-/** The file fills in the stops of a guide that the browser has no answer for. */
+/** Merges the progress in each guide (`walks`, identified by `mark`). The backup only fills in unanswered stops. */
 export const mergeWalks: Merge = (plan, name, theirs) => {
   const ours = plan.read(name);
   const walks = joined(ours.walks, theirs.walks, 'mark').map((walk) => {

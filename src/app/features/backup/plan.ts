@@ -1,4 +1,4 @@
-/** The storage as it will be after a backup is restored. Nothing is stored before the whole plan is made. */
+/** Buffers the writes of a restore on top of `localStorage`, so that nothing is stored until all entries are merged. */
 import { canonical } from '../../../challenges/fairness';
 import {
   serializeVersioned,
@@ -36,7 +36,7 @@ export class Plan {
     return [...keysWithPrefix(start), ...[...this.planned.keys()].filter((name) => name.startsWith(start))];
   }
 
-  /** What a newer version of the page has written stays. */
+  /** Skips the write if it changes nothing, or if a newer version of the page has written the entry. */
   write(name: string, fields: Fields): void {
     if (isNewer(readText(name), FORM) || canonical(fields) === canonical(this.read(name))) return;
     this.planned.set(name, fields);

@@ -1,4 +1,4 @@
-/** Brings the work of a backup into this browser: all of it, or nothing. */
+/** Restores a backup into this browser atomically: either all of it is stored, or none. */
 import type { Checked } from '../../../patterns/reading/checked';
 import { counted } from '../../../scenario/wording';
 import { openNewest, useOwnSystem } from '../../state/own-system';
@@ -16,7 +16,7 @@ import { ABOUT, listOfThings, type Item } from './words';
 
 interface Restored {
   items: Item[];
-  /** The number of entries that the browser has in another version. */
+  /** The number of entries of which the browser has a different version. */
   doubles: number;
 }
 
@@ -47,7 +47,7 @@ function refused(why: StorageFailure): Checked<never> {
   return { ok: false, problem };
 }
 
-/** The database comes first. Then nothing can change `localStorage` between the plan and its writes. */
+/** Writes to the database first, so that no `await` lies between planning the `localStorage` writes and making them. */
 async function restore(backup: Backup): Promise<Checked<Restored>> {
   const shelved = await allShelved().catch(() => null);
   const runs = newRuns(backup.runs, shelved ?? []);
@@ -73,7 +73,7 @@ async function read(file: File): Promise<Checked<Backup>> {
   return { ok: false, problem: `it is larger than ${MOST_MB} MB, and the page saves no such backup.` };
 }
 
-/** An empty builder would look as if nothing had come back. */
+/** Opens the newest system if the builder is empty, which would otherwise look as if nothing had been restored. */
 function fillBuilder(): void {
   const { stamp, scenario } = useOwnSystem.getState().system;
   if (location.hash === '#/build' && stamp === undefined && scenario.nodes.length === 0) openNewest();
@@ -102,7 +102,7 @@ async function restoreAndTell(file: File): Promise<void> {
 
 let last: Promise<unknown> = Promise.resolve();
 
-/** One sentence says what came back, or why nothing did. Files wait for each other, so no run comes twice. */
+/** Restores a backup and notifies the user of the result. Restores are queued, so that no run is added twice. */
 export function restoreBackup(file: File): Promise<void> {
   const done = last.then(() => restoreAndTell(file));
   last = done.catch(() => undefined);

@@ -1,4 +1,7 @@
-/** The kept runs in a backup. The browser has them in its database, and the latest ones also in `localStorage`. */
+/**
+ * Collects and deduplicates the saved runs of a backup. The browser stores runs in its database, and the latest ones
+ * also in `localStorage`.
+ */
 import { checkMoment } from '../../../scenario/moment';
 import { writeMoment } from '../../../scenario/write-moment';
 import { randomId, toStoredDraft, workFingerprint, type StoredDraft } from '../../state/storage/drafts';
@@ -6,7 +9,7 @@ import { parseStoredDraft, readDraft } from '../../state/storage/read-draft';
 import { allLeft } from '../share/left';
 import type { Run } from './file';
 
-/** The readable runs by lab and work, the newest first, and the number of the others. */
+/** The readable runs, newest first and keyed by lab and fingerprint, and the number of unreadable ones. */
 export function storedRuns(shelved: readonly StoredDraft[]): { runs: Map<string, Run>; unread: number } {
   const left = allLeft().map(({ lab, text }) => parseStoredDraft(text, lab, 0).kept);
   const runs = new Map<string, Run>();

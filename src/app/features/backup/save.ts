@@ -1,4 +1,4 @@
-/** Saves all work as one file. */
+/** Saves all of the user's stored work as one backup file. */
 import { counted } from '../../../scenario/wording';
 import { saveBlob } from '../../../ui/save-file';
 import { currentProgress } from '../progress/file';
@@ -19,7 +19,7 @@ const NO_DATABASE =
 const blobOf = (backup: Backup): Blob =>
   new Blob([`${JSON.stringify(backup, null, 2)}\n`], { type: 'application/json' });
 
-/** It also has the changes that a full or blocked storage has refused. */
+/** Includes the changes that could not be written because the storage is full or blocked. */
 async function currentBackup(): Promise<{ backup: Backup; leftOut: number; hasDatabase: boolean }> {
   if (useShare.getState().hasArrived) await keepNow();
   const shelved = await allShelved().catch(() => null);
@@ -32,7 +32,7 @@ async function currentBackup(): Promise<{ backup: Backup; leftOut: number; hasDa
   }
   const head = { faultline: 'backup', version: VERSION, savedAtMs: Date.now() } as const;
   const backup = { ...head, stored, progress: currentProgress(), runs: [...runs.values()] };
-  // A larger file could not be restored. Only the database holds so much.
+  // A larger file could not be restored. Only the runs from the database can take that much space.
   while (backup.runs.length > 0 && blobOf(backup).size > MOST_BYTES)
     backup.runs.length = Math.floor(backup.runs.length * 0.8);
   return {
@@ -56,7 +56,7 @@ export async function saveBackup(): Promise<void> {
   const things = listOfThings(itemsOf(backup));
   const day = new Date(backup.savedAtMs - new Date().getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
   const name = `faultline-${day}.backup.json`;
-  // An empty file could take the place of the day's good one.
+  // An empty backup could overwrite a good one from the same day, which has the same file name.
   if (things !== '') saveBlob(blobOf(backup), name);
   const nothing = hasDatabase ? 'This browser has no work to save yet.' : 'Nothing was saved.';
   const says =

@@ -1,4 +1,4 @@
-/** Counts the things of a backup for a sentence. */
+/** Summarises the contents of a backup for a notification. */
 import { counted } from '../../../scenario/wording';
 import type { Thing } from './entries';
 
@@ -14,7 +14,7 @@ const ORDER: readonly Thing[] = [
   'progress',
 ];
 
-/** A thing, and the name of its entry. Entries of one exercise count once. */
+/** A category and a storage key. Several entries of one exercise count once. */
 export type Item = readonly [thing: Thing, name: string];
 
 /** `2 systems, 1 exercise and your progress`; empty when there are no items. */

@@ -1,10 +1,11 @@
+/** A note on whether the browser will keep the user's work, with a button that saves a backup. */
 import { Button } from '../../../ui/button';
 import { isUnstored, keysWithPrefix } from '../../state/storage/storage';
 import { saveAllWork } from './actions';
 import { usePersistence } from '../../state/storage/persistence';
 import styles from './work-note.module.css';
 
-/** Says how safe the stored work is. It promises no more than the browser has. */
+/** Claims that the work is safe only if the browser has granted persistent storage. */
 export function WorkSentence() {
   const isPromised = usePersistence();
   if (keysWithPrefix('faultline.').some(isUnstored))
@@ -14,7 +15,7 @@ export function WorkSentence() {
     : 'This browser may delete your work: save it as a file.';
 }
 
-/** That sentence, with the button that saves all work. */
+/** The storage status, with the button that saves all work. */
 export function WorkNote() {
   return (
     <div className={styles.note}>

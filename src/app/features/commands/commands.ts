@@ -85,7 +85,7 @@ function togglePalette(): void {
 
 /**
  * All commands that are available now.
- * @param details the actions of the nodes' own kinds, in addition to those of all nodes
+ * @param details each node's details, which list the actions specific to its kind
  */
 export function allCommands(state: LabState, details: ReadonlyMap<string, NodeDetails>): Command[] {
   return [

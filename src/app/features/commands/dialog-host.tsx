@@ -1,3 +1,4 @@
+/** Mounts the dialog that is open, loading its code on demand, and installs the keyboard shortcuts of a lab. */
 import { useEffect, type ComponentType, type ReactNode } from 'react';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { showCanvas } from '../../state/sheet';
@@ -39,7 +40,7 @@ const Rescue = dialog(
 );
 const Trouble = dialog('Find a failure', async () => (await import('./trouble')).Trouble);
 
-/** *Break it for me*, which the builder has too. */
+/** Hosts the resilience report (*Break it for me*). It is separate because the builder uses it too. */
 export function ReportHost() {
   return useDialogs(({ open }) => open === 'report') && <Report />;
 }
@@ -49,7 +50,7 @@ export function Dialogs({ drop = <FileDrop /> }) {
   const open = useDialogs((dialogs) => dialogs.open);
   useEffect(() => {
     const end = listenToKeys();
-    // Whoever uses the keyboard may want the palette. Its shortcut begins with a key of its own.
+    // Preload the palette on the first key press, which may be the modifier of the palette's shortcut.
     const preload = (): void => void Palette.preload();
     window.addEventListener('keydown', preload, { once: true });
     return () => {

@@ -1,3 +1,5 @@
+/** Maps the digit keys to nodes. */
+
 /**
  * The node that a digit selects: the one whose name ends in that number, else the nth. Where several names end in it,
  * pressing it again selects the next of them.

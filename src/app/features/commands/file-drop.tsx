@@ -1,3 +1,4 @@
+/** The hidden file input and the page-wide drop target for opening files. */
 import { useEffect, useState } from 'react';
 import { loadAndRun } from '../../state/loading/on-demand';
 import styles from './file-drop.module.css';

@@ -6,7 +6,7 @@ import { FOUND_ONLY } from './commands';
 
 /** The number of results that are shown. */
 const SHOWN = 60;
-/** A result with a lower share of the best score is left out: its letters match only by chance. */
+/** A result that scores less than this fraction of the best score is dropped: its letters match only by coincidence. */
 const WEAK = 0.05;
 /** A result with a lower score is left out, even if there is no better one. */
 const MIN_SCORE = 0.05;
@@ -14,7 +14,7 @@ const MIN_SCORE = 0.05;
  * Commands of these groups replace the run on screen. They get a lower score, because Enter runs the first result.
  */
 const REPLACING: ReadonlySet<string> = new Set(['Experiments', 'Start from', 'Labs']);
-/** The score of the best lab that the search of labs finds: below a command that has the typed words in its title. */
+/** The score given to the best match of the lab search. It ranks below a command with the typed words in its title. */
 const BEST_LAB = 0.6;
 const LABS_SHOWN = 5;
 
@@ -31,7 +31,7 @@ export function findCommands(commands: readonly Command[], text: string): Comman
   const wanted = text.trim();
   if (wanted === '') return grouped(commands.filter(({ group }) => !FOUND_ONLY.has(group)));
   const own = commands.map((command) => ({ command, score: scoreOf(command, wanted) }));
-  // Whoever begins with the first word of a command means that command, even with a typo further on.
+  // A query that starts with a command's first word means that command, even with a typo later, so labs rank below it.
   const verb = `${wanted.toLowerCase().split(' ')[0] ?? ''} `;
   const meant = own.filter(
     ({ command, score }) =>
@@ -46,7 +46,7 @@ export function findCommands(commands: readonly Command[], text: string): Comman
   return grouped(found.map(({ command }) => command));
 }
 
-/** Scores by the id of the command that opens a lab. A lab must know most of the words: `crash s9` opens none. */
+/** Scores by the id of the command that opens a lab. A lab must match most of the words, so `crash s9` finds none. */
 function labScores(wanted: string, best: number): Map<string, number> {
   const hits = searchLabs(wanted)
     .filter(({ share }) => share > 0.5)
@@ -54,7 +54,7 @@ function labScores(wanted: string, best: number): Map<string, number> {
   return new Map(hits.map(({ lab, score }) => [`lab ${lab.id}`, (best * score) / (hits[0]?.score ?? 1)]));
 }
 
-/** The score of a command for a text. Available commands come before refused ones. */
+/** The score of a command for a query. Disabled commands, and those that replace the run, score lower. */
 function scoreOf({ group, title, context = '', keywords = [], refusal }: Command, wanted: string): number {
   const score = defaultFilter(`${title} ${context}`.trim(), wanted, [`${context} ${title}`, ...keywords]);
   return typeof refusal === 'string' || REPLACING.has(group) ? score * 0.8 : score;

@@ -1,3 +1,4 @@
+/** The dialog that lists the keyboard shortcuts. */
 import { useId } from 'react';
 import { Dialog } from '../../../ui/dialog';
 import { Kbd } from '../../../ui/kbd';

@@ -1,3 +1,4 @@
+/** The command palette dialog. */
 import { Command as Menu } from 'cmdk';
 import { Dialog } from 'radix-ui';
 import { useEffect, useMemo, useRef, useState } from 'react';
@@ -13,7 +14,7 @@ import { closeDialogs, useDialogs } from '../../state/dialogs';
 import { findCommands } from './find';
 import styles from './palette.module.css';
 
-/** The number of nodes whose own actions are requested. In a larger system, only the first nodes are asked. */
+/** The number of nodes whose kind-specific actions are requested. In a larger system, only the first nodes get them. */
 const NODES_ASKED = 60;
 
 /** The command palette: the user finds every command by typing. */
@@ -75,7 +76,7 @@ export function Palette() {
   );
 }
 
-/** A refused command can still get the focus, so that the user can read the reason. */
+/** A disabled command can still get the focus, so that the user can read why it is disabled (`refusal`). */
 function Item({ command }: { command: Command }) {
   const { title, context, help, refusal, shortcut } = command;
   const refused = typeof refusal === 'string';
@@ -103,7 +104,7 @@ function Item({ command }: { command: Command }) {
   );
 }
 
-/** The actions of the nodes' own kinds, as soon as the nodes have reported them. */
+/** Requests the details of the nodes from the worker. They list the actions specific to each node's kind. */
 function useDetails(): ReadonlyMap<string, NodeDetails> {
   const [details, setDetails] = useState<ReadonlyMap<string, NodeDetails>>(new Map());
   useEffect(() => {

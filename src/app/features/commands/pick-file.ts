@@ -1,7 +1,9 @@
-/** Id of the field that `FileDrop` keeps on the page. */
+/** Opens the browser's file picker from a command. */
+
+/** The id of the hidden file input that `FileDrop` renders. */
 export const FILE_FIELD = 'scenario-file';
 
-/** Lets the user pick a file; the field opens it. */
+/** Lets the user pick a file. The input's change handler then opens it. */
 export function pickScenarioFile(): void {
   document.getElementById(FILE_FIELD)?.click();
 }

@@ -1,3 +1,4 @@
+/** The fallback dialog that is shown when the code of another dialog fails to load. */
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import styles from '../../../ui/dialog.module.css';
@@ -7,7 +8,7 @@ function showModal(dialog: HTMLDialogElement | null): void {
   dialog?.showModal();
 }
 
-/** The browser's own dialog, for the message that another one failed. It needs no code that may be missing too. */
+/** A native `<dialog>`, so that it depends on no lazily loaded code, which might be missing too. */
 export function PlainDialog({ title, children }: { title: string; children: ReactNode }) {
   return (
     <dialog ref={showModal} className={styles.dialog} aria-label={title} onClose={closeDialogs}>

@@ -1,4 +1,7 @@
-/** Opens a scenario, a recording or a guide in place of the run on screen. If this fails, the run stays. */
+/**
+ * Detects the type of a dropped or picked file (scenario, recording, guide, challenge, backup, Mermaid flowchart,
+ * student results) and opens it. If this fails, the current run is kept.
+ */
 import { navigate } from 'wouter/use-hash-location';
 import type { Checked } from '../../../patterns/reading/checked';
 import {
@@ -32,7 +35,7 @@ import { fieldsOf } from '../../state/storage/storage';
 import { mermaidIn } from '../../../builder/mermaid/sign';
 import { openFlowchart } from '../mermaid/with-mermaid';
 
-/** The end of a link to a result, also when it is escaped. */
+/** Matches the `/r/<digit>` part of a link to a student's result, also when it is URL-encoded. */
 const RESULT = /(\/|%2F)r(\/|%2F)\d/i;
 
 /** Restores the backups among some files. @returns the other files */
@@ -49,7 +52,9 @@ async function withoutBackups(files: readonly File[]): Promise<File[]> {
   return others;
 }
 
-/** Opens dropped files: backups into the browser, results in the table of a class, and anything else in its lab. */
+/**
+ * Opens dropped files: restores backups, adds student results to the class table, and opens anything else in its lab.
+ */
 export async function openFiles(dropped: readonly File[]): Promise<void> {
   const files = await withoutBackups(dropped);
   const [file] = files;
@@ -72,7 +77,7 @@ export async function openFiles(dropped: readonly File[]): Promise<void> {
   else notify(`${file.name} was not opened: there is no lab called ${lab}.`, 'bad');
 }
 
-/** The lab that must be open first. An own system and an exercise open their pages themselves. */
+/** The lab that must be open first. `OWN_LAB` for a user-built system or an exercise, which open their own pages. */
 function labOf(content: FileContent): string {
   if ('guide' in content) return content.guide.lab;
   const { moment } = content;
@@ -92,14 +97,18 @@ function hasNodes(bytes: Uint8Array): boolean {
   return json.ok && 'nodes' in fieldsOf(json.value.content);
 }
 
-/** Takes files at the table of a class: all are results, but for a scenario and a backup. */
+/**
+ * Handles files dropped on the class page. All are treated as student results, except backups and a single scenario.
+ */
 export async function openAtClass(files: readonly File[]): Promise<void> {
   const bytes = files.length === 1 && files[0] ? await bytesOf(files[0]) : null;
   if (bytes?.ok && hasNodes(bytes.value)) await openFiles(files);
   else addFiles(await withoutBackups(files));
 }
 
-/** Takes files at a challenge: a scenario becomes its design, and all else opens as usual. */
+/**
+ * Handles files dropped on a challenge page: a scenario becomes the user's design, and anything else opens as usual.
+ */
 export async function openAtChallenge(
   files: readonly File[],
   take: (design: Scenario) => void,
@@ -159,7 +168,7 @@ async function openFile(file: File): Promise<void> {
   }
   const placed: ErrorLocator = (sentence, path) => placedInFile(bytes.value, sentence, path);
   const { moment } = checked.value;
-  // The page of an exercise takes its code from its address.
+  // The exercise page reads its code from the URL, which limits the length.
   if (moment?.program && (await linkOf(moment, '')).length > PACKED_CHARS)
     notify(
       `${name} was not opened: its code is too long for the page, but “faultline run” repeats it.`,

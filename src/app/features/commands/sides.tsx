@@ -1,3 +1,4 @@
+/** The dialog that creates a network partition. */
 import { useState } from 'react';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
@@ -16,7 +17,7 @@ const SIDES: readonly (readonly [Side, string])[] = [
   ['neither', 'Neither'],
 ];
 
-/** The dialog for a partition without a drawn line: the user chooses the side of each node from a list. */
+/** The user picks a side for each node from a list, as an alternative to drawing the partition on the diagram. */
 export function Sides() {
   const opened = useLab((state) => state.opened?.nodes) ?? NONE;
   const [state] = useState(useLab.getState);

@@ -1,4 +1,4 @@
-/** *Find a failure* in the palette: the dialog, and each outcome by its name. */
+/** Palette commands for the failure search (*Find a failure*) and the resilience dialogs. */
 import { outcomesOf } from '../../../scenario/outcome';
 import { NONE, type LabState } from '../../state/run/store';
 import type { Command } from '../../state/actions/action';

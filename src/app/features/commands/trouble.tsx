@@ -1,3 +1,4 @@
+/** The dialog that searches runs with random faults for a chosen failure. */
 import { useEffect, useId, useState } from 'react';
 import { outcomesOf } from '../../../scenario/outcome';
 import { counted } from '../../../scenario/wording';

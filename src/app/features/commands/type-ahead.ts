@@ -1,3 +1,4 @@
+/** Buffers keystrokes while the command palette is loading. */
 import { useLayoutEffect } from 'react';
 import { closeDialogs, useDialogs } from '../../state/dialogs';
 

@@ -1,4 +1,4 @@
-/** Draws what is in the opened cards of a picture into a file, and what is on their wires. */
+/** Draws the widgets of the diagram's expanded cards, and the marks on their links, into an exported image. */
 import type { RunDescription, SummaryView, DetailsView } from '../../../protocol/messages';
 import { cardSummary } from '../../diagram/canvas/group-summary';
 import type { Scene } from '../../diagram/canvas/scene';
@@ -17,7 +17,7 @@ export interface Placed {
 interface Shows {
   summaries: readonly SummaryView[];
   details: DetailsView;
-  /** The user's fault on a card, in words; empty for none. */
+  /** The label of the fault that the user has injected on a card; empty if there is none. */
   faultOn: (id: string) => string;
 }
 

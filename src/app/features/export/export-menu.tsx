@@ -1,10 +1,11 @@
+/** The toolbar button that opens the list of exports. */
 import { Download } from 'lucide-react';
 import { IconButton } from '../../../ui/button';
 import { MenuButton } from '../../state/loading/menus';
 import { NONE, useLab } from '../../state/run/store';
 import { EXPORTS, isOffered } from './export-list';
 
-/** The menu for exports: pictures, a log, and a table. */
+/** The export menu: images, a ShiViz log, a CSV table and a video. */
 export function ExportMenu() {
   const views = useLab((state) => state.lab?.views) ?? NONE;
   return (

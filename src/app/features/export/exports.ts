@@ -24,7 +24,7 @@ import { SvgPen } from './svg-pen';
 import { frameOf } from './topology';
 import { traceCard } from './trace-card';
 
-/** The content of a drawing, without its frame. */
+/** The source text of an SVG image, and its size. */
 interface Drawing {
   text: string;
   width: number;
@@ -130,14 +130,14 @@ export async function exportShiviz(): Promise<void> {
   notify(savedWords(log));
 }
 
-/** Describes the content of a log, and how to get the missing part. */
+/** Describes what a saved log contains and, if it was truncated, how to export the rest. */
 function savedWords({ events, isCut, fromUs, toUs }: ShivizLog): string {
   const saved = `Saved ${formatNumber(events)} events, from ${formatMoment(fromUs)} to ${formatMoment(toUs)}.`;
   if (!isCut) return saved;
   return `${saved} Later events were left out, because ShiViz cannot show more. Choose another range in the space-time view.`;
 }
 
-/** The signals and all charts of the lab in one table, from the start until now. */
+/** Exports the standard metrics (`signals`) and all charts of the lab as one CSV table, from the start until now. */
 export async function exportMetrics(): Promise<void> {
   const specs = useLab.getState().lab?.charts ?? [];
   const range = { fromUs: 0, toUs: nowUs() };

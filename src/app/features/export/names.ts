@@ -1,4 +1,4 @@
-/** Makes names of files from the lab, the seed and the time. Pure. */
+/** Builds the names of exported files from the lab, the seed and the time. Pure. */
 
 /** A time in a file name: `12.345s`. */
 function timeName(us: number): string {

@@ -1,4 +1,7 @@
-/** The first picture of a lab at one moment of a run, as marks. Pure: it needs no browser. */
+/**
+ * Renders a lab's overview at one moment of a run as a still image: a list of drawing primitives (marks). Pure: it
+ * needs no browser.
+ */
 import type { DetailsView } from '../../../protocol/messages';
 import type { Lab, OpenedCard } from '../../../scenario/types';
 import { loadDrawers } from '../../diagram/widgets/drawers';
@@ -18,28 +21,28 @@ import { transactionsStill } from '../../views/transactions/still';
 import type { Size } from '../../../ui/use-size';
 
 export interface Moment extends Omit<Seen, 'details'> {
-  /** With the picture of its step. */
+  /** The lab, with `opening` set to the initial diagram of the lesson step. */
   lab: Lab;
   detailsOf: (cards: readonly OpenedCard[]) => Promise<DetailsView>;
 }
 
 export interface Still extends Size {
-  /** From 0, 0, and without groups. */
+  /** Positioned from (0, 0), with groups flattened. */
   marks: readonly Mark[];
-  /** The picture in a few sentences. */
+  /** The image's alt text. */
   alt: string;
 }
 
-/** Lines reach beyond their marks. */
+/** A margin is needed because strokes extend beyond the bounds of their marks. */
 const EDGE = 2;
-/** The cards may get so much more height, when they do not fit or show more with it. */
+/** Extra heights to try, for cards that do not fit or that show more detail with more space. */
 const HIGHER = [0, 80, 160, 280];
-/** A phone shows the cards of the picture in this room. */
+/** For a phone, the cards are laid out at this size and then drawn in one column. */
 const DESK: Room = { width: 1216, height: 504, isPhone: false };
 const ALT_LETTERS = 400;
 const GAP = 20;
 
-/** The views that a step can open with. The cards stand for any other. */
+/** The views that can be drawn as a still image. For any other view the cards are drawn instead. */
 const VIEWS: Readonly<Partial<Record<string, ViewStill>>> = {
   board: boardStill,
   'hash-ring': hashRingStill,
@@ -69,12 +72,12 @@ async function cardsOf(moment: Moment, room: Room): Promise<Part> {
     return { ...part, cost: costOf(part, picture.height) };
   };
   const tries = fitting.slice(0, 2).map(draw);
-  // Only a whole widget is worth a second step.
+  // The next height is tried only if the first layout had to omit a widget.
   if (tries[0]?.lacks) tries.push(...fitting.slice(2, 3).map(draw));
   return cheapest(tries) ?? { marks: [], says: [] };
 }
 
-/** Parts side by side, or below one another, with their middles in line. */
+/** Places parts in a row or a column, centred on a common axis. */
 function joined(parts: readonly Part[], isColumn: boolean): Part {
   let at = 0;
   const marks = parts.flatMap((part) => {
@@ -86,7 +89,7 @@ function joined(parts: readonly Part[], isColumn: boolean): Part {
   return { marks, says: parts.flatMap(({ says }) => says) };
 }
 
-/** The view of the lab, and beside it the cards or a second view. On a phone they stand below one another. */
+/** The lab's main view, and beside it the cards or a second view. On a phone they are stacked. */
 async function wholeOf(moment: Moment, room: Room): Promise<Part> {
   const { view, beside = '', cards, isColumn } = moment.lab.opening ?? {};
   const { width, isPhone } = room;
@@ -100,7 +103,7 @@ async function wholeOf(moment: Moment, room: Room): Promise<Part> {
   return { ...whole, says: beside === '' ? [...shown.says, ...other.says] : [...other.says, ...shown.says] };
 }
 
-/** Whole sentences, as many as fit. */
+/** Joins whole sentences, as many as fit in `MAX_ALT_LENGTH`. */
 function altOf(says: readonly string[]): string {
   const sentences = [...new Set(says.filter(Boolean))].map((words) => words.replace(/[.;,\s]*$/, '.'));
   return sentences.reduce(
@@ -112,7 +115,7 @@ function altOf(says: readonly string[]): string {
 export async function stillOf(moment: Moment, room: Room): Promise<Still> {
   const inner = room.width - 2 * EDGE;
   const whole = await wholeOf(moment, { ...room, width: inner });
-  // A wall stands around its cards, so they must leave room for it.
+  // Outlines around the cards can exceed the width. If so, draw again in a narrower space.
   const excess = Math.round(boundsOf(whole.marks).width) - inner;
   const { marks, says } = excess > 0 ? await wholeOf(moment, { ...room, width: inner - excess }) : whole;
   const { x, y, width, height } = boundsOf(marks);

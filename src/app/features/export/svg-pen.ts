@@ -1,4 +1,4 @@
-/** A pen that writes an SVG and draws no pixels. So the same drawing code makes the screen and the file. */
+/** Implements the canvas drawing interface (`Pen`) by writing SVG, so the same code draws the screen and the file. */
 import type { Pen } from '../../../ui/pen';
 import { widthOf } from '../../../ui/text-width';
 

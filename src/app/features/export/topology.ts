@@ -1,4 +1,4 @@
-/** The frame of the topology in a picture file. */
+/** The bounding box of an exported image of the topology. */
 import type { Box } from '../../diagram/canvas/geometry';
 
 /** The space around the cards. */

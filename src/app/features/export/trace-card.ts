@@ -1,16 +1,16 @@
-/** Draws a card into a picture file as the browser has laid it out. So the file has the words of the screen. */
+/** Copies a card's DOM, as the browser has laid it out, into an exported image, so that its text matches the screen. */
 import type { Box } from '../../diagram/canvas/geometry';
 import { box } from '../../diagram/widgets/marks';
 import { drawMarks } from '../../diagram/widgets/paint';
 import type { Pen } from '../../../ui/pen';
 
-/** Turns a place on the screen into a place in the picture. */
+/** Converts screen coordinates to image coordinates. */
 type Placing = (rect: DOMRect) => Box;
 
-/** Icons and widgets are no boxes and words, and a file has no buttons. */
+/** Icons and widgets cannot be traced as boxes and text, and an image needs no buttons. */
 const LEFT_OUT = 'svg, button, .visually-hidden';
 
-/** @param place the box of the card in the picture */
+/** @param place the card's box in image coordinates */
 export function traceCard(pen: Pen, card: Element, place: Box): void {
   const seen = card.getBoundingClientRect();
   if (seen.width === 0) return;
@@ -24,10 +24,10 @@ export function traceCard(pen: Pen, card: Element, place: Box): void {
   for (const part of card.children) trace(pen, part, { placing, bottom: Infinity, zoom: 1 });
 }
 
-/** What an element gets from those around it. */
+/** What an element inherits from its ancestors. */
 interface Around {
   placing: Placing;
-  /** What is lower on the screen is cut off. */
+  /** The screen coordinate below which content is clipped. */
   bottom: number;
   zoom: number;
 }

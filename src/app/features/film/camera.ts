@@ -1,6 +1,6 @@
 /**
- * Draws a part of the page on a canvas, whatever it is made of: a copy of it becomes an SVG picture. The copy takes
- * the page's style sheets whole. To copy the style of each element is too slow for the many pictures of a film.
+ * Draws a DOM subtree on a canvas, by cloning it into the `foreignObject` of an SVG image. The page's style sheets are
+ * embedded whole, because copying each element's computed style is too slow for the many frames of a video.
  */
 import { FILM } from './stretch';
 
@@ -15,7 +15,7 @@ function dataOf(blob: Blob): Promise<string> {
   });
 }
 
-/** A picture may load nothing, so its fonts are in it. */
+/** Data URLs by font URL. An SVG image cannot load external resources, so its fonts are inlined. */
 const fonts = new Map<string, Promise<string>>();
 
 async function textOf(rule: CSSRule): Promise<string> {
@@ -44,7 +44,7 @@ async function styleText(): Promise<string> {
   return styles.text;
 }
 
-/** A copy with what `cloneNode` leaves out: what is painted, and how far things are scrolled. */
+/** A clone that includes what `cloneNode` omits: canvas contents and scroll positions. */
 function copyOf(part: HTMLElement): Node {
   const copy = part.cloneNode(true) as HTMLElement;
   const copies = copy.querySelectorAll<HTMLElement>('*');
@@ -79,7 +79,7 @@ export async function drawPart(part: HTMLElement, pen: CanvasRenderingContext2D)
   const theme = `data-theme="${document.documentElement.dataset.theme ?? ''}"`;
   const inner = `<foreignObject ${size}>${new XMLSerializer().serializeToString(body)}</foreignObject>`;
   const image = new Image();
-  // With the address of a blob, the canvas could not be read.
+  // A blob URL would taint the canvas, so that its pixels could not be read.
   image.src = await dataOf(
     new Blob([`<svg xmlns="http://www.w3.org/2000/svg" ${size} ${theme}>${inner}</svg>`], {
       type: 'image/svg+xml',

@@ -1,4 +1,4 @@
-/** The file formats of a film. An encoder takes each picture from a canvas. */
+/** The GIF and video encoders of an exported film. An encoder reads each frame from a canvas. */
 import { applyPalette, GIFEncoder } from 'gifenc';
 import { readTokens } from '../../../ui/colours';
 import { FILM, FRAME_MS } from './stretch';
@@ -6,11 +6,11 @@ import { FILM, FRAME_MS } from './stretch';
 export interface Encoder {
   ending: string;
   take: () => Promise<void> | undefined;
-  /** @param goesOn ends a long work by returning false */
+  /** @param shouldContinue cancels the encoding by returning false */
   finish: (goesOn: () => boolean) => Promise<Blob>;
 }
 
-/** The place after all colours: the pixel is that of the picture before. */
+/** The transparent palette index, after all colours. Such a pixel shows the previous frame. */
 const UNCHANGED = 255;
 const KEEPS_PICTURE = 1;
 
@@ -18,7 +18,7 @@ const GROUNDS = ['ground', 'panel', 'raised', 'hover', 'line', 'line2', 'acc2', 
 const INKS = ['ink', 'ink2', 'link', 'acc', 'ok', 'warn', 'bad', 'you'];
 const SERIES = ['r1', 'r2', 'r3', 'r4', 'r5', 'r6', 'r7', 'r8'];
 
-/** The colours of the theme, with shades between grounds and inks for smooth edges and tints. */
+/** The theme's colours, plus shades between backgrounds and foregrounds for anti-aliased edges and tints. */
 function coloursOf(pen: CanvasRenderingContext2D): number[][] {
   const token = readTokens();
   const rgb = (name: string): number[] => {
@@ -76,7 +76,7 @@ export function videoType(): string | undefined {
   return ['video/webm', 'video/mp4'].find((type) => MediaRecorder.isTypeSupported(type));
 }
 
-/** Browsers record in real time, and a picture may take longer to draw. So all are drawn first, and then played. */
+/** `MediaRecorder` records in real time, but a frame may take longer to draw. So all are drawn first, then replayed. */
 export function videoEncoder(pen: CanvasRenderingContext2D): Encoder {
   const type = videoType() ?? '';
   const pictures: Blob[] = [];

@@ -1,3 +1,4 @@
+/** The dialog that exports a time range of the run as a GIF or a video. */
 import { useRef, useState } from 'react';
 import { US_PER_S } from '../../../kernel/time';
 import { typedAmount } from '../../../scenario/typed';
@@ -21,10 +22,10 @@ const FIELDS = [
   ['speed', 'Speed'],
 ] as const;
 
-/** The length of the film that is offered. */
+/** The default length of the film. */
 const OFFERED_SEC = 10;
 
-/** Rounded up: a run often stands at a failure, and its film must not end just before that. */
+/** Rounds up to 0.1 s: a run is often paused at a failure, and the film must not end just before it. */
 const tenthsOf = (us: number): number => Math.ceil((10 * us) / US_PER_S) / 10;
 const numberIn = (text: string, unit: string): number =>
   typedAmount(text.replace(',', '.'), { unit, max: Infinity });
@@ -35,7 +36,7 @@ function offered(): Record<(typeof FIELDS)[number][0], string> {
   return { from: String(tenthsOf(fromUs)), to: String(tenthsOf(position.us)), speed: String(speed) };
 }
 
-/** The picture that is open, with its opened cards. A film has one run, so it has no view that compares runs. */
+/** The open views and expanded cards. A film shows one run, so views that compare runs are left out. */
 function useFilmed(): { shown: DiagramContent; leavesOut: boolean } {
   const views = useShownViews();
   const canvas = useShownPicture(({ shown }) => shown);
@@ -50,7 +51,7 @@ function useFilmed(): { shown: DiagramContent; leavesOut: boolean } {
   return { shown, leavesOut: open.length < views.open.length };
 }
 
-/** Asks for a stretch of the run, and saves it as a GIF or a video. */
+/** Asks for a time range and a speed, and shows the progress of the export. */
 export function FilmDialog() {
   const [form, setForm] = useState(offered);
   const [done, setDone] = useState<number | null>(null);

@@ -15,7 +15,7 @@ import type { Encoder } from './encoders';
 import type { SetFrame, Shot, Take } from './shot';
 import { FILM } from './stretch';
 
-/** A frame whose page has not started by then will not. */
+/** How long to wait for the iframe's page to start. */
 const STARTS_WITHIN_MS = 60_000;
 
 export interface Film {
@@ -51,7 +51,7 @@ function openSet(frame: HTMLIFrameElement, labId: string, shot: Shot): Promise<T
       clearTimeout(timer);
       done(take);
     };
-    // A frame may not have the very address of its page.
+    // An iframe may not have exactly the URL of its parent page, hence the query string.
     const src = `${location.pathname}?film#/${labId}/embed`;
     Object.assign(frame, FILM, { shot, onReady, src, inert: true });
     frame.dataset.film = '';
@@ -61,8 +61,8 @@ function openSet(frame: HTMLIFrameElement, labId: string, shot: Shot): Promise<T
 }
 
 /**
- * Draws the pictures on a canvas, and saves the file.
- * @param goesOn is called with the share that is done, and ends the work by returning false
+ * Draws each frame on a canvas, encodes it, and saves the file.
+ * @param shouldContinue is called with the progress from 0 to 1, and cancels the export by returning false
  * @returns whether the file was saved
  */
 export async function saveFilm(

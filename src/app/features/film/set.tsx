@@ -1,3 +1,4 @@
+/** The page that is rendered in the hidden iframe and captured for each frame of a film. */
 import { useEffect, useRef } from 'react';
 import { useSize } from '../../../ui/use-size';
 import { AllCharts } from '../../charts/live/chart-row';
@@ -12,7 +13,7 @@ import { prepare, useTaken } from './take';
 
 const ROOM = { width: FILM.width - 32, height: FILM.height - 206 };
 
-/** The page in the frame that draws a film: the diagram, the narration, the clock and the charts. */
+/** Shows the diagram, the narration, the clock and the charts. */
 export function FilmSet() {
   const set = useRef<HTMLDivElement>(null);
   const picture = useRef<HTMLDivElement>(null);

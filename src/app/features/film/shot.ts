@@ -1,4 +1,4 @@
-/** What the page and the frame that draws its film tell each other. Types only. */
+/** The types shared by the page and the hidden iframe that renders its film. */
 import type { RunSpec, Narration } from '../../../protocol/messages';
 import type { Lab } from '../../../scenario/types';
 import type { Subject } from '../../charts/model/subject';
@@ -6,23 +6,26 @@ import type { DiagramContent } from '../../views/picture';
 import type { Theme } from '../../state/storage/prefs';
 import type { Selection } from '../../state/run/store';
 
-/** What is filmed: the run, and the picture that is open. */
+/** What to render: the run, and the views that are open. */
 export interface Shot {
   lab: Lab;
   spec: RunSpec;
   shown: DiagramContent;
-  /** What the lesson chart is about. The frame knows no steps. */
+  /** What the lesson chart shows. It is passed in because the iframe has no lesson state. */
   subject: Subject;
   selection: Selection | null;
   theme: Theme;
   fromUs: number;
   speed: number;
-  /** The words under the picture. @param narration what the run says then */
+  /**
+   * The caption below the diagram.
+   * @param narration the run's narration at that time
+   */
   lineAt: (us: number, narration: Narration | null) => Narration['parts'];
 }
 
-/** Draws the picture of a time. Times only grow. */
+/** Draws the frame for a simulated time. It must be called with increasing times. */
 export type Take = (us: number, pen: CanvasRenderingContext2D) => Promise<void>;
 
-/** The element of the frame carries the shot, and is notified when its page is ready. */
+/** The iframe element carries the film's spec (`shot`), and a callback for when its page is ready. */
 export type SetFrame = HTMLIFrameElement & { shot: Shot; onReady: (take: Promise<Take>) => void };

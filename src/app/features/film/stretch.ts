@@ -1,4 +1,4 @@
-/** The stretch of a run that a film shows, and the times of its pictures. Pure. */
+/** Validates the time range of a film, and computes the simulated time of each frame. Pure. */
 import { US_PER_S } from '../../../kernel/time';
 import type { Checked } from '../../../patterns/reading/checked';
 
@@ -13,7 +13,10 @@ export interface Stretch {
   speed: number;
 }
 
-/** The simulated times of the pictures. @param endSec how far the run has come */
+/**
+ * The simulated times of the frames.
+ * @param endSec how far the run has been simulated
+ */
 export function timesOf({ fromSec, toSec, speed }: Stretch, endSec: number): Checked<number[]> {
   const wrong = (problem: string): Checked<never> => ({ ok: false, problem });
   if (!(fromSec >= 0)) return wrong('“From” must be a number of seconds, 0 or more.');

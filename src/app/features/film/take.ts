@@ -1,4 +1,7 @@
-/** Moves the run of the film's frame from picture to picture. Nothing here depends on the real time. */
+/**
+ * Runs inside the film's iframe: advances the run from frame to frame and captures each. Frames are chosen by simulated
+ * time, so they do not depend on how long rendering takes.
+ */
 import { create } from 'zustand';
 import type { Narration } from '../../../protocol/messages';
 import { scopeOf } from '../../../scenario/signals';
@@ -22,16 +25,19 @@ export const useTaken = create<{ shot: Shot | null; line: Narration['parts']; ro
   row: null,
 }));
 
-/** The space-time view asks for its data after a pause of its own, which is shorter than this. */
+/** The space-time view delays its data request, by less than this. */
 const SLOW_VIEW_MS = 160;
-/** Recharts draws new data up to two frames of the screen after it has got them. */
+/** Recharts draws new data up to two animation frames after it receives them. */
 const QUIET_ROUNDS = 3;
-/** A part that has not come after so many frames of the screen is missing. */
+/** Give up waiting after this many animation frames. */
 const MOST_ROUNDS = 3_000;
 
 const pause = (ms: number): Promise<void> => new Promise((done) => setTimeout(done, ms));
 
-/** Waits until the picture has asked for all that it needs, and has drawn it. @param quietRounds rounds without news */
+/**
+ * Waits until the page has loaded and drawn everything that it needs.
+ * @param quietRounds the number of consecutive animation frames without a DOM change or a request
+ */
 async function settled(set: HTMLElement, quietRounds: number): Promise<void> {
   let quiet = 0;
   const observer = new MutationObserver(() => (quiet = 0));
@@ -51,7 +57,10 @@ async function settled(set: HTMLElement, quietRounds: number): Promise<void> {
   }
 }
 
-/** Opens the run of the shot at its first time. @throws Error when it cannot be opened */
+/**
+ * Opens the film's run at its start time.
+ * @throws Error when the run cannot be opened
+ */
 export async function prepare(shot: Shot, set: HTMLElement): Promise<Take> {
   const { lab, spec, shown, subject, selection, speed, fromUs } = shot;
   overrideTheme(shot.theme);

@@ -1,4 +1,4 @@
-/** What a stop asks of the visitor, and the verdict on it: for the card of a guide, and wherever else a guide is shown. */
+/** The question, task or goal of a guide's stop. Used by the guide's card and wherever else a guide is shown. */
 import { Zap } from 'lucide-react';
 import { taskInput } from '../../../scenario/guide';
 import { Button } from '../../../ui/button';
@@ -18,7 +18,7 @@ export function Asking(at: AtStop) {
 function Prediction({ guide, index, stop: { question, task, clock } }: AtStop) {
   const guessed = useGuide(({ guesses }) => guesses[index]);
   const input = taskInput(guide, index);
-  // In an outage pink is the trigger, which has not hit yet.
+  // In an outage the target is not outlined: that colour marks the trigger, which has not happened yet.
   useAimAt(clock === undefined ? (input?.target ?? null) : null);
   const hasNodes = question?.answers.some(({ node }) => node !== undefined) === true;
   const way = input?.action === 'set' ? 'Or do it under Knobs.' : 'Or do it in the picture.';

@@ -1,8 +1,9 @@
+/** A button that copies text to the clipboard. */
 import { Check, Copy } from 'lucide-react';
 import { Button, type ButtonProps } from '../../../ui/button';
 import { useCopy } from '../share/use-copy';
 
-/** Copies a text. Where the browser does not allow that, it shows the text. */
+/** If the browser denies access to the clipboard, it shows the text for copying by hand. */
 export function CopyButton({ text, children, ...rest }: { text: string } & ButtonProps) {
   const { copy, copied, byHand } = useCopy(text);
   const Icon = copied === null ? Copy : Check;

@@ -1,7 +1,8 @@
+/** Runs the background jobs of guides. */
 import type { JobRequest, JobKind, Jobs } from '../../../protocol/messages';
 import { controller } from '../../state/run/controller';
 
-/** Has the worker of the run on screen do a job. A refusal is shown to the user, and the result is null. */
+/** Runs a job in the current run's worker. If it is rejected, the user is notified and the result is null. */
 export function doJob<K extends JobKind>(
   kind: K,
   plan: Jobs[K]['plan'],

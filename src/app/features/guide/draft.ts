@@ -55,7 +55,7 @@ export function keptDraft(lab: string): KeptDraft | null {
   return draftIn(loadFields(nameOf(lab), FORM));
 }
 
-/** The drafts that backups have put beside that of the lab. */
+/** Other versions of the lab's draft, which were restored from backups. */
 export function otherDrafts(lab: string): { name: string; draft: KeptDraft }[] {
   return otherNames(nameOf(lab)).flatMap((name) => {
     const draft = draftIn(loadFields(name, FORM));
@@ -63,18 +63,18 @@ export function otherDrafts(lab: string): { name: string; draft: KeptDraft }[] {
   });
 }
 
-/** Another draft and that of the lab change places, so neither is lost. */
+/** Swaps the lab's draft with another version, so that neither is lost. */
 export function swapDraft(lab: string, other: string): void {
   const [own, taken] = [loadFields(nameOf(lab), FORM), loadFields(other, FORM)];
   saveFields(other, FORM, own);
   saveFields(nameOf(lab), FORM, taken);
 }
 
-/** @returns a function that ends it */
+/** @returns a function that stops watching */
 export const followDrafts = (lab: string, changed: () => void): (() => void) =>
   watchStorage(nameOf(lab), changed);
 
-/** Captions that are notes of bookmarks by now are left out: they may be changed there. */
+/** Omits captions that equal their bookmark's note, so that a later edit of the note takes effect. */
 export function keepDraft({ title, choices }: Draft, moment: Moment): void {
   const rest = { ...choices };
   for (const { us, note } of moment.log.bookmarks ?? [])

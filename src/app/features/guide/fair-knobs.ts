@@ -1,4 +1,4 @@
-/** The knobs of a goal with their specs and values, in the lab on screen. */
+/** Helpers for the knobs that the user may change to meet a goal: their specs, values and labels in the current lab. */
 import { US_PER_S } from '../../../kernel/time';
 import type { Clip, ParamSpec } from '../../../protocol/messages';
 import { knobWords, type Trouble } from '../../../scenario/guide-goal';
@@ -10,7 +10,7 @@ import type { Knobs } from '../../state/guide';
 
 export type SpecKnob = LabKnob & { spec: ParamSpec };
 
-/** The trouble of a goal whose stop is at this time. */
+/** The lab, its traffic sources and the inputs up to a goal's stop. They determine which knobs are locked. */
 export function troubleOf(lab: Lab, inputs: readonly Clip['input'][], atSec: number): Trouble {
   const nodes = useLab.getState().opened?.nodes ?? [];
   return {
@@ -20,7 +20,7 @@ export function troubleOf(lab: Lab, inputs: readonly Clip['input'][], atSec: num
   };
 }
 
-/** Each try begins anew, so no knob says that it restarts the run. The knobs of a section stand together. */
+/** Adds the specs, and groups the knobs by section. Every attempt restarts the run, so `restarts` is cleared. */
 export function specsOf(knobs: readonly LabKnob[]): SpecKnob[] {
   const sections = knobs.map(({ section }) => section);
   return knobs
@@ -46,7 +46,7 @@ export function valueWords({ spec }: SpecKnob, value: Knobs[string]): string {
   return spec.type === 'choice' ? `“${text}”` : text;
 }
 
-/** Turned knobs under the labels of their controls: `Strategy (lb): “least connections”`. */
+/** Lists changed knobs by the labels of their controls: `Strategy (lb): “least connections”`. */
 export function labelledKnobs(knobs: Knobs): string {
   const words = Object.entries(knobs).map(([target, value]) => {
     const knob = specsOf([{ target }]).at(0);

@@ -1,4 +1,6 @@
-/** The knobs of a goal. Turning them changes nothing yet: a try makes the run again with them. */
+/**
+ * The form with the knobs of a goal. Changes take effect only when the user starts an attempt, which reruns the run.
+ */
 import { Play, Undo2 } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import type { ParamValue } from '../../../protocol/messages';
@@ -17,7 +19,7 @@ import { tryGoal } from './player';
 import { useGuide, type Knobs } from '../../state/guide';
 
 const NONE: Knobs = {};
-/** A longer list gets a search. */
+/** A longer list gets a search field. */
 const SHORT = 8;
 
 export function GoalKnobs({ onTry }: { onTry?: () => void }) {
@@ -56,7 +58,7 @@ function List({
   const words = search.toLowerCase().split(/\s+/);
   const shown = knobs.filter(({ target, section = '', spec }) => {
     const text = [target, section, spec.title, spec.help].join(' ').toLowerCase();
-    // A task with a list of knobs may leave out the one that switches another on.
+    // A short list shows inactive knobs too, because the goal may not include the knob that activates them.
     const isThere = target in turned || isKnobRelevant(now, target, spec) || knobs.length <= SHORT;
     return isThere && words.every((word) => text.includes(word));
   });
@@ -82,7 +84,7 @@ function List({
         const problemOf = (to: ParamValue): string | null => knobProblem(now, target, spec, to);
         const turn = (to: ParamValue): void => {
           const why = problemOf(to);
-          // A field is left by the press on another knob, so both may be turned before the list is drawn again.
+          // Read from the store: clicking one knob blurs another's field, so both can change before the next render.
           const rest = Object.entries(useGuide.getState().turned[index] ?? NONE).filter(
             ([one]) => one !== target,
           );

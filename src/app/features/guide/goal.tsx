@@ -1,4 +1,4 @@
-/** A goal on the card of a guide: what is asked, the way to the knobs, and the verdict on the latest try. */
+/** A goal on the guide's card: its text, the button that opens the knobs, and the verdict on the latest attempt. */
 import { SlidersHorizontal } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { US_PER_S } from '../../../kernel/time';

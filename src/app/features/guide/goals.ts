@@ -1,4 +1,7 @@
-/** The goals that the maker offers, and a search for knobs that meet one. Pure. */
+/**
+ * The goals that the guide editor suggests, and a search for knob values that meet one. A goal is a list of aims, each
+ * a bound on a metric. Pure.
+ */
 import type { RunDescription, ParamSpec, ParamValue } from '../../../protocol/messages';
 import type { Lesson } from '../../../scenario/lesson';
 import type { Aim } from '../../../scenario/guide';
@@ -9,11 +12,11 @@ const FAILED: Aim = { says: 'requests failed', metric: '*', stat: 'failed' };
 const TIME: Aim = { says: 'ms response time (p95)', metric: 'responseTimeMs', stat: 'p95' };
 const ANSWERS: Aim = { says: 'good answers', metric: 'throughputPerSec', stat: 'count' };
 
-/** The lab's own measure of impact, unless that is all failed requests or their time. */
+/** The lesson's impact metric, unless the standard aims (failed requests, latency) already cover it. */
 function impactOf(lesson: Lesson | null): Aim[] {
   if (!lesson || !('impact' in lesson)) return [];
   const { metric, stat } = lesson.impact;
-  // A goal has its own stretch of time.
+  // A goal has its own time range, so the window is removed from the label.
   const says = lesson.impact.says.replace(/ in the last ([\d.]+ s|second)$/, '');
   const source = /^([\w-]+)\.requests\.\{failed/.exec(metric)?.[1];
   if (source !== undefined)
@@ -23,7 +26,7 @@ function impactOf(lesson: Lesson | null): Aim[] {
   return stat === 'max' || ['errorsPerSec', TIME.metric].includes(metric) ? [] : [{ says, metric, stat }];
 }
 
-/** All that a goal can be about, without bounds. One run measures them. */
+/** Every metric that a goal can bound, without the bounds. One run measures them all. */
 export function aimsOf(lesson: Lesson | null, invariants: RunDescription['invariants']): Aim[] {
   const allInvariants = invariants.map(({ id, title }): Aim => ({ says: title, metric: id, stat: 'broken' }));
   return [FAILED, ANSWERS, TIME, ...impactOf(lesson), ...allInvariants];
@@ -32,11 +35,14 @@ export function aimsOf(lesson: Lesson | null, invariants: RunDescription['invari
 export interface Offer {
   title: string;
   aims: Aim[];
-  /** The run misses it with no knob turned. */
+  /** The run misses the goal with no knob changed. */
   isMissed: boolean;
 }
 
-/** The goals of a run, with bounds to begin with. Those that it misses come first. @param figures those of `aimsOf` */
+/**
+ * Suggests goals with initial bounds. Those that the run misses come first.
+ * @param figures the measured value of each aim of `candidateAims`
+ */
 export function offersOf(aims: readonly Aim[], figures: Judged['figures']): Offer[] {
   const [failed = 0, answers = 0, time = 0] = figures.map((figure) => figure ?? 0);
   const round = (value: number): number => Number(value.toPrecision(2));
@@ -54,7 +60,7 @@ export function offersOf(aims: readonly Aim[], figures: Judged['figures']): Offe
     },
     ...own.filter(({ aims: [aim] }) => aim?.stat !== 'broken'),
     ...own.filter(({ aims: [aim] }) => aim?.stat === 'broken'),
-    // Requests that fail have no response time, so giving up early must not help.
+    // Failed requests have no latency, so failures are bounded too: otherwise failing fast would meet the goal.
     {
       title: 'Fast answers',
       aims: [
@@ -88,7 +94,7 @@ export function goalWords(aims: readonly Aim[]): string {
   return sentences.join(' ');
 }
 
-/** Other values that are worth a try. */
+/** Other values of a knob that are worth trying. */
 function valuesOf(spec: ParamSpec, value: ParamValue): ParamValue[] {
   if (spec.type === 'switch') return [!value];
   if (spec.type === 'choice')
@@ -103,12 +109,13 @@ function valuesOf(spec: ParamSpec, value: ParamValue): ParamValue[] {
 
 export interface Search {
   aims: readonly Aim[];
-  /** The knobs that have an effect with these turned, and their values then. */
+  /** The knobs that have an effect once `turned` is applied, with their values then. */
   knobsWith: (turned: Knobs) => { target: string; spec: ParamSpec; value: ParamValue }[];
   /** The lab's own fix. */
   cure: Knobs;
+  /** The maximum number of knobs that may be changed. */
   most: number;
-  /** Null ends the search. */
+  /** Evaluates the goal with these knobs. A null result cancels the search. */
   judge: (knobs: Knobs) => Promise<Judged | null>;
 }
 
@@ -121,7 +128,10 @@ const MOST_TRIES = 150;
 const MOST_KNOBS = 4;
 const ORDER = ['switch', 'choice', 'number'];
 
-/** Tries the fix, then one knob at a time, and builds on the best. @returns the first that meets the goal, or the best */
+/**
+ * A greedy search: tries the lab's fix, then one knob at a time, and continues from the best result.
+ * @returns the first solution that meets the goal, or else the closest
+ */
 export async function solve({ aims, knobsWith, cure, most, judge }: Search): Promise<Solution | null> {
   const distance = ({ figures, refusal, shortfall }: Judged): number =>
     aims.reduce((sum, { atLeast = -Infinity, atMost = Infinity }, i) => {

@@ -1,15 +1,15 @@
-/** Compares what a visitor has done with what a guide expects. Pure. */
+/** Compares the user's inputs with those that a guide expects. Pure. */
 import type { Clip } from '../../../protocol/messages';
 import { formatInput } from '../../../scenario/words';
 
 type Input = Clip['input'];
 
-/** `trying`: the visitor turns the knob of the task, and has not reached its value. */
+/** `trying`: the user is changing the task's knob, but has not reached the required value. */
 type GuideAction = 'nothing' | 'task' | 'trying' | 'other';
 
 const CURES = ['heal', 'restart', 'resume', 'restore'];
 
-/** A target in one spelling, whatever the order of its sides and of their nodes. */
+/** A canonical form of a target, independent of the order of its sides and of their nodes. */
 function plain(target: string): string {
   const sides = target.replaceAll(' ', '').split(/\||<?->/);
   return sides
@@ -22,7 +22,7 @@ function healsAll({ action, target }: Input): boolean {
   return action === 'heal' && (target === '' || target === '*');
 }
 
-/** The strength and the length of a fault do not count: the buttons of the page offer only some. */
+/** The strength and duration of a fault are ignored, because the page's buttons offer only some values. */
 function fulfils(input: Input, task: Input): boolean {
   const isThere = plain(input.target) === plain(task.target);
   if (CURES.includes(input.action) && CURES.includes(task.action))
@@ -34,8 +34,8 @@ function fulfils(input: Input, task: Input): boolean {
 }
 
 /**
- * What the inputs of a run have beyond those of the guide.
- * @param knob all names of the knob that the task sets
+ * Classifies the inputs that a run has in addition to the guide's.
+ * @param knobAliases all names of the knob that the task sets
  */
 export function actionIn(
   inputs: readonly Input[],

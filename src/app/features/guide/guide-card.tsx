@@ -1,3 +1,4 @@
+/** The card of an open guide: the current stop's text, its question or task, and the navigation buttons. */
 import { SingleChart } from '../../charts/live/single-chart';
 import { ArrowLeft, ArrowRight, Check, RotateCcw, X } from 'lucide-react';
 import { useEffect, useRef, type ReactNode } from 'react';
@@ -27,9 +28,7 @@ import { VerdictLine } from './verdict-line';
 
 const OutageCard = lazyComponent('The outage', async () => (await import('../outage/card')).OutageCard);
 
-/**
- * The open guide, in place of the narration and the chart. For a visitor on a way of their own, it offers the way back.
- */
+/** Replaces the narration and the chart. If the user has departed from the guide, it only offers to return to it. */
 export function GuideCard() {
   const { guide, index, phase } = useGuide();
   const stop = guide?.stops[index];
@@ -63,7 +62,7 @@ function Card(at: AtStop) {
     if (document.activeElement === document.body) card.current?.focus({ preventScroll: true });
   }, [state]);
   useEffect(() => {
-    // On a phone, a high picture lies partly behind the card.
+    // On a phone, a tall diagram is partly hidden behind the card.
     const id = stop.look?.nodes?.[0];
     if (id !== undefined && !matchMedia(WIDE_SCREEN).matches)
       document.querySelector(`[data-id="${CSS.escape(id)}"]`)?.scrollIntoView({ block: 'nearest' });
@@ -109,7 +108,7 @@ function Card(at: AtStop) {
   );
 }
 
-/** What the visitor waits for, and how long. */
+/** Shown while the run plays to the next stop: the pending question or task, and a progress bar. */
 function OnTheWay({ guide, index, stop }: AtStop) {
   const { guesses, done } = useGuide();
   const us = useLab(({ position }) => position.us);
@@ -139,11 +138,11 @@ function OnTheWay({ guide, index, stop }: AtStop) {
   );
 }
 
-/** The words of the narration. Nothing in them can be clicked, so offers to click are left out. */
+/** The narration as plain text. Nothing in it is clickable, so hints to click are left out. */
 function Told() {
   const narration = useHeldLine(({ held }) => held?.narration);
   const isSecret = useGuide(awaitsPrediction) && narration?.rule === 'invariant';
-  // A guide stops the clients only to count what they have done.
+  // A guide stops the traffic only to count the clients' results, which is not a fault worth narrating.
   const isAside = useLab(({ clips }) =>
     clips.some(
       ({ input }) => input.id === narration?.aboutInput && input.action === 'spike' && input.args[0] === 0,
@@ -248,7 +247,7 @@ function Where({ guide, index, children }: Omit<AtStop, 'stop'> & { children?: R
   );
 }
 
-/** The action bar, where the picture has no room for it. */
+/** The action bar of the selection, when the diagram has no space for it. */
 function Actions() {
   const isAtThing = useBarPlace((bar) => bar.isAtThing);
   const selection = useLab((state) => state.selection);

@@ -1,3 +1,4 @@
+/** Lets a student submit a design or code as a link. */
 import { useMemo, useState } from 'react';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';

@@ -1,4 +1,4 @@
-/** Links to own guides: `#/raft/g/1.<packed>.e`. */
+/** Encodes and decodes links to user-made guides: `#/raft/g/1.<packed>.e`. */
 import type { Checked } from '../../../patterns/reading/checked';
 import { checkGuide, GUIDE_VERSION, writeGuide, type OwnGuide } from '../../../scenario/guide-file';
 import { END } from '../../../scenario/moment-link';

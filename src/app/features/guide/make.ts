@@ -18,30 +18,30 @@ export interface Place {
   input?: Input;
 }
 
-/** What the author has chosen for a place. */
+/** What the author has entered for a candidate stop. */
 export interface Choice {
   caption?: string;
-  /** The words of the task, when the visitor is to do the input. */
+  /** The text of the task, if the user is to perform the input. */
   task?: string;
   question?: Question;
   /** The answer that the run gave when the question was chosen. */
   right?: number;
-  /** Without words of its own, it gets those of its aims. */
+  /** If its text is empty, one is generated from its aims. */
   goal?: Omit<Goal, 'fromSec'>;
   notes?: string;
 }
 
-/** Choices by the time of their place. */
+/** Choices by the time of their candidate stop, in microseconds. */
 export type Choices = Readonly<Record<number, Choice>>;
 
-/** The visitor waits at most this many real seconds for the next stop. */
+/** The user waits at most this many real seconds for the next stop. */
 const LONGEST_WAY_SEC = 12;
 
 export function inputsOf(log: InputLog): Input[] {
   return currentBranch(log).inputs.filter(({ muted }) => !muted);
 }
 
-/** The places of the current branch, up to its last bookmark. */
+/** The candidate stops of the current branch, up to its last bookmark. */
 export function placesOf(log: InputLog): Place[] {
   const marks = (log.bookmarks ?? []).filter(
     ({ branch, us }) => us <= sharedUntilUs(log, branch, log.current),
@@ -53,7 +53,8 @@ export function placesOf(log: InputLog): Place[] {
   const inputs = inputsOf(log);
   for (const input of inputs) {
     const us = input.atUs - 1;
-    // The words of a task have no end, except for a spike. Inputs of one time would change their order.
+    // A task cannot express an end time, except for a spike. Simultaneous inputs are excluded: a task would reorder
+    // them.
     const fits =
       (input.untilUs === null || input.action === 'spike') &&
       inputs.every((one) => one === input || one.atUs !== input.atUs);
@@ -62,14 +63,14 @@ export function placesOf(log: InputLog): Place[] {
   return [...places.values()].sort((a, b) => a.us - b.us);
 }
 
-/** The places that are stops. */
+/** The candidates that become stops: those with a bookmark or a task. */
 export function chosenPlaces(log: InputLog, choices: Choices): Place[] {
   return placesOf(log).filter(
     ({ us, bookmark }) => bookmark !== undefined || choices[us]?.task !== undefined,
   );
 }
 
-/** An input as an order: `Crash s2`. */
+/** An input as an instruction: `Crash s2`. */
 export function orderOf(input: Input): string {
   const { action, target } = input;
   const text = inputWords(input);
@@ -120,7 +121,7 @@ export function stopsOf(
   });
 }
 
-/** What a question is about, whatever its words and the time of its stop. */
+/** Identifies a question by the conditions of its answers, ignoring its text and the time of its stop. */
 export function subjectOf({ answers }: Question): string {
   return JSON.stringify(
     answers.map(({ when }) => when),
@@ -128,21 +129,21 @@ export function subjectOf({ answers }: Question): string {
   );
 }
 
-/** Tells whether the author says which answer is right, and not the run. */
+/** Tells whether the author has marked the right answer, instead of the run deciding it. */
 export function isOwnQuestion({ answers }: Question): boolean {
   return answers.some(({ when }) => when.some((fact) => 'isRight' in fact));
 }
 
-/** A question that counts from this stop on. */
+/** The question with its metrics measured from this stop on. */
 function askedAt(us: number, { asks, answers }: Question): Question {
   const from = (fact: Fact): Fact => ('fromSec' in fact ? { ...fact, fromSec: us / US_PER_S } : fact);
   return { asks, answers: answers.map((answer) => ({ ...answer, when: answer.when.map(from) })) };
 }
 
 /**
- * Ticks or unticks a task. That can put a stop in, or take one out. A question stays with the stop at which it is
- * judged, so it moves, and its answer does not turn.
- * @param task its words; undefined for no task
+ * Turns a task on or off, which can add or remove a stop. A question is judged at the next stop, so it is moved to stay
+ * just before that stop, and its answer does not change.
+ * @param task its text; undefined for no task
  */
 export function withTask(log: InputLog, choices: Choices, us: number, task: string | undefined): Choices {
   const changed = { ...choices, [us]: { ...choices[us], task } };
@@ -155,7 +156,7 @@ export function withTask(log: InputLog, choices: Choices, us: number, task: stri
   return { ...changed, [from]: rest, [to]: { ...changed[to], question, right } };
 }
 
-/** A goal counts from the first stop, or from just before the first input if that is earlier. */
+/** A goal is measured from the first stop, or from just before the first input if that is earlier. */
 export function goalStartUs(log: InputLog, places: readonly Place[], us: number): number {
   const times = [
     ...places.map((place) => place.us),
@@ -165,7 +166,10 @@ export function goalStartUs(log: InputLog, places: readonly Place[], us: number)
   return first < us ? first : 0;
 }
 
-/** Why a stop cannot be sent yet, if there is a reason. @param offered the questions that have one right answer there */
+/**
+ * Why a stop is not ready to be shared, if it is not.
+ * @param offered the questions that have exactly one right answer at this stop
+ */
 export function stopProblem(
   { question, goal }: Partial<Stop> = {},
   offered: readonly SuggestedQuestion[] | undefined,

@@ -1,4 +1,4 @@
-/** The goal of a stop in the maker: what is asked, which knobs may be turned, and whether it can be met. */
+/** The guide editor's form for a stop's goal: its bounds, the knobs that may be changed, and whether it can be met. */
 import { useEffect, useMemo, useState } from 'react';
 import { US_PER_S } from '../../../kernel/time';
 import { stopSetup, type Aim, type Goal, type Guide } from '../../../scenario/guide';

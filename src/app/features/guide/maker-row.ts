@@ -1,3 +1,4 @@
+/** The props shared by the parts of one row in the guide editor. */
 import type { SuggestedQuestion } from '../../../protocol/messages';
 import type { Guide } from '../../../scenario/guide';
 import type { Lab } from '../../../scenario/types';
@@ -5,13 +6,14 @@ import type { Choice, Place } from './make';
 
 export interface RowProps {
   place: Place;
-  /** Of the stop; −1 for an input that the guide does by itself. */
+  /** The index of the stop; −1 for an input that the guide performs itself. */
   index: number;
   lab: Lab;
-  /** The guide without its words, questions and goals. */
+  /** The guide without its texts, questions and goals. */
   bare: Guide;
-  /** The time from which a goal of this stop counts. */
+  /** The time from which a goal of this stop is measured. */
   fromUs: number;
+  /** The questions that the run can answer at the next stop; undefined until they are known. */
   offered: readonly SuggestedQuestion[] | undefined;
   choice: Choice;
   choose: (change: Choice) => void;

@@ -1,4 +1,4 @@
-/** One place of a guide in the maker: its caption, and what it asks. */
+/** One row of the guide editor: a candidate stop with its caption, task, question or goal, and speaker notes. */
 import { Plus, X } from 'lucide-react';
 import type { GuideAnswer } from '../../../scenario/guide';
 import { GUIDE_LIMITS } from '../../../scenario/guide-file';

@@ -1,3 +1,4 @@
+/** The guide editor: a dialog that turns the bookmarks of the current run into a guide. */
 import { Target } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
 import { Link } from 'wouter';
@@ -26,7 +27,7 @@ import { ownTrouble, stopsForGoal } from './set-task';
 
 const EMPTY: Draft = { title: '', choices: {} };
 
-/** The dialog that makes a guide of the bookmarks of the run on screen. */
+/** Shows the form once a run is open. */
 export function GuideMaker() {
   const spec = useLab((state) => state.spec);
   const log = useLab((state) => state.log);
@@ -174,7 +175,7 @@ function SetTask({ choose }: { choose: (us: number, change: Choice) => void }) {
   );
 }
 
-/** The run and the times of a guide. It stays the same object while only words are typed. */
+/** The guide reduced to its run, times and task inputs. It keeps its identity while only texts are edited. */
 function useBare(stops: Guide['stops']): Guide {
   const text = JSON.stringify(
     stops.map(({ run, atSec, task }) => ({ run, atSec, caption: '', task: task && { ...task, says: '' } })),

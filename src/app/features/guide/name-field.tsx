@@ -1,8 +1,9 @@
+/** The name field of the dialogs in which a student submits work. */
 import { useState } from 'react';
 import { NAME_LENGTH, oneLine } from '../../../scenario/guide-result';
 import { keepName, keptName } from './walks';
 
-/** The name and the date under a result, and the field that asks for the name. The browser keeps it. */
+/** The name and timestamp for a result, and the input for the name. The name is remembered in the browser. */
 export function useNameField() {
   const [typed, setTyped] = useState(() => keptName().slice(0, NAME_LENGTH));
   const [atSec] = useState(() => Math.floor(Date.now() / 1000));

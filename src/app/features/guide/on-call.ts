@@ -1,11 +1,11 @@
-/** The stop of an outage at which the visitor is on call. */
+/** The logic of the stop of an outage at which the user is on call, names the cause and tries responses (`acts`). */
 import { US_PER_S } from '../../../kernel/time';
 import { stopUs, type Stop } from '../../../scenario/guide';
 import type { ActOutcome, GuideState } from '../../state/guide';
 import { controller } from '../../state/run/controller';
 import { figuresOf } from '../outage/figures';
 
-/** Tells whether the visitor is asked for the cause, and does not have the acts yet. */
+/** Tells whether the user is being asked for the cause, before the responses are offered. */
 export function awaitsCause({
   guide,
   index,
@@ -18,7 +18,7 @@ export function awaitsCause({
   return isAsked && !(index in guesses) && acts.length === 0 && !hasSkippedCause;
 }
 
-/** Brings the run of an act to its end, and judges it there. */
+/** Runs a response to its end, and checks whether the outage is over. */
 export async function outcomeOf(stop: Stop): Promise<ActOutcome | null> {
   if (!stop.onCall) return null;
   const untilUs = Math.round(stop.onCall.untilSec * US_PER_S);

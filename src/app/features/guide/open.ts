@@ -1,4 +1,4 @@
-/** Opens guides: those of a lab, and own ones from an address or a file. If that fails, the run on screen stays. */
+/** Opens a lab's built-in guides, and user-made ones from a URL or a file. If that fails, the current run is kept. */
 import { FIRST_REVISIONS } from '../../../labs/first-revisions';
 import { loadGuide } from '../../../labs/guides';
 import type { Checked } from '../../../patterns/reading/checked';
@@ -25,12 +25,12 @@ export { leaveGuide, nextStop, previousStop, restartGuide } from './player';
 const ownPaths = new WeakMap<Guide, string | null>();
 const ownMarks = new WeakMap<Guide, string>();
 
-/** The digits by which a result names this guide. */
+/** The digits that identify this guide in a result (its `mark`). */
 export function markTo(guide: Guide): string {
   return ownMarks.get(guide) ?? markOf(guide);
 }
 
-/** The path of a guide of the open lab; null when it can only travel as a file. */
+/** The path of a guide of the open lab; null when it can only be shared as a file. */
 export function pathTo(guide: Guide): string | null {
   const own = ownPaths.get(guide);
   return own === undefined ? `/${useShare.getState().home?.id ?? ''}/guide/${guide.id}` : own;
@@ -42,11 +42,11 @@ export async function showGuide(id: string, purpose: Purpose = 'begin'): Promise
   const load = async () => ({ guide: home && (await loadGuide(home.id, id)) });
   const { guide } = (await loadOrNotify('The guide', load, () => void showGuide(id, purpose))) ?? {};
   if (guide === null) notify(`This lab has no guide called “${id.slice(0, 40)}”.`, 'bad');
-  // A copy, so that it begins without the guesses of an earlier walk.
+  // A copy, so that the guesses from an earlier pass through the guide are not reused.
   if (guide && useShare.getState().home === home) await begin({ ...guide }, purpose);
 }
 
-/** Starts an own guide, with the scenario that it was made for. A guide of another lab opens that lab first. */
+/** Starts a user-made guide with the scenario that it was made for. A guide of another lab opens that lab first. */
 export async function openOwnGuide(own: OwnGuide, name: string, purpose: Purpose = 'goOn'): Promise<void> {
   const { home } = useShare.getState();
   if (own.lab === OWN_LAB && own.scenario && !isRunning(own.scenario)) {
@@ -72,7 +72,7 @@ export async function openOwnGuide(own: OwnGuide, name: string, purpose: Purpose
   if (!made.lab || own.engine !== ENGINE_REVISION) notify(OTHER_VERSION, 'warn');
 }
 
-/** Tells whether the page runs an own system with just these nodes. */
+/** Tells whether the page runs a user-built system with exactly these nodes. */
 function isRunning({ nodes }: Scenario): boolean {
   const { home, hasArrived } = useShare.getState();
   const idsOf = (all: Scenario['nodes']): string => all.map(({ id }) => id).join();
@@ -87,7 +87,7 @@ function openElsewhere(own: OwnGuide, name: string): void {
   goToLab(own.lab, () => void openOwnGuide(own, name));
 }
 
-/** Opens `/raft/guide/tour` or `/raft/g/1.…`. With `/r/…` behind it, it shows what somebody has answered. */
+/** Opens `/raft/guide/tour` or `/raft/g/1.…`. With the suffix `/r/…`, it shows the result that somebody has sent. */
 export async function openGuidePath(path: string): Promise<void> {
   const lab = useShare.getState().home?.id ?? '';
   const [, kind, code = '', mark, work = ''] = path.slice(lab.length + 1).split('/');
@@ -119,7 +119,7 @@ export async function openGuidePath(path: string): Promise<void> {
 
 /**
  * Reads what follows `/r/`. Version 1 has the answers, and for a lab's guide its revision.
- * @param mark that of an own guide, which is in the link itself
+ * @param mark the fingerprint of a user-made guide, which is itself in the link
  */
 async function resultIn(
   code: string,
@@ -133,7 +133,10 @@ async function resultIn(
   return { ok: true, value: { mark: mark ?? revision, name: '', atSec: null, answers, tries: {} } };
 }
 
-/** Makes this the work of the visitor, and lets the run judge it. @returns whether the guide is still open */
+/**
+ * Loads these answers as the user's progress, and has the worker judge them.
+ * @returns whether the guide is still open
+ */
 async function takeWork(guide: Guide, work: Work): Promise<boolean> {
   const { lab } = useLab.getState();
   if (!lab || useGuide.getState().guide !== guide) return false;
@@ -153,7 +156,7 @@ async function takeWork(guide: Guide, work: Work): Promise<boolean> {
   return true;
 }
 
-/** `goOn`: where this browser has left the guide. `look`: at the result of somebody else, which is not kept. */
+/** `goOn`: resume where this browser left the guide. `look`: view somebody else's result, without saving progress. */
 type Purpose = 'begin' | 'goOn' | 'look';
 
 async function begin(guide: Guide, purpose: Purpose, lab?: Lab): Promise<void> {
@@ -168,13 +171,13 @@ async function begin(guide: Guide, purpose: Purpose, lab?: Lab): Promise<void> {
   if (purpose !== 'look') keepWalk(guide, mark);
 }
 
-// The address names the open guide, so that it can be copied and a reload keeps it. Other addresses stay as they are.
+// Keep the open guide in the URL, so that it can be copied and survives a reload. Unrelated URLs are left unchanged.
 useGuide.subscribe(({ guide }, before) => {
   const lab = useShare.getState().home?.id ?? '';
   const { hash } = location;
   if (guide === before.guide) return;
   const changed = guide ?? before.guide;
-  // The bare address of an outage stands for its guide.
+  // The plain URL of an outage already implies its guide.
   if (changed && isOutage(changed) && hash === `#/${lab}`) return;
   const path = guide && pathTo(guide);
   const isOld = before.guide !== null && hash.startsWith(`#${pathTo(before.guide) ?? '#'}`);

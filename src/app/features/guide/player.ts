@@ -19,15 +19,15 @@ import { actionIn } from './guide-actions';
 import { mayStepOn } from './steps';
 import { NO_GUIDE, NO_PROGRESS, useGuide, type Knobs } from '../../state/guide';
 
-/** The lab of each guide that was not made for the present scenario. */
+/** The lab of each guide that was made for a scenario other than the current one. */
 const labs = new WeakMap<Guide, Lab>();
 
-/** The inputs that the guide has given to its run. */
+/** The inputs that the guide itself has added to its run. */
 let given: Branch['inputs'] = [];
-/** Moves run one after the other, however fast a remote is pressed. */
+/** Moves are queued and run one at a time, however fast a presenter's remote is pressed. */
 let turn: Promise<void> = Promise.resolve();
 let moves = 0;
-/** Grows when a guide is left, which ends the moves that are under way. */
+/** Incremented when a guide is closed, which cancels the pending moves. */
 let visit = 0;
 
 function inTurn(move: () => Promise<void>): Promise<void> {
@@ -54,12 +54,12 @@ export function startGuide(guide: Guide, index = 0, lab?: Lab): Promise<void> {
   return inTurn(() => stand(guide, index));
 }
 
-/** Stands at a stop exactly, wherever the run is. */
+/** Pauses the run exactly at a stop, wherever it is now. */
 export function goToStop(index: number): Promise<void> {
   return inGuide((guide) => stand(guide, index));
 }
 
-/** Plays on to the next stop. On the way there, it jumps there. On call it first shows the cause and the acts. */
+/** Plays to the next stop, or jumps there if already playing. An on-call stop first reveals its cause and responses. */
 export function nextStop(): Promise<void> {
   return inGuide(async (guide, index) => {
     const next = guide.stops[index + 1];
@@ -77,7 +77,7 @@ export function nextStop(): Promise<void> {
   });
 }
 
-/** Stands at the last stop that the run has left. */
+/** Goes back to the last stop that the run has left. */
 export function previousStop(): Promise<void> {
   return inGuide((guide, index) => {
     const { phase, act } = useGuide.getState();
@@ -105,7 +105,7 @@ function resetPace(): void {
   if (lab && spec && !trial) controller.setSpeed(lab.scenario.pace);
 }
 
-/** Takes a prediction. The run goes on to the verdict, unless the stop still has a task or acts. */
+/** Records a prediction. The run continues to the verdict, unless the stop still has a task or is an on-call stop. */
 export async function guess(answer: number): Promise<void> {
   const { guide, index, phase, guesses } = useGuide.getState();
   if (phase !== 'standing' || moves > 0) return;
@@ -114,7 +114,7 @@ export async function guess(answer: number): Promise<void> {
   if (!stop?.task && !stop?.onCall) await nextStop();
 }
 
-/** Ticks the task of the stop, and plays on with it. */
+/** Marks the stop's task as done, and continues with its input applied. */
 export async function doTask(): Promise<void> {
   const { index, phase, done } = useGuide.getState();
   if (phase !== 'standing' || moves > 0) return;
@@ -122,10 +122,10 @@ export async function doTask(): Promise<void> {
   await nextStop();
 }
 
-/** A try is played within this many real seconds. */
+/** An attempt is played within this many real seconds. */
 const TRY_SEC = 5;
 
-/** Judges the goal of the stop with these knobs, and plays that run up to the stop. A try that has met it stays. */
+/** Evaluates the stop's goal with these knobs, and plays that run. A failed attempt never replaces a successful one. */
 export function tryGoal(knobs: Knobs): Promise<void> {
   return inGuide(async (guide, index) => {
     const [lab, stop, asked] = [labOf(guide), guide.stops[index], visit];
@@ -176,7 +176,7 @@ async function skipTry(guide: Guide, index: number): Promise<void> {
   endTry();
 }
 
-/** Plays an act of an outage from its stop, in place of any act before it. */
+/** Plays a response to an outage from its stop, replacing any earlier response. */
 export function tryAct(chosen: number): Promise<void> {
   return inGuide(async (guide, index) => {
     const [lab, stop, asked] = [labOf(guide), guide.stops[index], visit];
@@ -199,7 +199,7 @@ export function tryAct(chosen: number): Promise<void> {
   });
 }
 
-/** Brings the act on screen to its end, where the run says whether the outage is over. */
+/** Runs the current response to its end, and records whether it has ended the outage. */
 async function endAct(guide: Guide, index: number): Promise<void> {
   const [stop, { act }] = [guide.stops[index], useGuide.getState()];
   controller.pause();
@@ -230,7 +230,7 @@ async function stand(guide: Guide, wanted: number): Promise<void> {
   const [lab, stop, asked] = [labOf(guide), guide.stops[index], visit];
   if (!lab || !stop || !(await reach(lab, guide, index, stopUs(stop)))) return;
   const answers = (stop.run ? undefined : guide.stops[index - 1]?.question?.answers) ?? [];
-  // Also without a question: the worker then has all the code that the guide will need.
+  // Sent even without a question, so that the worker loads all the code that the guide will need.
   const held = await controller.request('holds', { claims: answers.map(({ when }) => when) });
   const { spec, labId } = useLab.getState();
   if (asked !== visit || !spec) return;
@@ -255,7 +255,7 @@ async function stand(guide: Guide, wanted: number): Promise<void> {
   });
 }
 
-/** Brings the run to a stop. Going back opens it anew, so that no chart gives away what will come. */
+/** Moves the run to a stop. Going back reopens the run, so that no chart gives away what comes next. */
 async function reach(lab: Lab, guide: Guide, index: number, us: number): Promise<boolean> {
   const now = useGuide.getState();
   const { inputs, ...setup } = stopSetup(lab, guide, index);
@@ -281,7 +281,7 @@ async function reach(lab: Lab, guide: Guide, index: number, us: number): Promise
   return opened;
 }
 
-/** Makes these the inputs of the run. */
+/** Replaces the inputs of the run. */
 async function give(inputs: Branch['inputs']): Promise<boolean> {
   const log = controller.resumePoint()?.spec.log;
   if (!log) return false;
@@ -321,7 +321,7 @@ function awaitStop(guide: Guide, from: number): void {
   });
 }
 
-/** Notices what the visitor does, by whatever way: keys, menus, knobs or the picture. */
+/** Reacts to the user's actions, whether they come from keys, menus, knobs or the diagram. */
 function watch(state: LabState, before: LabState): void {
   const { guide, index, phase, run, attempt, act } = useGuide.getState();
   if ((!state.spec && before.spec) || (state.trial && !before.trial)) leaveGuide();
@@ -344,7 +344,7 @@ function watchInputs(state: LabState, task: ReturnType<typeof taskInput>): void 
     const hasWaited = useGuide.getState().phase === 'standing' && !state.step;
     useGuide.setState({ phase: 'astray' });
     resetPace();
-    // Whoever does something wants to see what follows. A run that the visitor has paused, or steps through, stays so.
+    // Resume, so that the user sees the effect. A run that the user has paused, or is stepping through, stays paused.
     if (hasWaited) controller.play();
   } else if (action === 'task' && task) {
     if (inputs.at(-1)?.args[0] !== task.args[0]) notify(`The guide goes on with ${inputWords(task)}.`);
@@ -352,7 +352,7 @@ function watchInputs(state: LabState, task: ReturnType<typeof taskInput>): void 
   }
 }
 
-/** Each input to a standing run moves it by a microsecond. That does not leave the stop. */
+/** Each input to a paused run advances it by a microsecond, which does not count as leaving the stop. */
 const NEAR_US = 500;
 
 function watchStop(state: LabState, before: LabState, guide: Guide, index: number): void {

@@ -1,3 +1,4 @@
+/** The dialog that shows the result of a guide, and lets a student submit it. */
 import { useEffect, useState } from 'react';
 import type { Guide } from '../../../scenario/guide';
 import { dateWords, resultCode, workCode } from '../../../scenario/guide-result';
@@ -12,7 +13,7 @@ import { resultText, scoreOf, verdictsOf } from './result';
 import { useGuide } from '../../state/guide';
 import { VerdictLine } from './verdict-line';
 
-/** What was predicted and done: the visitor's own result, to be sent back, or one that somebody has sent. */
+/** Shows the user's own predictions and tasks, or a result that somebody has sent. */
 export function ResultDialog({ guide }: { guide: Guide }) {
   const state = useGuide();
   const { sender } = state;

@@ -1,4 +1,4 @@
-/** What a visitor has predicted and done in a guide, in words. */
+/** Grades the user's predictions, tasks and goals in a guide, and formats the result as text. */
 import { triedWords, type Guide, type OnCall } from '../../../scenario/guide';
 import { ENDING, verdictWords } from '../../../scenario/guide-goal';
 import type { GuideState } from '../../state/guide';
@@ -43,7 +43,7 @@ function actsVerdict({ acts }: OnCall, { acts: tried = [], right }: Marked): Gui
   return { about, outcome, says: `${triedWords(acts, tried, ending)}.`, lines };
 }
 
-/** A verdict for each question, task and goal, and for the acts of an outage. */
+/** A verdict for each question, task and goal, and for the responses to an outage. */
 export function verdictsOf(guide: Guide, work: Marked): GuideVerdict[] {
   return guide.stops.flatMap(({ question, task, goal, onCall }, i) => {
     const verdicts: GuideVerdict[] = [];
@@ -86,7 +86,7 @@ export function scoreOf(guide: Guide, work: Marked): string {
   ].join(', ');
 }
 
-/** The result for a mail. Its link follows the score, where the table of a class looks for it. */
+/** The result as text for an email. The link follows the score, where the class results page looks for it. */
 export function resultText(
   guide: Guide,
   work: Marked,

@@ -1,3 +1,4 @@
+/** The footer of the guide editor, which shares the finished guide. */
 import { FileDown, Play } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { Link } from 'wouter';
@@ -13,7 +14,7 @@ import styles from './dialogs.module.css';
 import { linkTo, ownPath } from './link';
 import { openOwnGuide } from './open';
 
-/** The ways to the students, and back from them. */
+/** Offers the guide as a link or a file, and explains how to collect the students' results. */
 export function Sending({ own }: { own: OwnGuide }) {
   const [link, setLink] = useState<string | null>(null);
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** The short way to a task with a goal: a stop before the trouble, and one at which its impact can be seen. */
+/** The guide editor's shortcut to a goal: adds one stop before the fault, and one at which its impact is visible. */
 import { US_PER_S } from '../../../kernel/time';
 import { lessonStepsOf } from '../../../scenario/lesson';
 import { playLessonStep } from '../lesson/player';
@@ -8,10 +8,10 @@ import { useLab, type LabState } from '../../state/run/store';
 import { addBookmark } from '../timeline/bookmark-actions';
 import { inputsOf, placesOf } from './make';
 
-/** The trouble plays for at least this many real seconds. */
+/** The fault plays for at least this many real seconds. */
 const TROUBLE_SEC = 8;
 
-/** The words on the button of the lab's own trouble, while the run has no input. */
+/** The button label of the lesson's first step, if the run has no input yet. That step supplies the fault. */
 export function ownTrouble(state: LabState): string | undefined {
   const lesson = lessonFor(state);
   return lesson && state.log && inputsOf(state.log).length === 0

@@ -1,3 +1,4 @@
+/** The *Show me* button. */
 import { guideIds } from '../../../labs/guides';
 import { Button } from '../../../ui/button';
 import { useLab } from '../../state/run/store';
@@ -6,7 +7,7 @@ import { GuideCard } from './lazy-card';
 import { useGuide } from '../../state/guide';
 import { withGuides } from './with-guides';
 
-/** Starts the tour, on the page of a lab with its own scenario. */
+/** Starts the lab's tour. Hidden if the lab has none, or if its original scenario has been replaced. */
 export function ShowMe() {
   const home = useShare((state) => (state.hasArrived ? state.home : null));
   const isHome = useLab(({ lab }) => lab === home?.lab);

@@ -1,13 +1,13 @@
-/** Steps between two stops of a guide. Pure. */
+/** Decides whether the user may single-step between two stops of a guide. Pure. */
 import type { NarratedStep } from '../../../protocol/messages';
 import { stopUs, type Guide, type Stop } from '../../../scenario/guide';
 
-/** Tells whether the visitor can step on from a stop. A task would not be done then, and a question not be asked. */
+/** Stepping is not allowed from a stop with a task or a question, because it would skip them. */
 export function mayStepOn({ step, task, question }: Stop): boolean {
   return step !== undefined && !task && !question;
 }
 
-/** Tells whether the card offers the next step. It does up to the next stop, or to the end of the case that the stop names. */
+/** Tells whether the card offers the next step: up to the next stop, or to the end of the case that the stop names. */
 export function offersStep(
   { stops }: Guide,
   index: number,

@@ -1,3 +1,4 @@
+/** One line of feedback on a prediction, task or goal, with an icon for its outcome. */
 import { Check, Minus, X } from 'lucide-react';
 import { classes } from '../../../ui/classes';
 import styles from './guide-card.module.css';

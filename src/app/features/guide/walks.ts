@@ -1,4 +1,7 @@
-/** Keeps how far the visitor has come in the last guides, so that a reload loses no answer. */
+/**
+ * Stores the user's progress in recent guides, so that a reload loses no answer. Each entry of `walks` is the progress
+ * in one guide, identified by the guide's fingerprint (`mark`).
+ */
 import type { Guide } from '../../../scenario/guide';
 import { checkResult, readWork, workCode, writeResult, type Work } from '../../../scenario/guide-result';
 import { displayModeOf } from '../../state/address';
@@ -20,7 +23,7 @@ function stored(): { name: string; walks: unknown[] } {
   return { name: typeof name === 'string' ? name : '', walks: Array.isArray(walks) ? walks : [] };
 }
 
-/** The name under which the visitor has last made a result. */
+/** The name that the user last entered for a result. */
 export function keptName(): string {
   return stored().name;
 }
@@ -29,7 +32,7 @@ export function keepName(name: string): void {
   saveFields(NAME, FORM, { ...stored(), name });
 }
 
-/** A talk and a frame begin at their start. */
+/** Presentation mode and embeds always begin at the first stop. */
 function isWholePage(): boolean {
   return displayModeOf(location.hash).length === 0;
 }
@@ -41,7 +44,7 @@ function walkIn(guide: Guide, mark: string): { index: number; work: Work } | nul
   return work && Number.isInteger(stop) ? { index: Number(stop), work } : null;
 }
 
-/** Where the visitor has left a guide: after a reload, and in an own guide also on another day. */
+/** Where the user has left a guide. Any guide resumes after a reload, and a user-made one also on a later visit. */
 export function leftIn(guide: Guide, mark: string): { index: number; work: Work; isReload: boolean } | null {
   const walk = walkIn(guide, mark);
   if (!walk || !isWholePage()) return null;
@@ -51,10 +54,11 @@ export function leftIn(guide: Guide, mark: string): { index: number; work: Work;
   return isReload || (hasWork && guide.id === 'own') ? { ...walk, isReload } : null;
 }
 
-/** Stores each step in a guide, until it is closed. */
+/** Saves every change of progress, until the guide is closed. */
 export function keepWalk(guide: Guide, mark: string): void {
   if (useGuide.getState().guide !== guide) return;
-  // The next step would write over the answers that a backup has brought. Its events come from this page.
+  // Merge the answers that a backup restores, or the next save would overwrite them. A restore's storage events are
+  // dispatched by this page, so they are not `isTrusted`.
   const endFollowing = watchStorage(NAME, ({ isTrusted }) => {
     const work = isTrusted ? null : walkIn(guide, mark)?.work;
     if (!work || !isWholePage()) return;
@@ -86,7 +90,7 @@ export function keepWalk(guide: Guide, mark: string): void {
       name,
       walks: [{ mark, stop: state.index, result }, ...others].slice(0, WALKS_KEPT),
     });
-    // The entry of the history outlasts a reload, and a new visit has none.
+    // `history.state` survives a reload but not a new visit, which tells the two apart.
     history.replaceState({ ...fieldsOf(history.state), guide: mark }, '');
   });
 }

@@ -1,8 +1,9 @@
+/** Loads the code of guides on first use. */
 import { loadAndRun } from '../../state/loading/on-demand';
 
 const load = () => import('./open');
 
-/** Does something with the code of guides, which is loaded for it. */
+/** Loads the module `./open`, and calls `act` with it. */
 export function withGuides(
   act: (code: Awaited<ReturnType<typeof load>>) => void | Promise<void>,
 ): Promise<void> {

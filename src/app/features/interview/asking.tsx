@@ -1,3 +1,4 @@
+/** The screen of one question in interview practice. */
 import { Check, Play, RotateCcw } from 'lucide-react';
 import { Link } from 'wouter';
 import type { Experiment } from '../../../scenario/types';
@@ -34,7 +35,9 @@ export interface RoundProps {
   isInLab: boolean;
 }
 
-/** The question on screen: first the visitor's own answer, then a good one, the runs that show it, and the mark. */
+/**
+ * Shows a field for the user's answer and, on request, a model answer, its experiments and the self-assessment buttons.
+ */
 export function Asking({ id, round, isInLab }: RoundProps) {
   const { at, steps } = round;
   const step = steps[at];
@@ -92,7 +95,7 @@ export function Asking({ id, round, isInLab }: RoundProps) {
   );
 }
 
-/** Which question this is, and how the others went. */
+/** The number of this question, and how the user has marked the others. */
 function Place({ round, step, isInLab }: Omit<RoundProps, 'id'> & { step: ReviewStep }) {
   const { topic, at, steps } = round;
   const { lab } = step;
@@ -134,7 +137,7 @@ function OwnAnswer({ lab, words }: ReviewStep) {
   );
 }
 
-/** It is loaded while the visitor thinks. */
+/** The model answer. It is mounted while still hidden, so that it loads while the user thinks. */
 function GoodAnswer({ step, isInLab }: { step: ReviewStep; isInLab: boolean }) {
   const loaded = useLoaded(step.lab, loadAsked);
   if (step.isShown !== true) return null;

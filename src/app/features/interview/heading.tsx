@@ -1,8 +1,9 @@
+/** The heading of an interview screen, which takes the focus when the screen changes. */
 import type { ReactNode } from 'react';
 import styles from './interview.module.css';
 import { takeFocus } from './turn';
 
-/** The heading of a screen of the interview. In a lab it stands below the title of the tool. */
+/** In a lab it is an `h3`, because it is below the title of the panel. */
 export function Heading({ isInLab = false, children }: { isInLab?: boolean; children: ReactNode }) {
   const Tag = isInLab ? 'h3' : 'h1';
   return (

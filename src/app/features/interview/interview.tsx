@@ -30,12 +30,12 @@ export function Interview() {
   );
 }
 
-/** The experiment that the address names: see `runPath`. */
+/** The id of the experiment in the URL: see `runPath`. */
 function namedExperiment(): string | undefined {
   return /^\/[\w-]+\/run\/([\w.-]+)/.exec(pathOf(location.hash))?.[1];
 }
 
-/** The run in which the named experiment was started. It is not started again when the tool is opened again. */
+/** The loaded lab for which the URL's experiment was started, so that reopening the panel does not start it again. */
 let startedIn: unknown = null;
 
 function runNamedExperiment(): void {
@@ -60,7 +60,10 @@ function Rounds({ labId }: { labId: string }) {
   return isVisit ? <Visit round={asksHere ? route : null} /> : <OwnRound labId={labId} />;
 }
 
-/** @param round null once the round has gone on to another lab, or to its end */
+/**
+ * The current question of a round across labs, shown while the user watches one of its experiments.
+ * @param round null once the round has moved on to another lab, or has ended
+ */
 function Visit({ round }: { round: Round | null }) {
   const isOver = round === null;
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** The questions of the labs' stories, and the topics of which a round can be made. */
+/** Loads the interview questions from the labs' stories, and lists the topics from which a round can be drawn. */
 import { labEntries, loadLab } from '../../../labs/index';
 import { COURSE, ROUTES } from '../../../labs/routes';
 import type { StoryNode } from '../../../scenario/story';
@@ -6,8 +6,9 @@ import { loadStory } from '../panels/stories';
 
 export interface Question {
   lab: string;
+  /** The text of the question, which also identifies it within its lab. */
   words: string;
-  /** Its place in the lab, whose easiest question comes first. */
+  /** Its index in the lab, whose easiest question comes first. */
   rank: number;
   answer: readonly StoryNode[];
 }
@@ -69,7 +70,9 @@ export function runPath(lab: string, experiment: string): string {
   return `/${lab}/interview/run/${experiment}`;
 }
 
-/** An answer for a page without its lab: an experiment leads into the lab, and what points at the picture is text. */
+/**
+ * Adapts an answer for display outside its lab: experiments link to the lab, and links into the diagram become text.
+ */
 export function withoutLab(nodes: readonly StoryNode[], lab: string): StoryNode[] {
   return nodes.flatMap((node): StoryNode[] => {
     if (typeof node === 'string' || !('inner' in node)) return [node];

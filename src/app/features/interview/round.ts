@@ -1,4 +1,4 @@
-/** The course of a round of questions. Pure. */
+/** Chooses the questions of an interview round, and advances the round. Pure. */
 import type { Mark, Round, ReviewStep } from '../progress/answers';
 import type { Question } from './questions';
 
@@ -11,8 +11,8 @@ export function roundWith(topic: string, questions: readonly Asked[]): Round {
 }
 
 /**
- * The questions of a new round, the easy ones first. Places go first to those marked *Ask again*, then to new ones,
- * then to those that have been known for longest.
+ * The questions of a new round, ordered from easy to hard. It prefers those marked *Ask again*, then new ones, then
+ * those that were marked as known longest ago.
  */
 export function choose(
   questions: readonly Question[],

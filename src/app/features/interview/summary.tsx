@@ -1,3 +1,4 @@
+/** The summary screen at the end of an interview round. */
 import { Check, Minus, RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
@@ -15,7 +16,7 @@ const GROUPS = [
   { mark: 'knew', title: 'You knew', Icon: Check },
 ] as const;
 
-/** The end of a round. Children are the ways to another round. */
+/** @param children the buttons that start another round */
 export function Summary({ id, round, isInLab, children }: RoundProps & { children: ReactNode }) {
   const outcomes = outcomesOf(round);
   const open = outcomes.filter(({ mark }) => mark !== 'knew');

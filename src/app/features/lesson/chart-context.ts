@@ -1,3 +1,4 @@
+/** Keeps the worker informed of what the charts measure. */
 import { stepGridOf } from '../../../scenario/lesson';
 import { shownSignals } from '../../charts/live/signal-figures';
 import { currentLessonStep, lessonFor, useLesson } from '../../state/lesson/store';
@@ -5,7 +6,10 @@ import { useShownCards } from '../../state/open-views';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 
-/** Tells the run on screen and the pinned one what the charts count, so that cards and narration show the same. */
+/**
+ * Sends the charts' scope and the lesson step's time grid to the current run and the baseline whenever they change, so
+ * that the cards and the narration show the same numbers as the charts.
+ */
 export function followChartContext(): void {
   let sent: readonly unknown[] = [];
   const send = (): void => {

@@ -7,7 +7,7 @@ import { controller } from '../../state/run/controller';
 import { useLab, type LabState } from '../../state/run/store';
 import { currentLessonStep } from '../../state/lesson/store';
 
-/** @returns a function that ends this */
+/** @returns a function that unsubscribes */
 export function followLesson(): () => void {
   return useLab.subscribe((state, before) => {
     const staged = currentLessonStep(state);
@@ -18,6 +18,7 @@ export function followLesson(): () => void {
     } else if (!staged && isLeftAtItsEnd(state, before)) controller.play();
   });
 }
+/** Tells whether the user has added an input while the run was paused at the outcome of a lesson step (`toldUs`). */
 
 function isLeftAtItsEnd({ log, spec }: LabState, before: LabState): boolean {
   const staged = currentLessonStep(before);

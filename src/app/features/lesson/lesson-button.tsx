@@ -1,3 +1,4 @@
+/** The primary button of a lesson. */
 import { ArrowRight, Rewind, Scale, Zap } from 'lucide-react';
 import { useState } from 'react';
 import { navigate } from 'wouter/use-hash-location';
@@ -12,7 +13,10 @@ import { fixTitle, stepTitles } from '../../state/lesson/narration';
 import { playLessonStep } from './player';
 import { useLessonProgress } from '../../state/lesson/store';
 
-/** The main button: the next lesson step, the way back to the lesson steps, or the next lab. It keeps the focus through all. A pointer on it outlines its target. */
+/**
+ * Plays the next lesson step, returns to the lesson, or opens the next lab. It is the same element in all three cases,
+ * so it keeps the focus. Hovering over it outlines the target of the step.
+ */
 export function LessonButton({ staysInLab = false }: { staysInLab?: boolean }) {
   const [isPointed, setPointed] = useState(false);
   const { lesson, staged, isHealthy, next, isBusy, isOffered } = useLessonProgress();
@@ -67,7 +71,7 @@ export function LessonButton({ staysInLab = false }: { staysInLab?: boolean }) {
   );
 }
 
-/** What the first input of a lesson step will hit. */
+/** The target of the first input of a lesson step. `$leader` resolves to the node that has the lab's role now. */
 function targetOf(
   { now }: LessonStep,
   summaries: readonly { id: string; life: string; chip?: { text: string } | null }[],

@@ -1,3 +1,4 @@
+/** The stepper that shows the user's progress through a lesson. */
 import { Check } from 'lucide-react';
 import styles from './lesson-steps.module.css';
 import { stepTitles } from '../../state/lesson/narration';

@@ -23,10 +23,13 @@ import { followChartContext } from './chart-context';
 
 const US_PER_S = 1_000_000;
 const RUNS_BACK_MS = 600;
-/** Each lesson step computes its runs from their start. After a later press that would take long, so the lab begins anew. */
+/**
+ * Each lesson step simulates its runs from time zero. After this time that takes too long, so the lab's default start
+ * is used instead.
+ */
 const LATEST_SEC = 120;
 
-// Every step is opened here, on whatever page.
+// Subscribed here, because every page opens its lesson steps through this module.
 followChartContext();
 
 export async function playLessonStep(index: number): Promise<void> {
@@ -39,7 +42,7 @@ export async function playLessonStep(index: number): Promise<void> {
   try {
     const { opened, log } = useLab.getState();
     const inputs = log && currentBranch(log).inputs;
-    // Meanwhile the visitor may have done something else.
+    // The user may do something else while the worker prepares the step.
     const isWanted = (now = useLab.getState()): boolean =>
       now.opened === opened && now.log !== null && currentBranch(now.log).inputs.length === inputs?.length;
     const press = pressAt(place);
@@ -76,7 +79,7 @@ export async function openLessonStep(index: number, plays: boolean): Promise<boo
   });
 }
 
-/** The first press is at the playhead, and the later ones go back to it. */
+/** The seed and start time of a step. The first step starts at the playhead, and later ones rewind to the same time. */
 function pressAt({ spec, position, lab }: ResumePoint): StagedLessonStep['press'] {
   const state = useLab.getState();
   const atSec = position.us / US_PER_S;
@@ -89,7 +92,7 @@ function startOf({ press }: StagedLessonStep): number {
   return Math.round(press.atSec * US_PER_S);
 }
 
-/** The baseline run gets the fault, and continues. */
+/** Adds the step's inputs to the current, healthy run, and resumes it. */
 async function giveInputs(words: string, staged: StagedLessonStep, { spec }: ResumePoint): Promise<void> {
   const log = changeBranch(spec.log, { inputs: staged.now.inputs, headUs: startOf(staged) });
   const answer = await controller.request('setLog', { log });
@@ -100,7 +103,7 @@ async function giveInputs(words: string, staged: StagedLessonStep, { spec }: Res
   controller.play();
 }
 
-/** The run of a lesson step at a time. */
+/** Describes the run of a lesson step, positioned at `us`, and records that this run belongs to the step. */
 function startWith({ scenario, invariants }: Lab, staged: StagedLessonStep, us: number): RunStart {
   const log = createLog(staged.now.inputs);
   const spec = { scenario, invariants, knobs: staged.now.knobs, seed: staged.press.seed, log };
@@ -120,9 +123,9 @@ async function runBack(fromUs: number, toUs: number, isWanted: () => boolean): P
 }
 
 /**
- * Gives an opened moment its lesson step again, with its narration and the run that it is compared with.
- * @param number as `lessonStepNumber` gave it
- * @param pressUs as `pressTime` gave it. Without it the first input counts, which is right for most lesson steps
+ * Restores the lesson step of a saved moment that has just been opened, with its narration and its comparison run.
+ * @param number the result of `lessonStepNumber`
+ * @param pressUs the result of `pressTime`. It defaults to just before the first input, which is right for most steps
  */
 export async function takeUpLessonStep(number: number, pressUs?: number): Promise<void> {
   const state = useLab.getState();
@@ -140,6 +143,6 @@ export async function takeUpLessonStep(number: number, pressUs?: number): Promis
     older && isRunOf(older, useLab.getState())
       ? older
       : await controller.tryRequest('lessonStep', { lesson, index, press });
-  // A run that has left its lesson step leads back to it.
+  // Also recorded if the run has diverged from the step, so that the button can lead back to it.
   if (useLab.getState().spec === spec && staged) noteLessonStep(spec, staged);
 }

@@ -1,3 +1,4 @@
+/** The dialog in which the user reviews how a Mermaid flowchart was mapped to components before it is imported. */
 import { useState } from 'react';
 import { ARROW_CHOICES, BOX_CHOICES, type Choice, type Choices } from '../../../builder/mermaid/choices';
 import { fromMermaid, type Imported } from '../../../builder/mermaid/from-mermaid';
@@ -10,7 +11,7 @@ import { openSystem } from '../../state/own-system';
 
 interface Props {
   text: string;
-  /** The reading of the text without any choice. */
+  /** The result of importing the text before any correction by the user. */
   guessed: Imported;
   onBack: () => void;
   onDrawn: () => void;

@@ -1,4 +1,4 @@
-/** Opens and saves own systems as Mermaid flowcharts. */
+/** Imports and exports user-built systems as Mermaid flowcharts. */
 import { createRoot } from 'react-dom/client';
 import { fromMermaid } from '../../../builder/mermaid/from-mermaid';
 import { toMermaid } from '../../../builder/mermaid/to-mermaid';
@@ -15,7 +15,7 @@ import { OWN_LAB } from '../../../scenario/types';
 let closeGuesses: (() => void) | undefined;
 
 /**
- * Opens a dropped or pasted flowchart. If anything had to be guessed, the table comes first.
+ * Opens a dropped or pasted flowchart. If anything had to be guessed, the user reviews the guesses first.
  * @returns why it was not opened, or null
  */
 export function openMermaid(text: string): string | null {
@@ -24,7 +24,7 @@ export function openMermaid(text: string): string | null {
   closeGuesses?.();
   const { scenario, notes, hasGuesses } = read.value;
   if (hasGuesses) {
-    // A file can be dropped on any page, so the dialog belongs to none.
+    // A file can be dropped on any page, so the dialog gets its own React root.
     const root = createRoot(document.createElement('div'));
     const close = (): void => {
       closeGuesses = undefined;

@@ -1,3 +1,4 @@
+/** The button that injects the next of a lab's suggested faults (its `breaks`). */
 import { Zap } from 'lucide-react';
 import { useMemo } from 'react';
 import { breaksOf, nameOf, type Break } from '../../../scenario/first-break';
@@ -10,16 +11,17 @@ import { awaitMoment, titleOf } from './breaks';
 import styles from './narration-bar.module.css';
 
 /**
- * Breaks the next thing that is worth it: the first of the lab's breaks that this run has not had.
- * @param isFirst the invitation speaks of the first one, whatever the run has had later
+ * Offers the first suggested fault that this run has not had yet.
+ * @param isFirst always offer the first fault, because the introductory text refers to it
  */
 export function BreakButton({ isFirst = false }: { isFirst?: boolean }) {
-  // Until the run is open, a click would break nothing.
+  // Until the run is open, a click would have no effect.
   const lab = useLab((state) => state.opened && state.lab);
   const clips = useLab((state) => state.clips);
   const breaks = useMemo(() => (lab ? breaksOf(lab) : []), [lab]);
   const done = new Set(clips.map(({ input }) => nameOf(input)));
-  // The role moves on, so each fault of the first break's node is meant for whoever has the role.
+  // A role such as leader moves between nodes, so a fault on the first fault's target goes to the role's current
+  // holder.
   const roleOf = (one?: Break) => (one?.target === breaks[0]?.target ? lab?.firstBreakRole : undefined);
   const isDone = (one: Break): boolean =>
     one === breaks[0] || roleOf(one) === undefined
@@ -36,7 +38,7 @@ export function BreakButton({ isFirst = false }: { isFirst?: boolean }) {
     const actions = opened?.nodes.find(({ id }) => next?.action === 'do' && id === next.target)?.actions;
     return actions?.find(({ name }) => name === next?.args[0])?.title;
   });
-  // After a healing, an outline would look like another fault.
+  // Only the first target is outlined: after a heal, an outline would look like another fault.
   useAimAt(isFirst ? (target ?? null) : null);
   if (!next) return null;
   return (

@@ -1,12 +1,12 @@
-/** The lab's breaks: their titles, and how one is done. */
+/** Helpers for a lab's suggested faults (its `breaks`): their button titles and their timing. */
 import type { Break } from '../../../scenario/first-break';
 import type { Lab } from '../../../scenario/types';
 import { controller } from '../../state/run/controller';
 
-/** The longest simulated time for which a break waits for its moment. */
+/** The longest simulated time for which a fault waits for its condition. */
 const WAITS_US = 3_000_000;
 
-/** Runs on to the moment at which a break shows most. */
+/** Advances the run until the lab's condition holds, under which the fault has its clearest effect. */
 export async function awaitMoment(when: Lab['firstBreakWhen']): Promise<void> {
   if (when) await controller.requestSeek('runTo', { until: { kind: 'gauge', ...when }, withinUs: WAITS_US });
 }

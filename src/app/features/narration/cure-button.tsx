@@ -1,3 +1,4 @@
+/** The button that heals all active faults. */
 import { HeartPulse } from 'lucide-react';
 import { Button } from '../../../ui/button';
 import { healEverything } from '../../state/actions/actions';
@@ -5,7 +6,7 @@ import { activeFaults } from '../../state/run/active-faults';
 import { select, useLab, type LabState } from '../../state/run/store';
 import styles from './narration-bar.module.css';
 
-/** Ends all open faults. Unlike *Undo*, it leaves the past as it was. */
+/** Ends all active faults. Unlike *Undo*, it does not change the run's history. */
 export function CureButton({ isMain = true }: { isMain?: boolean }) {
   const title = useLab(cureOf);
   return (

@@ -1,15 +1,18 @@
-/** The narration on the screen: what the run says now, held long enough to be read. */
+/** The store of the displayed narration. It follows the run's narration, but holds each text long enough to be read. */
 import { create } from 'zustand';
 import { currentLessonStep, lessonStepNarration, useLesson } from '../../state/lesson/store';
 import { useLab } from '../../state/run/store';
 import { hold, type Held } from './hold';
 
-/** Words that had to wait are looked at again this often. */
+/** How often to check whether a delayed narration can be shown. */
 const EVERY_MS = 250;
 
 export const useHeldLine = create<{ held: Held | null }>(() => ({ held: null }));
 
-/** Keeps the narration in step with the run. @returns what ends it */
+/**
+ * Keeps the displayed narration in sync with the run.
+ * @returns a function that stops this
+ */
 export function followLine(): () => void {
   const look = (): void => {
     const state = useLab.getState();

@@ -1,3 +1,4 @@
+/** The introductory narration for a user-built system. */
 import { useEffect, useState } from 'react';
 import type { NarrationPart } from '../../../protocol/messages';
 import { codeFailure } from './code-failure';
@@ -6,12 +7,12 @@ import { Words } from './words';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 
-/** While the run plays, the words stand this long. */
+/** While the run plays, the text is refreshed this often. */
 const READ_MS = 3_000;
-/** A playhead that is dragged asks nothing. */
+/** Avoids a request for each position while the playhead is dragged. */
 const REST_MS = 150;
 
-/** The narration of an own system before anything is broken. If requests or own code fail all the same, it says why. */
+/** Shown before any fault is injected. If requests or user code fail even so, it explains why. */
 export function OwnInvitation() {
   const title = useLab(({ lab }) => lab?.scenario.title);
   const spec = useLab((state) => state.spec);

@@ -44,7 +44,7 @@ export function SpeakingLine() {
   const isAtThing = useBarPlace((bar) => bar.isAtThing);
   const selection = useLab((state) => state.selection);
   const step = useLab((state) => state.step);
-  // The moment of a link has a line of its own.
+  // The replay of a shared link shows its own text.
   const isReplaying = useShare(({ replayingUs }) => replayingUs !== null);
   return (
     <section className={styles.line} aria-label="What happens">
@@ -78,7 +78,7 @@ function Invitation() {
   const { isOffered } = useLessonProgress();
   const opened = useReportRun((state) => state.opened);
   const isPrepared = useLab((state) => opened !== null && isReportRunOnScreen(state));
-  // Another fault would make it another run than the one that was asked for.
+  // No fault button here: another fault would change the run that the user has opened from the report.
   if (isPrepared) return <p className={styles.words}>This is just before it goes wrong.</p>;
   if (isLoading) return <p className={classes(styles.words, styles.try)}>Loading…</p>;
   return (
@@ -152,8 +152,8 @@ function Buttons({ children }: { children: ReactNode }) {
 }
 
 /**
- * The question that belongs to the narration: about its event, else about one of its lost requests, else about its
- * first node.
+ * The click handler of *Why?*. It explains the narration's event, else one of its failed requests (a link with
+ * `asked`), else its first node.
  */
 function whyOf({ parts, tone }: Narration): (() => void) | null {
   const links = parts.flatMap(({ link }) => (link ? [link] : []));

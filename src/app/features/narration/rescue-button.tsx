@@ -1,3 +1,4 @@
+/** The button that opens the analysis of what could have prevented an outage, and until when. */
 import { LifeBuoy } from 'lucide-react';
 import type { Narration } from '../../../protocol/messages';
 import { Button } from '../../../ui/button';
@@ -9,7 +10,7 @@ import styles from './narration-bar.module.css';
 
 const OUTAGES: readonly Narration['rule'][] = ['outage', 'loses', 'still', 'leaderless'];
 
-/** Asks for the point of no return, while requests fail or an invariant is broken. */
+/** Shown while requests fail or an invariant is violated. */
 export function RescueButton({ narration, isSmall }: { narration: Narration; isSmall: boolean }) {
   const isBroken = useLab(({ invariants }) => invariants.some(({ brokenAtUs }) => brokenAtUs >= 0));
   const wide = useMedia(WIDE_SCREEN);

@@ -1,4 +1,4 @@
-/** The two ways into stepping: after a fault, and before any. */
+/** The two buttons that start single-stepping: from a fault, or from the start of the run. */
 import { StepForward } from 'lucide-react';
 import { Button } from '../../../ui/button';
 import { controller } from '../../state/run/controller';
@@ -30,9 +30,9 @@ export function StepThroughButton({ input }: { input: string }) {
   );
 }
 
-/** Goes to the first step of a protocol. At the start of the run it is seen whole, and no other case is in the way. */
+/** Goes to the first protocol step of the run, where the protocol can be seen from its beginning without overlap. */
 export function StepByStepButton() {
-  // A breaker has no steps while nothing is broken, so a lab's own `hasProtocol` does not count.
+  // A circuit breaker has no steps before a fault, so the run's `hasProtocol` is used, and not the lab's.
   if (!useLab(({ opened }) => opened?.hasProtocol)) return null;
   return (
     <Button

@@ -1,3 +1,4 @@
+/** The narration and the buttons that are shown while the user single-steps through a run. */
 import { Play, StepForward } from 'lucide-react';
 import { Button } from '../../../ui/button';
 import { formatSpan } from '../../../ui/format';
@@ -33,7 +34,7 @@ export function StepLine({ step }: { step: CurrentStep }) {
   );
 }
 
-/** A shorter wait is not worth its words. */
+/** A shorter wait is not mentioned. */
 const LEAST_WAIT_US = 1_000;
 
 export function StepWords({ step: { parts, next, at } }: { step: CurrentStep }) {
@@ -54,7 +55,7 @@ export function StepWords({ step: { parts, next, at } }: { step: CurrentStep }) 
   );
 }
 
-/** Takes the step that the narration announces. */
+/** Takes the announced step: delivers a message (`letter`), or advances the time. */
 export function StepButton({ step: { next, size }, className }: { step: CurrentStep; className?: string }) {
   if (!next) return null;
   return (

@@ -1,3 +1,4 @@
+/** Renders narration text with its links and highlighted numbers. */
 import type { NarrationPart } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
 import { select, useLab } from '../../state/run/store';
@@ -6,12 +7,15 @@ import { withKeyNames } from './key-names';
 import { lostRequestsQuery, hoverHandlers } from '../../state/pointed';
 import styles from './narration-bar.module.css';
 
-/** Sentences whose names are links. @param isBad lost requests are named in the colour of errors */
+/**
+ * Node names, events and request counts are clickable.
+ * @param isBad shows failed requests in the error colour
+ */
 export function Words({ parts, isBad = false }: { parts: readonly NarrationPart[]; isBad?: boolean }) {
   return parts.map((part, i) => <Part key={i} part={part} next={parts[i + 1]} isBad={isBad} />);
 }
 
-/** A punctuation mark stays in the line of the name before it. */
+/** Punctuation is rendered with the preceding part, so that it does not wrap to the next line. */
 const MARK = /^[.,:;]/;
 
 function Part({ part, next, isBad }: { part: NarrationPart; next?: NarrationPart; isBad: boolean }) {

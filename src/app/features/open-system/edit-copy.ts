@@ -1,3 +1,4 @@
+/** The *Edit a copy* action. Its code is loaded on demand. */
 import { loadAndRun } from '../../state/loading/on-demand';
 
 /** Opens the lab on screen in the builder. */

@@ -1,4 +1,4 @@
-/** Opens a file that holds an own system. A worker reads it first, so a wrong one leaves the page as it is. */
+/** Opens a file with a user-built system. A worker validates it first, so an invalid file leaves the page unchanged. */
 import type { Checked } from '../../../patterns/reading/checked';
 import type { FileContent } from '../../../scenario/file';
 import { RequestProblem, WorkerClient } from '../../state/run/client';

@@ -23,13 +23,13 @@ export async function editCopy(): Promise<void> {
   if (scenario) openSystem({ ...scenario, title, copyOf: state.labId }, { isEditing: true });
 }
 
-/** A scenario that has all the nodes of the lab in which it was opened is a copy of that lab. */
+/** Sets `copyOf` if the scenario has all the nodes of the lab in which it was opened. */
 export async function withOriginal(scenario: Scenario, labId: string): Promise<Scenario> {
   const lab = await loadLab(labId);
   return lab && hasNodesOf(lab.scenario, scenario) ? { copyOf: labId, ...scenario } : scenario;
 }
 
-/** Opens a moment that holds its scenario. Earlier versions saved it under the lab that it was dropped on. */
+/** Opens a saved moment that includes its scenario. Earlier versions saved it under the id of the lab that was open. */
 export async function openOwnMoment(moment: Moment, name: string, isLinked = false): Promise<void> {
   if (!moment.scenario) return;
   const scenario = await withOriginal(moment.scenario, moment.lab);

@@ -1,4 +1,4 @@
-/** What keeps the model apart from the real event: the report, and what is left out. */
+/** Links an outage's model to the real incident: the incident report, what the model omits, and related labs. */
 import { ExternalLink } from 'lucide-react';
 import { Fragment, useState, type ReactNode } from 'react';
 import { entriesOf } from '../../../labs/index';
@@ -17,7 +17,7 @@ export function Sources({ outage }: { outage: Outage }) {
   );
 }
 
-/** The card has room for one point. The dialog has them all. */
+/** The card has space for one omission. The dialog lists them all. */
 export function FirstLeftOut({ outage }: { outage: Outage }) {
   return (
     <div className="outage-left-out" role="group" aria-label="Left out of the model">
@@ -69,7 +69,10 @@ export function LeftOut({ outage }: { outage: Outage }) {
   );
 }
 
-/** @param target `_blank` in a frame, which has no room for a whole page */
+/**
+ * Links to the labs that teach the fix.
+ * @param target `_blank` in an embed, which is too small for a whole page
+ */
 export function Cures({ outage, target }: { outage: Outage; target?: '_blank' }) {
   return (
     <p className="outage-cures">

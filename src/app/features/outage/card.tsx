@@ -1,3 +1,4 @@
+/** The card that walks the user through an outage on its page, with the navigation buttons. */
 import { ArrowLeft, ArrowRight, Pencil } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { navigate } from 'wouter/use-hash-location';
@@ -12,7 +13,10 @@ import { nextStop, previousStop } from '../guide/player';
 import { editCopy } from '../open-system/edit-copy';
 import { Story } from './story';
 
-/** A stop of an outage on the page. @param children begin the row of buttons */
+/**
+ * One stop of the walkthrough.
+ * @param children the first items in the row of buttons
+ */
 export function OutageCard({ children, ...at }: AtStop & { children: ReactNode }) {
   return (
     <Story {...at} form="page">
@@ -26,7 +30,7 @@ export function OutageCard({ children, ...at }: AtStop & { children: ReactNode }
 
 const isMoving = ({ phase, act }: GuideState): boolean => phase === 'playing' || act?.outcome === null;
 
-/** The words of the button that goes on, and whether it is what the visitor should press. */
+/** The label of the button that continues, and whether it is the primary action. */
 function nextOf(state: GuideState, { index, stop }: AtStop): [words: string, isMain: boolean] {
   if (isMoving(state)) return ['Skip ahead', false];
   if (awaitsCause(state)) return ['Tell me the cause', false];

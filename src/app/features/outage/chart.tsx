@@ -1,3 +1,4 @@
+/** The chart in the walkthrough of an outage. */
 import { useMemo } from 'react';
 import { US_PER_S } from '../../../kernel/time';
 import type { Guide } from '../../../scenario/guide';
@@ -6,7 +7,7 @@ import { useGuide } from '../../state/guide';
 import { useLab } from '../../state/run/store';
 import { endSecOf, marksOf } from './marks';
 
-/** A chart over the whole story, with the trigger and the acts marked in it. */
+/** Spans the whole outage, with markers for the trigger and the responses. */
 export function Chart({ guide, id }: { guide: Guide; id: string }) {
   const clips = useLab((state) => state.clips);
   const isOwnAct = useGuide(({ act }) => act !== null);

@@ -1,4 +1,4 @@
-/** What an act has changed, in the lines of the chart that stands beside it. */
+/** Measures the chart's values before and after the user's response to an outage. */
 import { US_PER_S } from '../../../kernel/time';
 import { linesOf, pointsOf } from '../../charts/model/lab-chart';
 import { shownUnit } from '../../charts/units';
@@ -7,7 +7,7 @@ import type { ActOutcome } from '../../state/guide';
 import { controller } from '../../state/run/controller';
 import { NONE, useLab } from '../../state/run/store';
 
-/** The rate of a single second is mostly noise. */
+/** Rates are averaged over this many seconds, because a single second is mostly noise. */
 export const RATE_SEC = 3;
 
 /** The value of each line of a chart at two times of the run on screen. */

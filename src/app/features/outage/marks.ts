@@ -1,9 +1,12 @@
-/** The time axis of an outage's chart, and the names of its inputs there. Pure. */
+/** The time axis of an outage's chart, and the labels of the inputs that are marked on it. Pure. */
 import { US_PER_S } from '../../../kernel/time';
 import type { Clip } from '../../../protocol/messages';
 import { stopUs, type Guide, type Stop } from '../../../scenario/guide';
 
-/** The time axis ends behind the call, and from the first act on at the end of the story. So it moves only once. */
+/**
+ * The axis ends just after the on-call stop until the first response, then at the end of the outage. So it rescales
+ * only once.
+ */
 export function endSecOf({ stops }: Guide, isPastCall: boolean): number {
   const call = stops.find(({ onCall }) => onCall);
   if (call && !isPastCall) return Math.ceil(1.05 * call.atSec);
@@ -19,8 +22,8 @@ function stepsOf({ cure = {}, inputs = [] }: Stop): { atUs: number; name: string
 }
 
 /**
- * By their ids: the first input after the healthy period, the one that ends the trigger, and the steps of the fix or
- * else the first input after the call.
+ * Labels by input id, for: the first input after the healthy period, the one that ends the trigger, and the steps of
+ * the fix or else the first input after the on-call stop.
  */
 export function marksOf(
   { stops }: Guide,

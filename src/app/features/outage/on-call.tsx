@@ -1,4 +1,7 @@
-/** The two columns of the stop at which the visitor is on call: first the cause, then the acts, then what one did. */
+/**
+ * The two columns of the stop at which the user is on call. The user names the cause, picks a response (an `Act`), and
+ * sees its outcome.
+ */
 import { Check, Play, Rewind, X } from 'lucide-react';
 import { NOT_IN_REPORT } from '../../../labs/outages/words';
 import { stopUs, type Act, type OnCall, type Stop } from '../../../scenario/guide';
@@ -46,7 +49,7 @@ export function CallWords({ guide, index, stop, onCall }: Props) {
   );
 }
 
-/** A hall has made its guess without a click. */
+/** Drops "No guess.", because the audience of a talk guesses without clicking. */
 function predicted(verdict: GuideVerdict | null): GuideVerdict | null {
   return verdict && { ...verdict, says: verdict.says.replace(/^No guess\. /, '') };
 }

@@ -18,9 +18,9 @@ import { Way } from './way';
 
 interface StoryProps extends AtStop {
   form: 'page' | 'stage' | 'embed';
-  /** Visitors of a locked frame break nothing: *Next* does the task. */
+  /** In a locked embed the user cannot inject faults, so *Next* performs the task. */
   isLocked?: boolean;
-  /** The buttons below the words. */
+  /** The buttons below the text. */
   children?: ReactNode;
 }
 
@@ -32,7 +32,7 @@ export function Story({ form, isLocked = false, children, ...at }: StoryProps) {
   if (!outage) return null;
   const onCall = isPlaying ? undefined : stop.onCall;
   const isLast = index === guide.stops.length - 1;
-  // On a stage the next press does the task.
+  // In presentation mode, advancing performs the task.
   const task = isLocked || form === 'stage' ? undefined : stop.task;
   const chart = stop.look?.chart;
   return (
@@ -63,7 +63,7 @@ export function Story({ form, isLocked = false, children, ...at }: StoryProps) {
   );
 }
 
-/** On a phone the words scroll. New words begin at their first line. */
+/** On a phone the text scrolls. Scrolls back to the top whenever it changes. */
 function useFirstLineInSight() {
   const story = useRef<HTMLDivElement>(null);
   const shown = useGuide((state) =>
@@ -77,7 +77,7 @@ function useFirstLineInSight() {
 
 function Head({ index, stop, outage, Title }: AtStop & { outage: Outage; Title: 'span' | 'h1' }) {
   const ours = useLab(({ position }) => formatSince(position.us));
-  // The report has a time for the stops, and none for the way between them or for the visitor's acts.
+  // The incident report gives times for the stops, but not for the run between them or for the user's responses.
   const hasLeft = useGuide(({ phase, act }) => phase === 'playing' || act !== null);
   return (
     <div className="outage-head" data-outage-words>
@@ -100,7 +100,7 @@ function Head({ index, stop, outage, Title }: AtStop & { outage: Outage; Title: 
 
 function Words({ guide, index, stop }: AtStop) {
   const state = useGuide();
-  // The verdict on the cause has stood at its own stop.
+  // The verdict on the cause has already been shown at the on-call stop.
   const verdict = guide.stops[index - 1]?.onCall ? null : verdictOf(guide, index - 1, state);
   return (
     <>
@@ -126,7 +126,7 @@ function OnTheWay({ guide, index, stop }: AtStop) {
   );
 }
 
-/** The open stop on a stage, or the last screen of the talk. */
+/** The current stop in presentation mode, or the closing slide. */
 export function OnStage({ isEnd = false }: { isEnd?: boolean }) {
   const { guide, index } = useGuide();
   const outage = useLab(({ labId }) => outageOf(labId));

@@ -1,3 +1,4 @@
+/** The banner on an outage's page while its walkthrough is not leading. */
 import type { Outage } from '../../../labs/outages/index';
 import { A_MODEL } from '../../../labs/outages/words';
 import { OUTAGE_LAB } from '../../../scenario/types';
@@ -8,14 +9,14 @@ import { withGuides } from '../guide/with-guides';
 import { Line } from '../share/line';
 import { Sources } from './about';
 
-/** Without the card of the outage, a line says what the run is, and leads to the stops. */
+/** Explains that the run is a model, and offers to play the walkthrough. */
 export function WayBack({ outage }: { outage: Outage }) {
   const hasArrived = useShare((share) => share.hasArrived);
   const isTold = useGuide(({ guide, phase }) => guide?.id === 'tour' && phase !== 'astray');
   const isOpen = useGuide(({ guide }) => guide?.id === 'tour');
   if (!hasArrived || isTold) return null;
   const play = (): void => {
-    // The entry of the history knows the stop at which the visitor has left.
+    // Keep `history.state`, which lets the walkthrough resume at the stop where the user left it.
     history.replaceState(history.state, '', `#/${OUTAGE_LAB}${outage.id}`);
     void withGuides((code) => code.showGuide('tour', 'goOn'));
   };

@@ -1,3 +1,4 @@
+/** The progress bar that is shown while an outage plays. */
 import { useLab } from '../../state/run/store';
 import card from '../guide/guide-card.module.css';
 import { speedWords } from '../timeline/speed';

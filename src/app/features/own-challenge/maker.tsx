@@ -27,7 +27,7 @@ import { LINK_CHARS } from '../share/link';
 import { useVerdict } from '../../state/run/judge-challenge';
 import { useLink } from '../share/use-link';
 
-/** The first targets come from so many runs. */
+/** The number of runs from which the initial targets are derived, and which check that the challenge is not trivial. */
 const FIRST_SEEDS = 4;
 
 async function runOnScreen(): Promise<Made | null> {
@@ -206,7 +206,11 @@ function Form({ made, first }: { made: Made; first: Challenge }) {
   );
 }
 
-/** @param task the challenge without its words, which change no verdict */
+/**
+ * Validates the challenge, and offers it as a link or a file.
+ * @param task the challenge without its edited texts, so that typing does not rerun the checks
+ * @param whole the complete challenge
+ */
 function Sending({ task, whole, design }: { task: Challenge; whole: Challenge; design: Scenario }) {
   const checked = useMemo(() => checkChallenge(writeChallenge(whole)), [whole]);
   const link = useLink(useMemo(() => (checked.ok ? challengePath(checked.value) : null), [checked]));

@@ -1,9 +1,10 @@
+/** Opens a challenge file. */
 import { navigate } from 'wouter/use-hash-location';
 import { readChallenge } from '../../../challenges/file';
 import { challengePath } from '../../../challenges/result';
 import { notify } from '../../state/run/store';
 
-/** The address holds the whole challenge, so it outlasts a reload. */
+/** The URL encodes the whole challenge, so it survives a reload. */
 export async function openChallengeFile(name: string, bytes: Uint8Array): Promise<void> {
   const read = readChallenge(name, bytes);
   if (read.ok) navigate(await challengePath(read.value));
