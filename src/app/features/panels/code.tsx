@@ -1,3 +1,4 @@
+/** The Code panel: shows the source files of the lab's algorithms. The simulation runs this same code. */
 import { Check, Copy, WrapText } from 'lucide-react';
 import { useId, useState } from 'react';
 import type { CodeFile, CodeLine } from '../../../scenario/story';
@@ -19,7 +20,6 @@ async function loadCode(labId: string): Promise<readonly CodeFile[]> {
   return (await sources[`../../../labs/${labId}/lab.ts`]?.()) ?? NONE;
 }
 
-/** Shows the source code of the pattern. The simulation runs the same code. */
 export function Code() {
   const labId = useLab((state) => state.labId);
   const code = useLoaded(labId, loadCode);

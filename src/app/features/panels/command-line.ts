@@ -1,3 +1,4 @@
+/** Builds the shell command that reproduces the run on screen. */
 import type { RunSummary } from '../../../protocol/messages';
 import { recordingName } from '../../../scenario/write-moment';
 import { quoted } from '../../../scenario/words';

@@ -1,3 +1,4 @@
+/** The settings panel: the lab's main knobs (adjustable parameters), or a searchable list of all of them. */
 import { useMemo } from 'react';
 import type { LabKnob } from '../../../scenario/types';
 import { mainKnobs } from '../../../scenario/main-knobs';
@@ -14,7 +15,7 @@ import styles from './panels.module.css';
 
 const GoalKnobs = lazyComponent('The knobs', async () => (await import('../guide/goal-knobs')).GoalKnobs);
 
-/** While a guide waits for a try at its goal, the knobs are those of the try. */
+/** While a guide waits for the user to attempt a goal, the panel shows the knobs for that attempt. */
 export function Controls() {
   const hasGoal = useGuide(
     ({ guide, index, phase }) => phase === 'standing' && guide?.stops[index]?.goal !== undefined,
@@ -96,7 +97,7 @@ function AllKnobs({ knobs }: { knobs: readonly LabKnob[] }) {
   );
 }
 
-/** Every word of the search is in the title, the help, the heading or the name of the knob. */
+/** True if every search term occurs in the knob's title, help text, section or target. */
 function matches(knob: LabKnob, search: string): boolean {
   const spec = knobSpec(useLab.getState(), knob);
   const text = [knob.target, knob.title, knob.section, spec?.title, spec?.help].join(' ').toLowerCase();

@@ -1,3 +1,4 @@
+/** The icon of a trace entry, in the event log and in causal chains. */
 import type { ReactNode } from 'react';
 import type { Tone, EntryRow } from '../../../protocol/messages';
 import { MessageMark, type MarkName } from '../../../ui/message-mark';
@@ -11,7 +12,7 @@ const COLOURS: Record<Tone, string> = {
   muted: 'var(--ink3)',
 };
 
-/** The mark of a log entry: its shape tells the kind, its colour the tone. */
+/** The icon's shape shows the kind of entry, and its colour the severity. */
 export function EntryMark({ row }: { row: EntryRow }) {
   const mark = markOf(row);
   if (mark) return <MessageMark mark={mark} size={14} />;
@@ -22,7 +23,7 @@ export function EntryMark({ row }: { row: EntryRow }) {
   );
 }
 
-/** The mark of an entry. Messages have the same marks as on the canvas. */
+/** The icon that the diagram uses for the same message; null for entries that have none there. */
 function markOf({ kind, tone, message }: EntryRow): MarkName | null {
   if (kind === 'drop') return 'loss';
   if (kind === 'call' && tone === 'bad') return 'timeout';

@@ -1,3 +1,4 @@
+/** One of a lab's scripted experiments: its prediction, a button that runs it, and whether the prediction held. */
 import { Check, Play, X } from 'lucide-react';
 import type { Experiment } from '../../../scenario/types';
 import { Button, IconButton } from '../../../ui/button';
@@ -7,7 +8,6 @@ import { leaveExperiment, skipToVerdict, startExperiment } from '../../state/run
 import { useLab } from '../../state/run/store';
 import styles from './experiment-item.module.css';
 
-/** An experiment: the prediction, a button that runs it, and the verdict. */
 export function ExperimentItem({ experiment }: { experiment: Experiment }) {
   const trial = useLab((state) => (state.trial?.experiment.id === experiment.id ? state.trial : null));
   const verdict = trial?.verdict ?? null;

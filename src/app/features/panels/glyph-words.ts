@@ -1,4 +1,4 @@
-/** Words of a story that have a small picture, the same as on the canvas. */
+/** Maps terms in a lab's story, such as "cache" or "timeout", to the icons that the diagram uses for them. */
 import type { Glyph } from '../../../protocol/messages';
 import type { MarkName } from '../../../ui/message-mark';
 
@@ -24,7 +24,7 @@ const PICTURES: Readonly<Record<string, Picture>> = {
   timeout: { mark: 'timeout' },
 };
 
-/** The picture of a word, in singular or plural; null for any other word. */
+/** The icon for a term, in singular or plural; null for any other word. */
 export function pictureOf(word: string): Picture | null {
   const plain = word.trim().toLowerCase();
   const singular = plain.endsWith('ies') ? `${plain.slice(0, -3)}y` : plain.replace(/s$/, '');

@@ -1,3 +1,4 @@
+/** The inspector panel: the description, state and available actions of the selected node, link or message. */
 import type { ReactNode } from 'react';
 import type { MessageDetails, NodeDetails } from '../../../protocol/messages';
 import { Button } from '../../../ui/button';
@@ -18,7 +19,6 @@ import { mainRows } from '../../diagram/inspect/plain-words';
 import { RunFacts } from './run-facts';
 import { useInspection } from '../../state/run/use-inspection';
 
-/** The selected element: its description, its state, and all available actions. */
 export function Inspect() {
   const selection = useLab((state) => state.selection);
   const link = useLab((state) =>
@@ -99,7 +99,7 @@ function NodePanel({ id }: { id: string }) {
   );
 }
 
-/** The values that matter most. */
+/** The most important values of the node's state. */
 function State({ details }: { details: NodeDetails }) {
   if (details.state === null) return <p className={styles.empty}>The node is down.</p>;
   return (
@@ -179,7 +179,7 @@ function Actions({ groups }: { groups: readonly ActionGroup[] }) {
   );
 }
 
-/** The whole state is folded: it may be long, and its length changes while the run plays. */
+/** The full state of the node and its call policies. It is collapsed because its length changes during playback. */
 function Inside({ details }: { details: NodeDetails }) {
   return (
     <section className={styles.section}>

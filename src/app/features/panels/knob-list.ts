@@ -1,6 +1,6 @@
+/** UI state of the settings panel: whether it lists all knobs or only the main ones, and the search text. */
 import { create } from 'zustand';
 
-/** The state of the list of knobs: short or whole, and the search. */
 export const useKnobList = create<{ isWhole: boolean; search: string }>(() => ({
   isWhole: false,
   search: '',

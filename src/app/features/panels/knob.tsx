@@ -1,3 +1,4 @@
+/** The form control for a knob (an adjustable parameter): a slider with a text field, a switch or a menu. */
 import { useId, useMemo, useState } from 'react';
 import type { NumberSpec, ParamValue } from '../../../protocol/messages';
 import { readingOf, typedValue } from '../../../scenario/typed';
@@ -19,7 +20,7 @@ import { SettingMenu, SettingSlider, SettingSwitch } from './setting-controls';
 import { stopsOf } from './slider-stops';
 import { useShownValue } from './use-hold';
 
-/** A control for one parameter, made from its spec. */
+/** Binds the control to the current run. Renders nothing while the other settings make the knob irrelevant. */
 export function Knob({ knob }: { knob: LabKnob }) {
   const value = useLab((state) => knobValue(state, knob.target));
   const opened = useLab((state) => state.opened);

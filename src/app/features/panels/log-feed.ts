@@ -1,4 +1,4 @@
-/** Updates the rows of the log while the run continues. */
+/** Fetches the rows of the event log from the worker, page by page, and keeps them current during playback. */
 import { createStore } from 'zustand/vanilla';
 import type { TraceQuery } from '../../../protocol/messages';
 import { controller } from '../../state/run/controller';
@@ -25,7 +25,9 @@ export class LogFeed {
   private scrolled = false;
   private pointed = false;
   private filter: LogFilter | null = null;
+  /** The run and the branch that the loaded rows belong to. */
   private about: unknown[] = [];
+  /** Numbers the requests, so that a stale response is ignored. */
   private asked = 0;
 
   /** Fetches new rows. If the filter, the run or the branch has changed, all rows are fetched again. */
@@ -67,27 +69,24 @@ export class LogFeed {
     if (rows && ask === this.asked) this.rows.setState((log) => withOlder(log, rows), true);
   }
 
-  /** Notes whether the list has been scrolled away from its top. */
+  /** Records whether the list is scrolled away from its top. */
   scroll(away: boolean): void {
     this.scrolled = away;
     this.release();
   }
 
-  /** Notes whether the pointer is over the rows. */
+  /** Records whether the pointer is over the rows. */
   point(over: boolean): void {
     this.pointed = over;
     this.release();
   }
 
-  /** Shows the waiting rows when the user no longer reads. */
+  /** Shows the buffered rows, unless the user is still reading. */
   private release(): void {
     if (!this.scrolled && !this.pointed) this.rows.setState(withWaiting, true);
   }
 
-  /**
-   * Tells whether the user reads. While the user points at a row, the rows must not move, because a click would hit
-   * another row.
-   */
+  /** True while new rows must be buffered. Rows must not move under the pointer, or a click would hit the wrong one. */
   private reading(running: boolean): boolean {
     return this.scrolled || (running && this.pointed);
   }

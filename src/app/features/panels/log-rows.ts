@@ -1,4 +1,4 @@
-/** The loaded rows of the log: those that are shown, and those that wait while the user reads. Pure. */
+/** The loaded rows of the event log: the visible ones, and newer ones buffered while the user reads. Pure. */
 import type { TraceRow } from '../../../protocol/messages';
 
 /** The number of rows per request. */
@@ -9,7 +9,7 @@ const LIVE_KEPT = 240;
 export interface LogRows {
   /** The visible rows, newest first and without a gap. */
   shown: readonly TraceRow[];
-  /** Newer rows that wait until the user returns to the top. */
+  /** Newer rows, buffered until the user returns to the top. */
   waiting: readonly TraceRow[];
   /** Rows are missing between the waiting and the visible ones, because too many came at once. */
   gap: boolean;
@@ -27,8 +27,8 @@ export function firstRows(rows: readonly TraceRow[], upTo: number): LogRows {
 }
 
 /**
- * Adds rows of events after `upTo`.
- * @param reading whether the new rows must wait, because the user reads
+ * Adds newly fetched rows, which cover the events up to `upTo`.
+ * @param reading buffers the rows instead of showing them, because the user is reading
  */
 export function withNewer(log: LogRows, rows: readonly TraceRow[], upTo: number, reading: boolean): LogRows {
   const overflow = rows.length >= PAGE;
@@ -37,7 +37,7 @@ export function withNewer(log: LogRows, rows: readonly TraceRow[], upTo: number,
   return reading ? held : withWaiting(held);
 }
 
-/** Shows the waiting rows when the user has returned to the top. */
+/** Moves the buffered rows into the visible list. */
 export function withWaiting(log: LogRows): LogRows {
   const { waiting, gap } = log;
   if (waiting.length === 0) return log;
@@ -52,7 +52,7 @@ export function withWaiting(log: LogRows): LogRows {
   };
 }
 
-/** Removes the waiting rows. The run has gone back, so they belong to the future. */
+/** Discards the buffered rows. The run was rewound, so they now lie in the future. */
 export function withoutWaiting(log: LogRows): LogRows {
   return { ...log, waiting: [], gap: false, upTo: newest(log.shown, -1) };
 }
@@ -62,13 +62,13 @@ export function withOlder(log: LogRows, rows: readonly TraceRow[]): LogRows {
   return { ...log, shown: [...log.shown, ...rows], ended: rows.length < PAGE };
 }
 
-/** Tells whether the loaded rows include the position of a run after this number of events. */
+/** True if the loaded rows cover the position of the run after this number of events. */
 export function reaches(log: LogRows, events: number): boolean {
   const oldest = log.shown[log.shown.length - 1];
   return events <= log.upTo && (log.ended || (oldest !== undefined && oldest.event <= events));
 }
 
-/** The number of waiting rows in words; empty for none. */
+/** A label with the number of buffered rows; empty for none. */
 export function waitingWords({ waiting, gap }: LogRows): string {
   if (waiting.length === 0) return '';
   return gap ? `${PAGE}+ newer` : `${waiting.length} newer`;

@@ -1,3 +1,4 @@
+/** The event log panel: one sentence per simulation event, newest first, with search and filters. */
 import { useDeferredValue, useEffect, useMemo, useRef, useState, type KeyboardEvent } from 'react';
 import { useStore } from 'zustand';
 import type { TraceRow } from '../../../protocol/messages';
@@ -21,7 +22,6 @@ const NEAR_END = 240;
 /** The kinds of the most important rows: changes of state, inputs and losses. */
 const WHAT_MATTERS: LogFilter['kinds'] = ['mode', 'node', 'input', 'log', 'invariant', 'drop'];
 
-/** The events in sentences, newest first. */
 export function Log() {
   const [text, setText] = useState('');
   const [everything, setEverything] = useState(false);
@@ -108,7 +108,7 @@ function useFeed(filter: LogFilter): LogFeed {
   const branch = useLab((state) => state.position.branch);
   const opened = useLab((state) => state.opened);
   useEffect(() => {
-    // During a jump to another time, the run has no position.
+    // While the run is seeking, it has no position.
     if (life !== 'running' && life !== 'paused') return;
     let ended = false;
     let timer: ReturnType<typeof setTimeout> | undefined;
@@ -190,11 +190,12 @@ interface RowProps {
   row: TraceRow;
   /** The number of events before the playhead of a paused run. */
   now: number;
+  /** This row is the list's single tab stop (roving tabindex). */
   reachable: boolean;
   onFocus: () => void;
 }
 
-/** An entry of the log. A click on it goes to the moment after it. */
+/** A log entry. Clicking it seeks to just after its event. */
 function Row({ row, now, reachable, onFocus }: RowProps) {
   const current = row.event === now;
   const lit = useWhy((state) => state.lit?.events.has(row.event) === true);

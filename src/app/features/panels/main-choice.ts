@@ -1,4 +1,4 @@
-/** Chooses the two settings of the first screen: the traffic, and the one that the lesson is about. */
+/** Chooses the two settings that a lab's overview shows: the traffic, and the one that the lesson is about. */
 import type { NumberSpec, ParamSpec, ParamValue } from '../../../protocol/messages';
 import { mainKnobs } from '../../../scenario/main-knobs';
 import type { LabKnob } from '../../../scenario/types';
@@ -15,7 +15,7 @@ import {
 import { activeClips } from '../../state/run/active-faults';
 import { knobValue, splitTarget, useLab, type LabState } from '../../state/run/store';
 
-/** A setting of the first screen, and the knob that it turns. */
+/** A setting on the overview, and the knob that it controls. */
 export type MainSetting = Setting & {
   target: string;
   /** The group of clients whose traffic it sets. */
@@ -23,14 +23,14 @@ export type MainSetting = Setting & {
 };
 
 const RATE = 'ratePerSec';
-/** Clients without a rate pause between their requests. Like a spike, a factor divides that pause. */
+/** Closed-loop clients have a think time instead of a rate. The traffic factor divides it, as a spike does. */
 const PAUSES = ['thinkTimeMs', 'thinkMs'];
-/** How far the traffic goes where the lab gives no range. */
+/** The largest traffic multiplier, for labs that define no range. */
 const MOST_TIMES = 10;
-/** A longer title is taken only when no other setting is left. */
+/** A setting with a longer title is chosen only as a last resort. */
 const SHORT_TITLE = 26;
 
-/** The setting of a knob that has a control and an effect, and can change during a run. */
+/** The setting for a knob; null unless it has a control, currently has an effect, and can change without a restart. */
 function liveSetting(state: LabState, knob: LabKnob): MainSetting | null {
   const { target } = knob;
   const [spec, value] = [knobSpec(state, knob), knobValue(state, target)];
@@ -45,7 +45,7 @@ function liveSetting(state: LabState, knob: LabKnob): MainSetting | null {
   };
 }
 
-/** The number with which the lab opens. */
+/** The value of a numeric knob when the lab opens. */
 function openingValue(state: LabState, target: string): number {
   const spec = state.spec && { ...state.spec, knobs: openingKnobs() };
   return Number(knobValue({ ...state, spec, log: null }, target));
@@ -99,7 +99,7 @@ export function trafficSetting(state: LabState): MainSetting | null {
     const members = sources.filter((source) => source.group === group).length;
     const setting = rateOf(state, group, members) ?? factorOf(state, group);
     if (!setting) continue;
-    // The charts then count more than this slider sends.
+    // The charts then include traffic that this slider does not control, so its title names the group.
     const hasOthers = (counted.length > 0 ? counted : sources).some((source) => source.group !== group);
     const title = hasOthers ? `Traffic of ${group}` : setting.spec.title;
     return { ...setting, clients: group, spec: { ...setting.spec, title } };
@@ -107,7 +107,7 @@ export function trafficSetting(state: LabState): MainSetting | null {
   return null;
 }
 
-/** The first setting that the lab's fix turns, or else the first of its main ones, that can change during a run. */
+/** Of the knobs that can change during a run, prefers one that the lesson's fix changes, then the lab's main ones. */
 export function lessonSetting(state: LabState): MainSetting | null {
   const { lab } = state;
   if (!lab) return null;
@@ -120,7 +120,7 @@ export function lessonSetting(state: LabState): MainSetting | null {
   return settings.find(({ spec }) => spec.title.length <= SHORT_TITLE) ?? settings.at(0) ?? null;
 }
 
-/** The open spike that multiplies the traffic of a setting, such as `spike ×10`; empty when there is none. */
+/** A label for the active traffic spike on the setting's clients, such as `spike ×10`; empty when there is none. */
 export function spikeOf(state: LabState, { clients }: MainSetting): string {
   const isOfClients = (target: string): boolean =>
     target === clients || state.opened?.nodes.find(({ id }) => id === target)?.group === clients;

@@ -1,3 +1,4 @@
+/** Compact controls on a lab's overview for the traffic and the lab's main setting. */
 import { useId, useMemo, type CSSProperties } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { ParamValue } from '../../../protocol/messages';
@@ -13,12 +14,12 @@ import { SettingMenu, SettingSlider, SettingSwitch } from './setting-controls';
 import { stopsOf } from './slider-stops';
 import { useShownValue } from './use-hold';
 
-/** In pixels, as the styles have them: the narrowest slider, a menu without its text, a switch, and the gaps. */
+/** Widths in pixels, matching the CSS: the narrowest slider, a menu without its text, a switch, and the gaps. */
 const PX = { slider: 72, menu: 44, switch: 38, gap: 8, between: 24 };
 
 interface SettingView {
   setting: MainSetting;
-  /** For a slider: the values that are valid beside the other settings. */
+  /** For a slider: the values that are valid given the other settings. */
   stops: number[];
   /** The width of the longest value, so that nothing moves during a drag. */
   valuePx: number;
@@ -41,7 +42,7 @@ function shownOf(main: MainSetting): SettingView {
   return { setting: { ...main, turn }, stops, valuePx, leastPx };
 }
 
-/** What the settings depend on. It stays the same from frame to frame. */
+/** The parts of the store that the settings depend on. They do not change from frame to frame. */
 function basisOf(state: LabState) {
   const { lab, opened, log } = state;
   const inputs = log ? currentBranch(log).inputs : [];
@@ -51,8 +52,8 @@ function basisOf(state: LabState) {
 }
 
 /**
- * Traffic and the lab's main setting.
- * @param roomPx the width of a row, from which the last ones are left out until it fits. Without it they are stacked
+ * @param availablePx the width of the row. Controls that do not fit are dropped from the end. Without it, the controls
+ * are stacked vertically
  */
 export function MainSettings({ roomPx }: { roomPx?: number }) {
   const basis = useLab(useShallow(basisOf));

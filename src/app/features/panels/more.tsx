@@ -1,3 +1,4 @@
+/** The *More* panel: a summary of the selected node, and buttons that open the other tools. */
 import {
   BookOpen,
   ChartLine,
@@ -36,10 +37,9 @@ import { Trigger } from './trigger';
 import styles from './more.module.css';
 import { useInspection } from '../../state/run/use-inspection';
 
-/** Values of the selected node that are shown before all of them are asked for. */
+/** How many values of the selected node the summary shows. The inspector has all of them. */
 const VALUES = 5;
 
-/** The selected node in short, and the way to every further tool. */
 export function More() {
   const selection = useLab((state) => state.selection);
   const marks = useLab((state) => state.marks.length);

@@ -1,10 +1,10 @@
-/** Follows the address `#/<lab>/experiment/<id>`. */
+/** Handles the route `#/<lab>/experiment/<id>`. */
 import { startExperimentWithNotice } from '../../state/run/experiments';
 import { notify, useLab } from '../../state/run/store';
 import { WIDE_SCREEN } from '../../state/sheet';
 import { pointAtExperiment } from './point-at';
 
-/** Runs the experiment that a path names. Other text of a sentence may follow its id. */
+/** Runs the experiment that a path names. Text after the id is ignored: a link may be pasted with punctuation. */
 export async function openExperiment(path: string): Promise<void> {
   const id = /\/experiment\/([\w-]*)/.exec(path)?.[1] ?? '';
   const experiment = useLab.getState().lab?.experiments.find((one) => one.id === id);

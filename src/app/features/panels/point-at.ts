@@ -1,4 +1,4 @@
-/** The action of a live link in a story: it shows its target and highlights it for a moment. */
+/** Click handlers for links in a lab's story: each reveals a node, chart, experiment or knob and flashes it. */
 import { flash } from '../../../ui/flash';
 import { isNodePresent } from '../../state/run/nodes';
 import { select, notify, useLab } from '../../state/run/store';
@@ -10,7 +10,7 @@ import { LATENCY_KNOB } from '../../state/run/knob-spec';
 
 const FRAMES_WAITED = 40;
 
-/** Calls back with an element as soon as it exists. If it does not appear, the user gets a message. */
+/** Polls for an element on each animation frame. If it does not appear, shows `missing` as a notice. */
 function whenThere(
   selector: string,
   found: (element: HTMLElement) => void,
@@ -22,7 +22,7 @@ function whenThere(
   else if (left === 0) notify(missing);
   else {
     requestAnimationFrame(() => {
-      // The time in which a panel loads its code does not count.
+      // Frames during which a panel is still loading do not count towards the limit.
       whenThere(selector, found, missing, document.querySelector('[data-loading]') ? left : left - 1);
     });
   }

@@ -1,10 +1,10 @@
+/** Links to the real outages and the coding exercises that relate to the current lab. */
 import { Fragment } from 'react';
 import { TITLES } from '../../../exercises/titles';
 import { outages } from '../../../labs/outages/index';
 import { OUTAGE_LAB } from '../../../scenario/types';
 import { useLab } from '../../state/run/store';
 
-/** The outages and the exercises on the idea of this lab. */
 export function Related() {
   const labId = useLab((state) => state.labId);
   const exercises = TITLES.filter(({ lab }) => lab === labId);

@@ -1,3 +1,4 @@
+/** Shows the seed, event count and trace hash of a paused run, and the command that reproduces it. */
 import { Check, Copy } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { releasedRevision } from '../../../labs/index';
@@ -13,9 +14,6 @@ import { useCopy } from '../share/use-copy';
 import styles from './panels.module.css';
 import { commandLine, recordingCommand } from './command-line';
 
-/**
- * The data that determine the run, and the command that repeats it without a page. Available while the run is paused.
- */
 export function RunFacts() {
   const [known, setKnown] = useState<{ summary: RunSummary; position: Position } | null>(null);
   const paused = useLab((state) => state.life === 'paused');
@@ -86,9 +84,9 @@ function Command({ text }: { text: string }) {
 }
 
 /**
- * Describes the result of the command.
+ * The sentence that introduces the command.
  * @param isOwn whether the scenario belongs to no lab
- * @param isBetween whether more events follow at the same time
+ * @param isBetween whether more events follow at the same simulated time
  */
 function aboutCommand(isOwn: boolean, isBetween: boolean): string {
   if (isOwn)

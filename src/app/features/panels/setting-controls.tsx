@@ -1,4 +1,7 @@
-/** The three controls of a setting. Each forecasts while it is held, and gives one input when it is released. */
+/**
+ * The slider, switch and menu for a setting. While the user holds one, the page previews the value as a forecast.
+ * Releasing it applies the value to the run as a single input.
+ */
 import { ChevronDown } from 'lucide-react';
 import { useRef, type SyntheticEvent } from 'react';
 import type { MenuItem, MenuProps } from '../../../ui/menu';
@@ -25,7 +28,7 @@ interface ControlProps {
 export function SettingSlider({ id, setting, stops }: ControlProps & { stops: readonly number[] }) {
   const isHeld = useHold(id);
   const [from, shown] = [Number(setting.value), Number(useShownValue(id, setting))];
-  // A value that was typed or that the lab begins with may lie between two stops.
+  // A typed value, or the lab's initial one, may lie between two stops.
   const values = [...new Set([...stops, from, shown])].sort((a, b) => a - b);
   return (
     <Slider
@@ -53,7 +56,7 @@ export function SettingSlider({ id, setting, stops }: ControlProps & { stops: re
   );
 }
 
-/** The click that belongs to a release comes within this time. */
+/** A click this soon after a release is part of the same gesture, and must not toggle again. */
 const CLICK_MS = 1_000;
 
 export function SettingSwitch({ id, setting }: ControlProps) {
@@ -75,7 +78,7 @@ export function SettingSwitch({ id, setting }: ControlProps) {
       id={id}
       checked={isHeld ? setting.value === true : shown}
       onChange={(to, { timeStamp }) => {
-        // Enter, the label and screen readers click without a press.
+        // Enter, the label and screen readers fire a click with no preceding pointer or key release.
         if (timeStamp - releasedAtMs.current > CLICK_MS) applySetting(id, setting, to);
         releasedAtMs.current = -Infinity;
       }}
@@ -97,7 +100,7 @@ export function SettingSwitch({ id, setting }: ControlProps) {
   );
 }
 
-/** The options of a choice. The one that was pointed at last is forecast, until the menu closes. */
+/** A menu of options. The option that was highlighted last is previewed until the menu closes. */
 export function SettingMenu({
   labelId: id,
   setting,

@@ -1,4 +1,4 @@
-/** The values of a slider. Each position is one of them, so an arrow key always changes the value. */
+/** Computes the discrete values (stops) of a slider, so that an arrow key always changes the value. */
 import type { NumberSpec } from '../../../protocol/messages';
 
 const MOST_LINEAR_STEPS = 100;

@@ -1,3 +1,4 @@
+/** Lazily loads a lab's story: the article in its `story.md`, which is parsed at build time. */
 import type { Story } from '../../../scenario/story';
 
 const stories = import.meta.glob<Story>('../../../labs/*/story.md', { query: '?story', import: 'default' });

@@ -1,3 +1,4 @@
+/** Renders the syntax tree of a lab's story as React elements, with links that act on the running simulation. */
 import { Check, Play, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
@@ -11,7 +12,6 @@ import { pictureOf } from './glyph-words';
 import { pointAtChart, pointAtKnob, pointAtNode } from './point-at';
 import styles from './story.module.css';
 
-/** A part of a story with live links, and with pictures beside the words that have one. */
 export function StoryNodes({ nodes }: { nodes: readonly StoryNode[] }) {
   return nodes.map((node, index) => <Node key={index} node={node} />);
 }
@@ -143,7 +143,7 @@ function RunExperiment({ id, children }: { id: string; children: ReactNode }) {
   );
 }
 
-/** An emphasised word, with its picture where it has one. */
+/** An emphasised term, with its icon if it has one. */
 function Word({ nodes }: { nodes: readonly StoryNode[] }) {
   const [words] = nodes;
   const picture = typeof words === 'string' && nodes.length === 1 ? pictureOf(words) : null;

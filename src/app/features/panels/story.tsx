@@ -1,3 +1,4 @@
+/** The Story panel: an article that explains the lab's pattern, links to the running system, and offers experiments. */
 import { useRef } from 'react';
 import type { Story as StoryData, StorySection } from '../../../scenario/story';
 import { Button } from '../../../ui/button';
@@ -12,10 +13,9 @@ import { Experiments, StoryNodes } from './story-nodes';
 import styles from './story.module.css';
 import { useLoaded } from './use-loaded';
 
-/** A list of sections is shown from this number on. Fewer sections are visible at once. */
+/** A table of contents is shown for at least this many sections. */
 const SECTIONS_TO_LIST = 3;
 
-/** The story of the lab: it explains the pattern, links to the running system, and offers experiments. */
 export function Story() {
   const labId = useLab((state) => state.labId);
   const story = useLoaded(labId, loadStory);
@@ -43,7 +43,7 @@ function Untold() {
 function Told({ labId, story }: { labId: string; story: StoryData }) {
   const article = useRef<HTMLElement>(null);
   const labTitle = useLab((state) => state.lab?.scenario.title);
-  // The narration of a protocol offers its steps in place of the tour.
+  // In a protocol lab, the narration offers protocol steps instead of the tour, so the tour is offered here.
   const hasProtocol = useLab((state) => state.opened?.hasProtocol);
   const goTo = (index: number): void => {
     const heading = article.current?.querySelector<HTMLElement>(`[data-section="${index}"]`);

@@ -33,7 +33,7 @@ const CONTENTS: Readonly<Record<ToolId, ComponentType>> = {
 /** These are reached through *More*. */
 const FURTHER: readonly ToolId[] = ['inspect', 'code', 'log', 'interview'];
 
-/** A tool without its frame; above it the chain of causes that is lit. */
+/** A tool's content without the panel frame, below the highlighted causal chain if there is one. */
 export function ToolContent({ id }: { id: ToolId }) {
   const Content = CONTENTS[id];
   return (
@@ -44,7 +44,7 @@ export function ToolContent({ id }: { id: ToolId }) {
   );
 }
 
-/** An open tool at the right of the picture. */
+/** An open tool, to the right of the diagram. */
 export function ToolPanel({ id }: { id: ToolId }) {
   const title = TOOL_TITLES[id];
   const pinned = usePrefs((prefs) => prefs.pinned.includes(id));

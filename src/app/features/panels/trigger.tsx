@@ -1,3 +1,4 @@
+/** The wide button with which the *More* panel opens a tool. */
 import { ChevronRight } from 'lucide-react';
 import type { ButtonHTMLAttributes, ReactNode } from 'react';
 import styles from './more.module.css';
@@ -9,7 +10,6 @@ interface TriggerProps extends ButtonHTMLAttributes<HTMLButtonElement> {
   children: ReactNode;
 }
 
-/** A wide button that leads to a further tool. */
 export function Trigger({ title, icon, children, ...rest }: TriggerProps) {
   return (
     <button type="button" className={styles.door} aria-label={title} {...rest}>

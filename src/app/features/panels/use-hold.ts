@@ -1,15 +1,16 @@
+/** Hooks for a setting's control while the user holds it (drags or presses it), before its value is applied. */
 import { useEffect } from 'react';
 import type { ParamValue } from '../../../protocol/messages';
 import { cancelSetting, usePendingValue, type Setting } from '../../state/run/forecast';
 
-/** The value at which a control is held, or else the run's. */
+/** The pending value while the control is held; otherwise the value in the run. */
 export function useShownValue(id: string, { value }: Setting): ParamValue {
   return usePendingValue(({ draft }) => (draft?.owner === id ? draft.value : value));
 }
 
 /**
- * Tells whether a control is held. Esc, another window and the removal of the control cancel the hold.
- * @param passesEscape the key also has its usual effect, such as closing a menu
+ * True while the control is held. Esc, loss of window focus and unmounting cancel the hold.
+ * @param passesEscape lets Esc propagate, for example to close a menu
  */
 export function useHold(id: string, passesEscape = false): boolean {
   const isHeld = usePendingValue(({ draft }) => draft?.owner === id && draft.isHeld);

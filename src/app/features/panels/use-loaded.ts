@@ -1,3 +1,4 @@
+/** A hook that loads data asynchronously for a key, with a loading state and a retry. */
 import { useEffect, useState } from 'react';
 import { loadAgain } from '../../state/loading/reload';
 

@@ -1,4 +1,7 @@
-/** What the browser keeps of interviews: typed answers and marks by lab and by the words of the question, and rounds. */
+/**
+ * Stores interview practice in the browser: typed answers and self-assessments (marks), keyed by lab and question text,
+ * and the state of each practice round.
+ */
 import * as v from 'valibot';
 import { FORMER_QUESTIONS } from '../../../labs/former-questions';
 import { between, idText, listOf, textOf, wholeBetween } from '../../../scenario/checking';
@@ -6,11 +9,11 @@ import { requestPersistence } from '../../state/storage/persistence';
 import { loadFields, saveFields, type Fields } from '../../state/storage/storage';
 import { FORM, reportChange } from './store';
 
-/** The beginnings of the names in the storage. The id of a lab follows, or for a round `ROUTE_ROUND`. */
+/** Storage key prefixes. A lab id follows, or `ROUTE_ROUND` for a round. */
 export const ANSWERS = 'faultline.answers.';
 export const MARKS = 'faultline.marks.';
 export const ROUNDS = 'faultline.round.';
-/** The round over several labs. Beside it, each lab has a round of its own questions. */
+/** The id of the round that spans several labs. Each lab also has a round of its own questions. */
 export const ROUTE_ROUND = 'route';
 
 export const timeSchema = between(0, 1e14);
@@ -26,9 +29,9 @@ export const roundSchema = v.pipe(
   v.strictObject({
     topic: idText,
     steps: listOf(stepSchema, 2_000, 'questions'),
-    /** The index of the step on screen. Behind the last one comes the summary. */
+    /** The index of the current step. An index past the last step shows the summary. */
     at: wholeBetween(0, 2_000),
-    /** The summary has been left for the choice of a new round. */
+    /** The user has left the summary to choose a new round. */
     isClosed: v.optional(v.boolean()),
     atMs: timeSchema,
   }),
@@ -39,10 +42,10 @@ export type Mark = v.InferOutput<typeof markSchema>;
 export type ReviewStep = v.InferOutput<typeof stepSchema>;
 export type Round = v.InferOutput<typeof roundSchema>;
 
-/** Stands between two answers to one question. */
+/** Separates two merged answers to the same question. */
 const BETWEEN = '\n\n---\n\n';
 
-/** Two answers to one question as one text. An answer is left out only if the other has it, or goes on from it. */
+/** Merges two answers to one question. An answer is dropped only if the other text repeats or extends it. */
 export function joinAnswers(own: string, other: string): string {
   const has = (text: string, answer: string): boolean =>
     text
@@ -57,13 +60,13 @@ export function joinAnswers(own: string, other: string): string {
 
 const laterOf = (own: Mark, other: Mark): Mark => (other.atMs > own.atMs ? other : own);
 
-/** The words that a question has today. */
+/** The current text of a question that may have been reworded since it was stored. */
 function wordsToday(lab: string, words: string): string {
   const former = FORMER_QUESTIONS[lab] ?? {};
   return (Object.hasOwn(former, words) ? former[words] : undefined) ?? words;
 }
 
-/** The valid values of several sources, by today's words of their questions. */
+/** Merges the valid values of several sources, keyed by the current text of their questions. */
 function gathered<T>(
   lab: string,
   sources: readonly Fields[],
@@ -80,12 +83,12 @@ function gathered<T>(
   return found;
 }
 
-/** @param more answers from elsewhere, which are merged with the stored ones */
+/** @param more imported answers, which are merged with the stored ones */
 export function answersOf(lab: string, more: Fields = {}): Map<string, string> {
   return gathered(lab, [loadFields(ANSWERS + lab, FORM), more], v.string(), joinAnswers);
 }
 
-/** @param more marks from elsewhere; the later mark of a question counts */
+/** @param more imported marks; the later mark of a question wins */
 export function marksOf(lab: string, more: Fields = {}): Map<string, Mark> {
   return gathered(lab, [loadFields(MARKS + lab, FORM), more], markSchema, laterOf);
 }

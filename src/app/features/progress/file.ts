@@ -1,4 +1,4 @@
-/** All progress as data: for a backup, from a backup or a file of progress, and deleting it. */
+/** Exports, imports and resets all of the user's progress, for backups and progress files. */
 import * as v from 'valibot';
 import { TITLES } from '../../../exercises/titles';
 import { labEntries } from '../../../labs/index';
@@ -25,10 +25,10 @@ import { DONE, doneLabs, exerciseTick, FORM, lastPlace, PLACE, reportChange } fr
 
 const VERSION = 1;
 const MOST_LABS = 500;
-/** Each new notice about progress takes the place of the last one. */
+/** The topic of these notices. A new notice replaces the previous one with the same topic. */
 const ABOUT = 'progress';
 
-/** An object with free names. `record` alone would take a list for one. */
+/** The schema of an object with arbitrary keys. `v.record` alone would also accept an array. */
 const byName = <T extends v.GenericSchema>(name: v.GenericSchema<string>, value: T) =>
   v.pipe(
     v.unknown(),
@@ -53,7 +53,7 @@ const fileSchema = v.strictObject({
 });
 type Progress = v.InferOutput<typeof progressSchema>;
 
-/** What is stored under the names with this beginning, by the rest of the name. */
+/** All stored values whose keys have this prefix, keyed by the rest of the key. */
 function stored<T>(start: string, read: (id: string) => T | null): Record<string, T> {
   const ids = keysWithPrefix(start).map((name) => name.slice(start.length));
   return Object.fromEntries(
@@ -89,13 +89,13 @@ export function resetProgress(): void {
   notify('Your progress is deleted.', 'calm', undefined, ABOUT);
 }
 
-/** Tells whether a file calls itself progress, even if it is damaged further on. */
+/** True if the file declares itself a progress file, even if it is otherwise invalid. */
 export function isProgress(bytes: Uint8Array): boolean {
   const read = readText(bytes);
   return read.ok && /(?<!\\)"faultline"\s*:\s*"progress"/.test(read.value.text);
 }
 
-/** Reads a file. The problem is a sentence, or the end of one. */
+/** Parses and validates a progress file. An error is worded to follow "… was not loaded:". */
 function readProgress(bytes: Uint8Array): Checked<Progress> {
   const refused = (problem: string): Checked<never> => ({ ok: false, problem });
   const read = readText(bytes);
@@ -119,7 +119,10 @@ function readProgress(bytes: Uint8Array): Checked<Progress> {
     : refused(describeIssue(parsed.issues[0], 'progress', whereabouts));
 }
 
-/** What to store under which name. Ticks and answers are added. Of two marks, places or rounds, the later one counts. */
+/**
+ * The storage entries to write for an import. Completed labs and answers are merged. For marks, rounds and the last
+ * visited lab, the later one wins.
+ */
 export function* mergedProgress({
   done,
   place,
@@ -137,7 +140,7 @@ export function* mergedProgress({
     if (round.atMs > (roundOf(id)?.atMs ?? -1)) yield [ROUNDS + id, round];
 }
 
-/** Adds the progress of a file to that of this browser. A sentence says what came, or why nothing did. */
+/** Merges a progress file into this browser's progress, and shows a notice with the result or the error. */
 export async function loadProgress(file: File): Promise<void> {
   const { name } = file;
   const tooLarge = sizeProblem(name, file.size);

@@ -1,3 +1,4 @@
+/** Shows how many labs are completed, with buttons to save and load all work and to reset the progress. */
 import { useState } from 'react';
 import { COURSE } from '../../../labs/routes';
 import { Button } from '../../../ui/button';
@@ -19,12 +20,11 @@ function reset(): void {
   );
 }
 
-/** How many labs are done, and the buttons that save and load all work, and reset the progress. */
 export function ProgressBar() {
   useProgress();
   const [isAsking, setAsking] = useState(false);
   const done = doneLabs().filter((id) => COURSE.includes(id)).length;
-  // The buttons keep their places and so the focus. A double click on Reset ends on the one that keeps everything.
+  // The buttons stay in place and so keep the focus. The second click of a double click on Reset cancels it.
   const toggle = (): void => {
     setAsking(!isAsking);
   };

@@ -30,7 +30,7 @@ export function reportChange(): void {
   useChanges.setState((changes) => changes + 1);
 }
 
-/** Draws a component again when this tab or another changes the progress. */
+/** Re-renders the component when this tab or another changes the progress. */
 export function useProgress(): void {
   useChanges();
   useEffect(() => {
@@ -44,7 +44,7 @@ export function doneLabs(): string[] {
   return Array.isArray(labs) ? labs.filter((id) => typeof id === 'string') : [];
 }
 
-/** The name of an exercise among the labs that are done. */
+/** The id under which an exercise is stored in the list of completed labs. */
 export const exerciseTick = (id: string): string => `code-${id}`;
 
 export function tick(ids: readonly string[]): void {
@@ -59,7 +59,7 @@ export function lastPlace(): Place | null {
   return typeof lab === 'string' && typeof atMs === 'number' ? { lab, atMs } : null;
 }
 
-/** Whoever only opens a lab has changed nothing, and is not told when the storage fails. */
+/** Storage failures are not reported here: a user who only opened a lab has no work to lose. */
 export function keepPlace(place: Place): void {
   if (!isNewer(readText(PLACE), FORM)) writeText(PLACE, serializeVersioned({ ...place }, FORM));
   reportChange();

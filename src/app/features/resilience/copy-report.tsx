@@ -1,3 +1,4 @@
+/** The button that copies a resilience report to the clipboard as text. */
 import { Copy } from 'lucide-react';
 import { useState } from 'react';
 import type { Report } from '../../../run/resilience/findings';
@@ -16,7 +17,7 @@ import { useLastGuesses } from './last-guesses';
 import { useLastFixes } from './last-fixes';
 import type { ReportSubject } from '../../state/resilience/opened';
 
-/** A link to the system as it was tried; null when it would be too long. */
+/** A line with a link to the system as it was tested; null when the link would be too long. */
 async function linkLine({ plan: { scenario, knobs }, isDrawing }: ReportSubject): Promise<string | null> {
   const turned = isDrawing ? null : await controller.request('scenario', { knobs });
   const { labId } = useLab.getState();
@@ -27,7 +28,6 @@ async function linkLine({ plan: { scenario, knobs }, isDrawing }: ReportSubject)
   return link.length <= LINK_CHARS ? `The system${tried}: ${link}` : null;
 }
 
-/** Copies the findings as text. */
 export function CopyReport({ subject, report }: { subject: ReportSubject; report: Report }) {
   const { copy, copied, byHand } = useCopy();
   const [hasLink, setHasLink] = useState(false);

@@ -1,3 +1,7 @@
+/**
+ * Charts for the point-of-no-return analysis. For each mitigation, and for doing nothing, they plot the share of
+ * simulated futures that end well against the time at which the mitigation is applied.
+ */
 import { Play } from 'lucide-react';
 import { useState, type KeyboardEvent, type MouseEvent } from 'react';
 import type { Futures, Mitigation } from '../../../run/resilience/jobs';
@@ -32,12 +36,11 @@ const KEY_STEPS: Readonly<Record<string, number>> = {
   End: Infinity,
 };
 
-/** The place of a moment on the time axis, from 0 to 1. */
+/** The position of a time on the axis, from 0 to 1. */
 function placeOf({ trouble: { fromUs, toUs } }: NoReturnAnalysis, us: number): number {
   return (us - fromUs) / Math.max(1, toUs - fromUs);
 }
 
-/** For each act, and for none, the share of the futures that end well over the moment of the act. */
 export function Curves({ found, onPlay }: Props) {
   const { trouble, luck, curves, futures } = found;
   const { fromUs, toUs } = trouble;
@@ -69,7 +72,10 @@ export function Curves({ found, onPlay }: Props) {
   );
 }
 
-/** The last moment that saves this very run, or the first where there is no last one. */
+/**
+ * The index of the preselected point: the last at which the mitigation saves the run with its own seed, or the first
+ * such point if the mitigation has no deadline.
+ */
 function offeredIn(found: NoReturnAnalysis, curve: MitigationCurve): number {
   const good = curve.points.map((point) => mostlyEndsWell(point) && point.isOwnWell);
   return Math.max(

@@ -1,4 +1,4 @@
-/** *Apply* and *Watch* of a fix. */
+/** Handlers for the *Apply* and *Watch* buttons of a fix that the resilience report suggests. */
 import { navigate } from 'wouter/use-hash-location';
 import type { Report } from '../../../run/resilience/findings';
 import { formatPercentRange } from '../../../run/resilience/report-words';
@@ -16,7 +16,7 @@ import { keepLimit, keptLimit } from './kept-limit';
 import { inputsOf, startOf } from './subject';
 import type { ReportSubject } from '../../state/resilience/opened';
 
-/** Shows the changed drawing in the builder, where it is a step that can be undone. A lab gives a copy. */
+/** Applies the fix in the builder, as an edit that can be undone. A lab is first copied into the builder. */
 export function applyFix({ id, visit: { back, challenge }, lab, plan }: ReportSubject, fix: Fix): void {
   const { says, cures, scenario } = fix;
   useDialogs.setState({ open: null, resume: false });
@@ -31,7 +31,7 @@ export function applyFix({ id, visit: { back, challenge }, lab, plan }: ReportSu
   const changed = { ...system.scenario, nodes: scenario.nodes, links: scenario.links };
   recordExternalEdit(system.id, system.scenario, changed);
   changeScenario(changed);
-  // The run on screen is of another system now, so it cannot go on.
+  // The run on screen is of the system before the edit, so it cannot be resumed.
   if (!isEditing) useOwnSystem.setState({ isEditing: true, left: null });
   const fixed = useOwnSystem.getState().system;
   keepLimit(fixed.id, keptLimit(id));
@@ -42,7 +42,7 @@ export function applyFix({ id, visit: { back, challenge }, lab, plan }: ReportSu
   });
 }
 
-/** Plays the changed system in the worst run of the row, with the first system as a ghost. */
+/** Plays the fixed system under the failure's worst run. The charts overlay the run without the fix. */
 export function watchFix(subject: ReportSubject, { failures }: Report, fix: Fix): void {
   const { plan, visit, lab } = subject;
   const { says, cures, run, scenario, before } = fix;

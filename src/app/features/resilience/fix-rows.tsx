@@ -1,3 +1,4 @@
+/** The *Fix it for me* section of the resilience report: searches for fixes, and lists those that helped. */
 import { Check, Play } from 'lucide-react';
 import { useEffect, useMemo } from 'react';
 import type { Report } from '../../../run/resilience/findings';
@@ -19,7 +20,6 @@ interface Props {
   report: Report;
 }
 
-/** *Fix it for me*: the edits that helped, below the failures. */
 export function FixRows(props: Props) {
   const isEarly = props.subject.visit.challenge?.isHinted === false;
   return (

@@ -1,3 +1,7 @@
+/**
+ * The sensitivity analysis in the resilience report. Parameters that the scenario flags as guesses (estimates) are
+ * halved and doubled, one at a time, to see which findings still hold.
+ */
 import { useEffect, useMemo, useState } from 'react';
 import { analyzeSensitivity } from '../../../run/guessing/guesswork';
 import type { Guessed, Guesswork } from '../../../run/guessing/types';
@@ -22,7 +26,7 @@ import { Progress } from './working';
 
 const SECTION = 'report-guesses';
 
-/** Below the first sentence of the report, so that nobody takes that for a measurement. */
+/** A caveat below the report's headline, so that nobody mistakes it for a measurement. */
 export function RestsOnGuesses({ report }: { report: Report }) {
   const guessed = useLastGuesses((last) => (last.report === report ? last.guessed : undefined));
   if (guessed && !guessed.guesses) return null;
@@ -45,10 +49,10 @@ export function RestsOnGuesses({ report }: { report: Report }) {
   );
 }
 
-/** What holds when each guess is halved or doubled. The report is on screen while that is tried. */
+/** Runs the analysis in the background while the report is on screen, then shows its results. */
 export function GuessRows({ plan, report }: { plan: ResiliencePlan; report: Report }) {
   const work = useMemo((): Work<Guessed> => {
-    // The default limit follows from the guesses, so it changes with them.
+    // The default latency limit depends on the guessed values, so each variation computes its own.
     const limitMs = report.limitMs === defaultLimitMs(report.calm.p99Ms) ? undefined : report.limitMs;
     return {
       plan,

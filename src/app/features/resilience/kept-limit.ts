@@ -1,4 +1,7 @@
-/** The time limit of a system's reports. It stays while the system is fixed, so that the shares can be compared. */
+/**
+ * Stores the latency limit of each system's resilience report, above which a request counts as slow. The limit stays
+ * the same while the user edits the system, so that successive reports are comparable.
+ */
 import { LIMIT_MS } from '../../../run/resilience/report';
 import {
   fieldsOf,

@@ -1,3 +1,7 @@
+/**
+ * The banner above a run that was opened from the resilience report or the point-of-no-return analysis. It describes
+ * the run and leads back to that dialog.
+ */
 import { Play } from 'lucide-react';
 import { Button } from '../../../ui/button';
 import { DismissButton } from '../../../ui/dismiss-button';
@@ -8,7 +12,6 @@ import { Line } from '../share/line';
 import { isReportRunOnScreen } from '../../state/resilience/on-screen';
 import { useReportRun } from '../../state/resilience/opened';
 
-/** Says which row or rescue is on screen, with its number, and leads back to the others. */
 export function OpenedLine() {
   const opened = useReportRun((state) => state.opened);
   const isShown = useLab(isReportRunOnScreen);

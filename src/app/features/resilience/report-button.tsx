@@ -1,9 +1,9 @@
+/** The *Break it for me* button, which opens the resilience report for a user-built system. */
 import { Zap } from 'lucide-react';
 import { Button } from '../../../ui/button';
 import { openResilienceDialog } from '../../state/dialogs';
 import styles from './report-button.module.css';
 
-/** *Break it for me* for an own system. */
 export function ReportButton() {
   return (
     <Button

@@ -19,7 +19,7 @@ import type { ReportSubject } from '../../state/resilience/opened';
 import { useWork, type Work } from './use-work';
 import { Working } from './working';
 
-/** The last report, and its plan as text. It is shown again while the system is the same. */
+/** Caches the last report with its serialized plan, to show it again while the system is unchanged. */
 const useLast = create<{ plan?: string; report?: Report }>(() => ({}));
 
 export function ReportDialog() {
@@ -98,7 +98,7 @@ function Reporting({ subject, limitMs: chosenMs, onLimit }: Props) {
   );
 }
 
-/** Says why the limit is not the default of the system as it is now. */
+/** Explains that the latency limit was carried over from the last report, and offers the current default. */
 function KeptLimit({
   report: { limitMs, calm: baseline },
   onLimit,

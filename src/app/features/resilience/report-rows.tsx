@@ -1,3 +1,4 @@
+/** The findings of a resilience report: single failures, slow components and load. Each row opens its run. */
 import { Play } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
 import type { Range, Report, Sample } from '../../../run/resilience/findings';
@@ -14,10 +15,9 @@ import { Button } from '../../../ui/button';
 import { cssPercent } from '../../../ui/format';
 import styles from './breaking.module.css';
 
-/** The failures that are shown before all are asked for. */
+/** How many failures are listed until the user expands the list. */
 const WORST = 6;
 
-/** The findings of a report. Each row opens its run. */
 export function ReportRows({
   report,
   onOpen,

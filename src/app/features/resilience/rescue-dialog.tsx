@@ -1,3 +1,4 @@
+/** The dialog of the point-of-no-return analysis: until when the run could have been saved, and by which mitigation. */
 import { useState } from 'react';
 import { describeFuturesMethod, describeNoReturn } from '../../../run/resilience/no-return-words';
 import { Dialog } from '../../../ui/dialog';
@@ -8,7 +9,6 @@ import { playRescue, questionNow, type Question } from './rescue';
 import { useWork } from './use-work';
 import { Working } from './working';
 
-/** Until when the run on screen could have been saved, and by what. */
 export function RescueDialog() {
   const [question] = useState(questionNow);
   return (

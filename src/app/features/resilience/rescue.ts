@@ -1,4 +1,4 @@
-/** The trouble that is asked about, and the branch in which it is rescued. */
+/** Sets up the point-of-no-return analysis for the run on screen, and plays a mitigation (a rescue) on a new branch. */
 import { US_PER_S } from '../../../kernel/time';
 import type { Futures, Mitigation } from '../../../run/resilience/jobs';
 import { findNoReturn, type NoReturnAnalysis } from '../../../run/resilience/no-return';
@@ -14,13 +14,17 @@ import type { Work } from './use-work';
 
 export interface Question extends Work<NoReturnAnalysis> {
   branch: string;
+  /** The result, if the analysis has already run. */
   known?: NoReturnAnalysis;
 }
 
-/** The question whose rescue was played last. */
+/** The analysis whose mitigation was played last. */
 let played: Question | null = null;
 
-/** The newest broken invariant, unless requests fail after a later input. On a rescue, the question behind it. */
+/**
+ * The analysis to run. It targets the latest invariant violation, unless requests are failing after a later input. If
+ * the run on screen already shows a mitigation, returns the analysis that it came from.
+ */
 export function questionNow(): Question | null {
   const state = useLab.getState();
   if (useReportRun.getState().opened?.from === 'rescue' && isReportRunOnScreen(state)) return played;
@@ -44,7 +48,7 @@ export function questionNow(): Question | null {
   };
 }
 
-/** Plays a rescue from a second before it. The run that went wrong stays as a branch. */
+/** Plays a mitigation, from one second before it is applied. The original run is kept as a branch. */
 export async function playRescue(
   question: Question,
   found: NoReturnAnalysis,

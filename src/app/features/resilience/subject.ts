@@ -1,4 +1,4 @@
-/** The system that a report is about, and the way to the run of a row. */
+/** Determines the system that a resilience report tests, and opens the run behind a row of the report. */
 import { US_PER_S } from '../../../kernel/time';
 import type { RunSpec } from '../../../protocol/messages';
 import type { Sample } from '../../../run/resilience/findings';
@@ -14,7 +14,7 @@ import { pathOf } from '../../state/address';
 import { fixOnScreen, setRunCaption } from '../../state/resilience/on-screen';
 import type { ReportSubject } from '../../state/resilience/opened';
 
-/** Also the settings that are no knobs of the lab. */
+/** The current knob values, plus parameters that an active `set` input has changed but that are not lab knobs. */
 function settingsOf(state: LabState): RunSpec['knobs'] {
   const { us } = state.position;
   const knobs = { ...currentKnobs(state) };
@@ -26,16 +26,16 @@ function settingsOf(state: LabState): RunSpec['knobs'] {
   return knobs;
 }
 
-/** The seed is that of the scenario, as on the command line. */
+/** The system to test. The seed is the scenario's, as on the command line. */
 export async function subjectNow(): Promise<ReportSubject> {
   const state = useLab.getState();
   const { system, from, isEditing } = useOwnSystem.getState();
   const isOwn = pathOf(location.hash).split('/')[1] === OWN_LAB;
   const visit = isOwn && !isEditing ? { back: from.back, challenge: from.challenge } : {};
-  // While a fix is watched, the report stays that of the system without it.
+  // While the run of a fix is on screen, the report is still about the system without the fix.
   const fix = isOwn && !isEditing ? fixOnScreen(state) : undefined;
   if (fix) return { ...fix.subject, isDrawing: true, visit };
-  // Parts that joined a run are absent at its start, but present in the drawing.
+  // Nodes that joined during a run are absent at its start, but present in the builder's design.
   const hasChanged =
     from.scenario !== undefined || state.clips.some(({ input }) => ['join', 'leave'].includes(input.action));
   const spec = isOwn && (isEditing || (hasChanged && !from.back)) ? null : state.spec;
@@ -55,7 +55,10 @@ export function inputsOf({ inputs }: Sample) {
   });
 }
 
-/** A run plays from a second before it goes wrong. With reduced motion it waits there. */
+/**
+ * Start options for a run of the report: one second before it goes wrong, and paused if the user prefers reduced
+ * motion.
+ */
 export function startOf(sample: Sample) {
   const atUs = Math.max(0, sample.wrongAtUs - US_PER_S);
   return { seed: sample.seed, inputs: inputsOf(sample), atUs, playing: !prefersStillness() };

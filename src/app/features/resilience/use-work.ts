@@ -1,4 +1,4 @@
-/** Runs a report, or a search for rescues, in workers of its own while its dialog is open. */
+/** A hook that runs an analysis, such as a resilience report, in its own worker pool while a component is mounted. */
 import { useEffect, useState } from 'react';
 import { dispatchTo, type RunJob, type ResiliencePlan } from '../../../run/resilience/jobs';
 import { maxWorkers, poolSize, WorkerPool } from '../../state/run/worker-pool';
@@ -8,7 +8,7 @@ const MOST_WORKERS = 8;
 
 export interface Work<T> {
   plan: ResiliencePlan;
-  /** A sentence in place of a result says why there is none. */
+  /** Dispatches the jobs and combines their results. Resolves to a string with the reason if there is no result. */
   lead: (ask: RunJob, onProgress: (done: number, doing: string) => void) => Promise<T | string>;
 }
 
@@ -19,7 +19,7 @@ export type Standing<T> =
 
 const BEGUN = { is: 'working', done: 0, doing: 'Running the system as it is' } as const;
 
-/** @returns a function that ends the work */
+/** @returns a function that cancels the analysis */
 function begin<T>({ plan, lead }: Work<T>, tell: (standing: Standing<T>) => void): () => void {
   const say = (standing: Standing<T>): void => {
     if (!pool.ended) tell(standing);
@@ -46,7 +46,7 @@ function begin<T>({ plan, lead }: Work<T>, tell: (standing: Standing<T>) => void
   };
 }
 
-/** @param known the result of the same work, which then is not done again */
+/** @param known a cached result; if given, the analysis does not run */
 export function useWork<T>(work: Work<T>, known?: T): { standing: Standing<T>; toggle: () => void } {
   const [standing, setStanding] = useState<Standing<T>>(known ? { is: 'done', result: known } : BEGUN);
   const isWorking = standing.is === 'working';

@@ -1,16 +1,21 @@
+/** Shows the status of a background analysis: its headline, a progress bar, and a button to stop or restart it. */
 import { Button } from '../../../ui/button';
 import styles from './breaking.module.css';
 import type { Standing } from './use-work';
 
-interface Props<T> {
+interface ProgressProps<T> {
   standing: Standing<T>;
+  /** Stops the analysis, or starts it again. */
   toggle: () => void;
-  /** What the work is. */
+}
+
+interface Props<T> extends ProgressProps<T> {
+  /** Describes the analysis while it runs. */
   does: string;
+  /** Makes the headline from the result. */
   says: (result: T) => string;
 }
 
-/** The first sentence of a dialog, and the progress until the result is there. */
 export function Working<T>({ standing, toggle, does, says }: Props<T>) {
   return (
     <>
@@ -22,8 +27,7 @@ export function Working<T>({ standing, toggle, does, says }: Props<T>) {
   );
 }
 
-/** How far the work is, and the button that stops it or starts it again. */
-export function Progress<T>({ standing, toggle }: Pick<Props<T>, 'standing' | 'toggle'>) {
+export function Progress<T>({ standing, toggle }: ProgressProps<T>) {
   const work = standing.is === 'working' ? standing : null;
   if (!work && standing.is !== 'stopped') return null;
   return (

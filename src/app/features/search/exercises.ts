@@ -1,4 +1,4 @@
-/** Finds the exercises for own code, beside the labs. Pure. */
+/** Searches the coding exercises. Pure. */
 import { TITLES } from '../../../exercises/titles';
 import { isFiller, wordsIn } from './terms';
 
@@ -14,7 +14,7 @@ const PAGES = [
   })),
 ];
 
-/** The course when the text names only it; else the exercises that have all its other words. */
+/** The overview page if the query has only general terms; otherwise the exercises that match all its other words. */
 export function searchExercises(text: string): { title: string; path: string }[] {
   const typed = wordsIn(text).filter((word) => !isFiller(word));
   const isIn = (words: readonly string[], word: string): boolean =>
@@ -24,7 +24,7 @@ export function searchExercises(text: string): { title: string; path: string }[]
   return PAGES.filter(({ words }) => others.every((word) => isIn(words, word)));
 }
 
-/** The page that Enter opens in place of a lab: when no lab matches, or when the text asks for the course. */
+/** The page that Enter opens instead of a lab: when no lab matches, or when the query asks for an exercise. */
 export function bestExercise(text: string, labs: number): { title: string; path: string } | undefined {
   const isAsked = /\b(own|exerci|implement|javascript|typescript|maelstrom|glomers)/i.test(text);
   return isAsked || labs === 0 ? searchExercises(text).at(0) : undefined;

@@ -7,14 +7,17 @@ const termsIn = (text: string): string[] =>
     .filter((word) => !isFiller(word))
     .map(termOf);
 
-/** Words that ask for an outage and name none. */
+/** Generic terms for an outage, which identify no particular one. */
 const GENERAL = termsIn('outage incident postmortem post mortem report real downtime');
 
-/** A word may be typed only in part. */
+/** Matches whole terms, and prefixes of at least four characters. */
 const isIn = (terms: readonly string[], typed: string): boolean =>
   terms.some((term) => term === typed || (typed.length > 3 && term.startsWith(typed)));
 
-/** Each typed word that an outage has counts, one of its name double. With too few, it is no match. */
+/**
+ * One point per matching query term, two if it is in the id, title or products. The score is 0 unless a term is in the
+ * title before its first comma, or more than half of the terms match.
+ */
 function scoreOf({ id, title, summary, words }: Outage, typed: readonly string[]): number {
   const name = termsIn([id, title, ...words.products].join(' '));
   const rest = termsIn([summary, ...words.keywords, ...words.symptoms].join(' '));
@@ -24,7 +27,7 @@ function scoreOf({ id, title, summary, words }: Outage, typed: readonly string[]
   return isNamed || found > typed.length / 2 ? scores.reduce((sum, score) => sum + score) : 0;
 }
 
-/** The best first; all of them for a text such as `post-mortem`. */
+/** Matching outages, best first; all of them for a generic query such as `post-mortem`. */
 export function searchOutages(text: string): Outage[] {
   const all = termsIn(text);
   const typed = all.filter((term) => !GENERAL.includes(term));
@@ -36,7 +39,7 @@ export function searchOutages(text: string): Outage[] {
     .map(({ outage }) => outage);
 }
 
-/** The outage that Enter opens in place of a lab: when no lab matches, or when the text asks for one or has its year. */
+/** The outage that Enter opens instead of a lab: when no lab matches, or the query asks for one or has its year. */
 export function bestOutage(text: string, labs: number): Outage | undefined {
   const best = searchOutages(text).at(0);
   const isAsked =

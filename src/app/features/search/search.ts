@@ -1,4 +1,7 @@
-/** The search of labs, shared by the gallery's map, the menu of labs and the command palette. Pure. */
+/**
+ * Ranked full-text search of the labs, with prefix matching and typo tolerance. Used by the gallery, the lab menu and
+ * the command palette. Pure.
+ */
 import { entriesOf, type LabEntry } from '../../../labs/index';
 import { COURSE } from '../../../labs/routes';
 import { wordsOf } from '../../../labs/keywords';
@@ -9,25 +12,25 @@ import { ALIKE_WORDS, isFiller, termOf, wordsIn } from './terms';
 export interface Hit {
   lab: LabEntry;
   score: number;
-  /** The share of the typed words that the lab knows. */
+  /** The fraction of the query's words that the lab matches. */
   share: number;
-  /** The product, symptom or keyword that matched best; null when the card itself did. */
+  /** The product, symptom or keyword that matched best; null when the lab's own title or description did. */
   by: string | null;
 }
 
 interface Phrase {
   terms: readonly string[];
   weight: number;
-  /** The text, unless the map shows it anyway. */
+  /** The text to show as the reason for a match; null if the gallery shows it anyway. */
   by: string | null;
 }
 
-/** The terms that a typed word may stand for, each with a certainty from 0 to 1. */
+/** The index terms that a query word may stand for, each with a confidence from 0 to 1. */
 type Reading = ReadonlyMap<string, number>;
 
-/** Longer texts are read up to here. */
+/** Longer queries are truncated. */
 const MOST_WORDS = 60;
-/** With several words, a lab with a lower share of the best score has only matched a side issue. */
+/** For a query of several words, hits below this fraction of the best score are dropped. */
 const WEAK = 0.4;
 const CERTAINTY = { beginning: 0.8, typo: 0.7 };
 
@@ -49,7 +52,7 @@ function phrasesOf({ id, title, question, summary, family }: LabEntry) {
 }
 
 function buildIndex() {
-  /** The term of every word that a lab has. */
+  /** Maps every indexed word to its normalized term. */
   const words = new Map<string, string>();
   const labs = entriesOf(COURSE).map((lab) => {
     const phrases = phrasesOf(lab).map(({ text, weight, by }): Phrase => {
@@ -65,7 +68,7 @@ function buildIndex() {
       labsWith.set(term, (labsWith.get(term) ?? 0) + 1);
   }
   for (const word of ALIKE_WORDS) if (labsWith.has(termOf(word))) words.set(word, termOf(word));
-  /** A term says the more, the fewer labs have it. */
+  /** Inverse document frequency: the fewer labs have a term, the more it weighs. */
   const rarity = new Map([...labsWith].map(([term, count]) => [term, Math.log(1 + labs.length / count)]));
   return { labs, words, rarity };
 }
@@ -79,7 +82,7 @@ function wordsLike(fits: (known: string) => boolean, certainty: number): Reading
   return new Map([...INDEX.words].filter(([known]) => fits(known)).map(([, term]) => [term, certainty]));
 }
 
-/** A word as it is, or else as the beginning of a word, as two words without their space, or with a typo. */
+/** Tries an exact match, a prefix, one typo, two words with the space missing, and two typos, in that order. */
 function readingsOf(word: string, mayBeBegun: boolean): Reading[] {
   if (isKnown(word)) return [exactly(word)];
   const begun = wordsLike((known) => mayBeBegun && known.startsWith(word), CERTAINTY.beginning);
@@ -117,7 +120,7 @@ function read(text: string): Reading[] {
   return [...new Map(readings.map((one, i) => [[...one.keys()].join() || i, one])).values()];
 }
 
-/** Each typed word counts where it weighs most. The phrase that is most like the whole text counts once more. */
+/** Scores a lab. Each query word counts in the phrase where it scores highest, and the best phrase adds a bonus. */
 function hitOf(lab: LabEntry, phrases: readonly Phrase[], readings: readonly Reading[]): Hit {
   const ofWord = readings.map(() => 0);
   let best = { score: 0, by: null as string | null };

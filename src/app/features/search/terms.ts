@@ -1,4 +1,4 @@
-/** Turns text into the terms that a search compares: without filler, word endings and variants of spelling. Pure. */
+/** Normalizes text into search terms: tokenizing, stop words, stemming and synonyms. Pure. */
 
 const FILLER = new Set(
   `a about after also am an and any are as at be because been before being but by can cannot cant could did didnt do does
@@ -49,7 +49,7 @@ const ALIKE = [
   'centre center datacentre datacenter',
 ];
 
-/** A word without its ending, in British spelling or not: `charged`, `charges` and `charging` are one. */
+/** Strips suffixes and unifies British and American spelling: `charged`, `charges` and `charging` have one stem. */
 function stemOf(word: string): string {
   if (word.length <= 3 || /\d/.test(word)) return word;
   const one = word
@@ -68,7 +68,7 @@ const SAME_AS = new Map(
   }),
 );
 
-/** The words of a text, in small letters and without accents. */
+/** Splits a text into lower-case words without accents. */
 export function wordsIn(text: string): string[] {
   const plain = text
     .normalize('NFKD')
@@ -88,5 +88,5 @@ export function termOf(word: string): string {
   return SAME_AS.get(stem) ?? stem;
 }
 
-/** The words of the table of equal words. A typo in them is corrected too. */
+/** All words of the synonym table, so that typos in them are corrected too. */
 export const ALIKE_WORDS = ALIKE.flatMap((words) => words.split(' '));

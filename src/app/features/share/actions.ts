@@ -1,4 +1,4 @@
-/** The user's actions for sharing: the dialog, its link, and files. */
+/** Actions that share a run: opening the share dialog, copying a link, and saving a recording or scenario file. */
 import { currentBranch } from '../../../run/history/log';
 import { fileStem } from '../../../scenario/file-names';
 import { CODE_LINK_CHARS } from '../../../scenario/moment-link';
@@ -14,7 +14,7 @@ import { LINK_CHARS, linkOf } from './link';
 import { useShare, type SharedMoment } from '../../state/share';
 import { takeMoment } from './take';
 
-/** Pauses the run, stores the current moment, and shows the dialog for sharing it. */
+/** Pauses the run, copies a link to the current moment (the run and a position in it), and opens the share dialog. */
 export async function shareMoment(): Promise<void> {
   const resume = useLab.getState().life === 'running';
   controller.pause();
@@ -34,7 +34,7 @@ async function linkToMoment(): Promise<Omit<SharedMoment, 'copied'> | null> {
 
 export type Linked = Omit<SharedMoment, 'moment'>;
 
-/** Copies a link that is still being made. Call it in the click, like `copyText`. */
+/** Copies a link that is still being built. Call it synchronously in the click handler, like `copyText`. */
 export async function withLinkCopied<T extends Pick<Linked, 'link'>>(
   making: Promise<T | null>,
 ): Promise<(T & Pick<Linked, 'copied'>) | null> {
@@ -43,7 +43,7 @@ export async function withLinkCopied<T extends Pick<Linked, 'link'>>(
   return made && { ...made, copied };
 }
 
-/** A link, unless it is too long to be sent. */
+/** The link if it is short enough to send; otherwise the reason why there is none. */
 export function linkIfItFits(link: string, most = LINK_CHARS): Omit<Linked, 'copied'> {
   if (link.length <= most) return { link, reason: '' };
   const [length, limit] = [link.length, most].map((count) => count.toLocaleString('en'));
@@ -97,7 +97,7 @@ export function closeShare(): void {
   closeDialogs();
 }
 
-/** Commands of sharing, for the palette. */
+/** The sharing commands of the command palette. */
 export function shareCommands(): Command[] {
   const make = (id: string, title: string, run: () => void, keywords: readonly string[]): Command => ({
     id,

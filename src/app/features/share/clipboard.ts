@@ -1,7 +1,7 @@
 /** The one place that writes to the clipboard. */
 
 /**
- * Copies a text. Call it in the click itself, before any `await`: WebKit refuses a write that begins later.
+ * Copies a text. Call it in the click handler, before any `await`: WebKit rejects a write that begins later.
  * @param text or a promise of it, which resolves to null when there is nothing to copy
  * @returns false when nothing was copied
  */

@@ -1,3 +1,4 @@
+/** A read-only text field with a copy button. */
 import { Copy } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { Button } from '../../../ui/button';
@@ -11,12 +12,11 @@ interface CopyFieldProps {
   what: string;
   text: string;
   copied?: boolean;
-  /** The lines that are in sight, for a text of several. */
+  /** The number of visible lines. With it, the field is a textarea. */
   rows?: number;
   children: string;
 }
 
-/** A text with a button that copies it. */
 export function CopyField({ name, what, text, copied = false, rows, children }: CopyFieldProps) {
   const field = useRef<HTMLInputElement & HTMLTextAreaElement>(null);
   const Field = rows === undefined ? 'input' : 'textarea';

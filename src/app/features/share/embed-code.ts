@@ -1,13 +1,14 @@
-/** The HTML for a page: the frame with its script, and links in the text that give inputs to it. */
+/** Generates the HTML that embeds a lab in another page: an iframe with a script, and links that send inputs to it. */
 import { withDisplayMode } from '../../state/address';
 
-/** The shape without a script. A picture that needs more scrolls in it. */
+/** The size of the iframe where the script does not run. A taller diagram scrolls inside it. */
 const STYLE =
   'display:block;width:100%;aspect-ratio:16/9;min-height:560px;max-height:640px;border:0;border-radius:8px;box-shadow:0 0 0 1px #8886';
 
 /**
- * It gives each frame its height, at most that of the window, and sends the inputs of links. A frame that is not ready gets them with its first
- * state. The script has no empty line and no `&`, which editors of blogs would change.
+ * Runs in the host page. It resizes each iframe to its content, up to the window's height, and forwards the inputs of
+ * links. Inputs for an iframe that is not ready are queued until its first state message. The script has no empty line
+ * and no `&`, because blog editors would change them.
  */
 const SCRIPT = `<script>
   window.faultlineFrames ??= (() => {
@@ -39,7 +40,7 @@ const SCRIPT = `<script>
   })();
 </script>`;
 
-/** @param address opens the lab on its own page */
+/** @param address the URL that opens the lab on its own page */
 export function frameCode(address: string, title: string): string {
   const frame = document.createElement('iframe');
   frame.src = withDisplayMode(address, ['embed']);

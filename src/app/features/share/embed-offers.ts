@@ -1,4 +1,4 @@
-/** What a link in a post can do to a lab, in the words of the command line. Pure. */
+/** Lists the actions, such as crashing the leader, that a link in a host page can send to an embedded lab. Pure. */
 import { breaksOf, firstBreak, type Break } from '../../../scenario/first-break';
 import type { Lab } from '../../../scenario/types';
 import { formatInput } from '../../../scenario/words';
@@ -7,10 +7,11 @@ import type { LabState } from '../../state/run/store';
 
 export interface Offer {
   title: string;
+  /** The action, in the input syntax of the command line. */
   does: string;
 }
 
-/** The role moves on, so each fault of the first break's node is meant for whoever has the role. */
+/** Leadership can move, so a fault on the node that the lab's first fault targets is aimed at the current leader. */
 function withRole(lab: Lab, one: Break): Break {
   const hasRole = lab.firstBreakRole !== undefined && one.target === firstBreak(lab)?.target;
   return hasRole ? { ...one, target: 'the leader' } : one;
@@ -42,7 +43,7 @@ export function offersOf({
   ];
   const all = [
     ...(hasLeader ? roles : []),
-    // The first break may wait for its moment.
+    // `break` applies the lab's first fault, and waits for its precondition.
     ...breaksOf(lab).map((one, i) => offer(one, i === 0 && lab.firstBreakWhen ? 'break' : undefined)),
     { title: 'Heal everything', does: 'heal' },
     ...opened.nodes.flatMap(({ id, present }) =>

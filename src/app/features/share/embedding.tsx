@@ -1,3 +1,4 @@
+/** The section of the share dialog that generates the HTML for embedding a lab in another page. */
 import { useEffect, useState } from 'react';
 import { guideIds } from '../../../labs/guides';
 import { OUTAGE_LAB } from '../../../scenario/types';
@@ -10,13 +11,14 @@ import { frameCode, linkCode } from './embed-code';
 import styles from './embedding.module.css';
 import { offersOf } from './embed-offers';
 
+/** The value of the menu option for an action that the user types. */
 const OWN = '';
 
-/** The part of the dialog for sharing that gives the code for a page. @param link to the present moment */
+/** @param link the link to the current moment */
 export function Embedding({ link, title }: { link: string; title: string }) {
   const labId = useLab((state) => state.labId);
   const lab = `${link.replace(/#.*$/s, '')}#/${labId}`;
-  // The address of an own system holds the system.
+  // The URL of a user-built system contains the whole scenario.
   const own = useShare(({ shared }) => shared?.moment.scenario);
   const [ownStart, setOwnStart] = useState(link);
   useEffect(() => {
@@ -127,7 +129,7 @@ function OwnWords({ words, onChange }: { words: string; onChange: (words: string
   );
 }
 
-/** What the run has against an input; null for nothing. That nobody leads at this moment is no problem. */
+/** The validation error for a typed action, or null. It is no error that there is no leader at this moment. */
 function useProblem(text: string): string | null {
   const [known, setKnown] = useState<{ text: string; problem: string | null }>();
   useEffect(() => {

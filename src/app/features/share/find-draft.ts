@@ -1,4 +1,4 @@
-/** Checks a run, and finds its earlier drafts. The page loads this code only when there is a run to store. */
+/** Validates a run and finds its earlier drafts (autosaved copies). Loaded only when there is a run to save. */
 import { workFingerprint, type StoredDraft } from '../../state/storage/drafts';
 import { parseStoredDraft, readDraft } from '../../state/storage/read-draft';
 import { removeText } from '../../state/storage/storage';
@@ -7,7 +7,7 @@ import { shelved } from './shelf';
 
 export { checkMoment } from '../../../scenario/moment';
 
-/** The draft of a lab with the same work. */
+/** The lab's draft in IndexedDB that has this fingerprint. */
 export async function draftWith(work: string, lab: string): Promise<StoredDraft | undefined> {
   return (await shelved(lab)).find((kept) => {
     const draft = readDraft(kept);
@@ -15,7 +15,7 @@ export async function draftWith(work: string, lab: string): Promise<StoredDraft 
   });
 }
 
-/** Removes the stored versions of a draft, up to the time of the given one. */
+/** Removes the copies of a draft from `localStorage`, except those that are newer than the given one. */
 export function takeLeft({ id, lab, savedAtMs, text }: StoredDraft): void {
   for (const left of leftDrafts(lab)) {
     const { kept } = parseStoredDraft(left.text, lab, 0);

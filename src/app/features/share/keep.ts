@@ -1,4 +1,4 @@
-/** Stores the runs of a lab as drafts while they continue. Each run has its own draft, from its first change on. */
+/** Autosaves the runs of a lab as drafts. Each run has its own draft, from the user's first change on. */
 import type { Frame, RunSpec } from '../../../protocol/messages';
 import { createLog } from '../../../run/history/log';
 import type { Moment, WrittenMoment } from '../../../scenario/moment';
@@ -26,21 +26,21 @@ import { momentAt } from './take';
 
 const EVERY_MS = 2_000;
 
-/** The record of a run that is being kept. */
+/** The autosave state of a run. */
 interface Followed {
   id: string;
-  /** The work in the run when it was opened. */
+  /** The fingerprint of the run when it was opened. */
   start: string;
-  /** Tells whether the user has changed the run since then. */
+  /** The user has changed the run since then. */
   changed: boolean;
-  /** The times at which the draft was last stored in the database, and last stored because the user left the page. */
+  /** When the draft was last written to IndexedDB, and when to `localStorage` on leaving the page. */
   shelvedMs: number;
   leftMs: number;
   /** The text that was stored last. */
   text: string;
-  /** Tells whether the database has been searched for a draft of this run. */
+  /** IndexedDB has been searched for an earlier draft of this run. */
   found: boolean;
-  /** Tells whether storing has failed and the user knows it. */
+  /** The run failed validation, and the user has been notified. */
   refused: boolean;
 }
 
@@ -52,10 +52,10 @@ interface Taken {
 
 const followed = new WeakMap<object, Followed>();
 
-/** Drafts are stored in the database one after the other. */
+/** Serializes the writes to the database. */
 let queue: Promise<void> = Promise.resolve();
 
-/** The code that checks and finds drafts, once a run had to be stored. */
+/** The module that validates and finds drafts. It is loaded on the first save. */
 let reading: typeof Reading | undefined;
 
 /** Resolves when all requested drafts are stored. */
@@ -83,8 +83,8 @@ export function keepNow(): Promise<void> {
 }
 
 /**
- * Starts storing drafts.
- * @returns a function that ends it
+ * Starts autosaving.
+ * @returns a function that stops it
  */
 export function keepDrafts(): () => void {
   const keep = (): void => {
@@ -98,7 +98,7 @@ export function keepDrafts(): () => void {
   };
   const timer = setInterval(keep, EVERY_MS);
   const unsubscribe = useLab.subscribe((state, before) => {
-    // Another run has replaced it.
+    // Saves the previous run when another one replaces it.
     if (state.spec !== before.spec) keepRun(takeRun(before, null));
   });
   window.addEventListener('pagehide', leave);
@@ -112,22 +112,22 @@ export function keepDrafts(): () => void {
   };
 }
 
-/** The run with its position; null when it contains no work of the user. */
+/** A snapshot of the run; null when it contains nothing of the user's that is worth saving. */
 function takeRun(state: LabState, latest: Frame | null): Taken | null {
   const { home } = useShare.getState();
   const place = resumePointOf(state, latest);
   const here = place && momentAt(place, null);
   if (!home || !here || !state.spec) return null;
-  // The run of a guide can be had again from the guide.
+  // A guide can reproduce its own run.
   if (isGuideLeading(useGuide.getState()) && useGuide.getState().run === runIdentity(state.spec)) return null;
-  // So can the opening of a lab and its lesson steps.
+  // The same holds for a lab's initial run and its lesson steps.
   if ((isHealthy(state) || currentLessonStep(state)) && isPlain(here, home.lab.scenario.seed)) return null;
   const moment = writeMoment(here);
   const work = writtenWorkFingerprint(moment);
   const run = followed.get(runIdentity(state.spec)) ?? follow(state.spec, here);
   run.changed ||= work !== run.start;
   const { seed } = home.lab.scenario;
-  // An own system is kept by itself.
+  // A user-built system is saved separately, so its scenario does not count as a change.
   const scenario = home.id === OWN_LAB ? here.scenario : null;
   const nothing = workFingerprint({ ...here, scenario, knobs: {}, seed, log: createLog() });
   // An unchanged experiment needs no draft, because the user can start it again.
@@ -156,7 +156,7 @@ function keepRun(taken: Taken | null): void {
   queue = queue.then(() => putAway(taken));
 }
 
-/** Without a database, or without the code that checks a draft, the draft goes to `localStorage`. */
+/** Writes a draft to IndexedDB. Falls back to `localStorage` if that, or loading the validation code, fails. */
 async function putAway(taken: Taken): Promise<void> {
   const { run, moment } = taken;
   try {
@@ -185,7 +185,7 @@ function draftOf({ run, moment }: Taken): StoredDraft {
   return toStoredDraft(moment, run, Date.now(), [run.shelvedMs, run.leftMs]);
 }
 
-/** Stores the run when the user leaves the page, which may be the last chance. */
+/** Saves synchronously when the page is hidden or unloaded, which may be the last chance. */
 function leaveRun(taken: Taken | null): void {
   if (!taken) return;
   const draft = draftOf(taken);

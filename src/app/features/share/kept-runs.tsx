@@ -1,3 +1,4 @@
+/** The dialog that lists a lab's autosaved runs, where the user can open or delete them. */
 import { FileDown, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { Button, IconButton } from '../../../ui/button';
@@ -18,7 +19,6 @@ async function load(lab: string) {
   return { runs: await keptRuns(lab), onScreen: draftOnScreen(), nowMs: Date.now() };
 }
 
-/** The runs of a lab that this browser stores. The user can open or delete them. */
 export function KeptRuns() {
   const labId = useLab((state) => state.labId);
   const loaded = useLoaded(labId, load);
@@ -91,7 +91,7 @@ function Row({ run, time, isOnScreen }: { run: Listed; time: string; isOnScreen:
   );
 }
 
-/** The actions for a kept run: open it in this page, or share it. */
+/** Opens a saved run or, if this version cannot read it, downloads it as a file. */
 function Use({ run, time }: { run: Listed; time: string }) {
   const { draft } = run;
   if (!draft.ok) {

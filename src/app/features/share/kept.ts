@@ -1,6 +1,6 @@
 /**
- * The stored runs of a lab: the page lists, offers, opens and deletes them. Runs that this page cannot read are saved
- * as files.
+ * Lists, opens and deletes a lab's drafts (autosaved runs), and offers to restore the latest one. A draft that this
+ * version cannot read can be downloaded as a file.
  */
 import type { Checked } from '../../../patterns/reading/checked';
 import { OWN_LAB } from '../../../scenario/types';
@@ -33,14 +33,14 @@ export async function keptRuns(lab: string): Promise<Listed[]> {
 }
 
 /**
- * Moves the drafts that were stored when the user left the page to the database.
+ * Moves drafts from `localStorage`, where they were written on leaving the page, to IndexedDB.
  * @returns the drafts that could not be moved
  */
 async function shelveLeft(lab: string): Promise<StoredDraft[]> {
   const staying: StoredDraft[] = [];
   for (const { name, text } of leftDrafts(lab)) {
     const { kept, known } = parseStoredDraft(text, lab, Date.now());
-    // Drafts of a newer page are left to that page.
+    // Drafts written by a newer version of the app are left for that version.
     const moved = !isFromNewerVersion(text) && (await moveToShelf(kept, known));
     if (!moved) staying.push(kept);
     else if (readText(name) === text) removeText(name);
@@ -60,11 +60,9 @@ async function moveToShelf(kept: StoredDraft, known: readonly number[]): Promise
   }
 }
 
-/**
- * Offers the newest changed run, or otherwise the newest run. A run that is on screen or was declined is not offered.
- */
+/** Offers to restore the newest changed run, or otherwise the newest run, unless it is on screen or was declined. */
 export async function offerRun(lab: string): Promise<void> {
-  // All own systems have one lab id, and differ in their revision.
+  // All user-built systems share one lab id, and differ in their revision.
   const isOfHere = ({ moment }: Draft): boolean =>
     lab !== OWN_LAB || moment.revision === useShare.getState().home?.revision;
   const runs = (await keptRuns(lab)).filter(({ draft }) => draft.ok && isOfHere(draft.value));
@@ -103,7 +101,7 @@ export async function restoreRun(kept: StoredDraft): Promise<void> {
   await shelve(kept, []).catch(() => leaveDraft(kept));
 }
 
-/** Saves the stored text unchanged as a file, for a page that can read it. */
+/** Downloads the stored text unchanged, for a version of the app that can read it. */
 export function saveRun({ id, lab, text }: StoredDraft): void {
   saveBlob(new Blob([text], { type: 'application/json' }), `${lab}-${id}.draft.json`);
 }

@@ -1,17 +1,17 @@
 /**
- * Stores drafts of runs when the user leaves the page. A database often does not finish writing then, so these drafts
- * are in `localStorage`. The next visit moves them to the database. Without a database they stay here.
+ * Stores drafts (autosaved runs) in `localStorage` when the user leaves the page, because an IndexedDB write often does
+ * not finish then. The next visit moves them to IndexedDB. Where that is unavailable, they stay here.
  */
 import { writeText, keysWithPrefix, readText, type StorageFailure } from '../../state/storage/storage';
 import type { StoredDraft } from '../../state/storage/drafts';
 
-/** The name of the lab alone is the key that the first pages use for their draft. */
+/** The lab's primary key, without a draft id. Early versions of the app use only this key. */
 const nameOf = (lab: string): string => `faultline.draft.${lab}`;
 
-/** The name of a draft that is not the only one of its lab. */
+/** The key for a draft when another draft occupies the primary key. */
 export const leftName = ({ lab, id }: StoredDraft): string => `${nameOf(lab)}.${id}`;
 
-/** The draft that this page has last stored for each lab. Every other text there is somebody else's, and stays. */
+/** The draft that this tab last wrote to each primary key. Any other value there must not be overwritten. */
 const lastLeft = new Map<string, StoredDraft>();
 
 /**
@@ -28,7 +28,7 @@ export function leaveDraft(kept: StoredDraft): StorageFailure | null {
   return refusal;
 }
 
-/** The names and texts of all such drafts of a lab. */
+/** The keys and texts of a lab's drafts in `localStorage`. */
 export function leftDrafts(lab: string): { name: string; text: string }[] {
   const own = nameOf(lab);
   return keysWithPrefix(own)
@@ -39,7 +39,7 @@ export function leftDrafts(lab: string): { name: string; text: string }[] {
     });
 }
 
-/** Such drafts of all labs. */
+/** The drafts of all labs in `localStorage`. */
 export function allLeft(): { lab: string; text: string }[] {
   return keysWithPrefix(nameOf('')).map((name) => ({
     lab: name.split('.')[2] ?? '',

@@ -1,7 +1,7 @@
+/** A full-width status banner with action buttons. */
 import type { ReactNode } from 'react';
 import styles from './moment-bar.module.css';
 
-/** A line across the page with its actions. */
 export function Line({
   text,
   warning = null,

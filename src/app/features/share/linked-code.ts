@@ -1,4 +1,4 @@
-/** The code that the address of an exercise brings: in a moment, or in a result that was handed in. */
+/** Extracts the learner's program from an exercise URL, which holds either a shared moment or a submitted result. */
 import { readCodeResult } from '../../../exercises/result';
 import type { Checked } from '../../../patterns/reading/checked';
 import type { Moment } from '../../../scenario/moment';
@@ -11,11 +11,11 @@ export interface LinkedCode {
   program: Program;
   /** Null for a result. */
   moment: Moment | null;
-  /** Who has handed it in; else empty. */
+  /** The name of whoever submitted the result; otherwise empty. */
   name: string;
 }
 
-/** Null when the address brings none. */
+/** Null when the URL contains no program. */
 export async function linkedCode(fragment: string, exercise: string): Promise<Checked<LinkedCode> | null> {
   const code = codeOf(fragment, CODE_LAB + exercise);
   if (code !== null) {

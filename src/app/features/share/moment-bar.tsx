@@ -1,3 +1,7 @@
+/**
+ * Banners about opening a run: replay progress, the way back to an enclosing system, an autosaved run to restore, and
+ * the shared moment that was opened.
+ */
 import { Play } from 'lucide-react';
 import { Button } from '../../../ui/button';
 import { DismissButton } from '../../../ui/dismiss-button';
@@ -16,9 +20,6 @@ const OfferLine = lazyComponent(
   },
 );
 
-/**
- * Lines about a moment that is being opened, and about a stored run. Each has its own line.
- */
 export function MomentBar() {
   const { offer, replayingUs, whole } = useShare();
   return (
@@ -47,7 +48,7 @@ export function MomentBar() {
   );
 }
 
-/** The opened moment. In a lab it stands among the notices, so that the picture is as large as it was for the sender. */
+/** Describes the opened moment. A lab shows it among the notices, so that the diagram is as large as the sender's. */
 export function ArrivalLine() {
   const arrival = useShare((state) => state.arrival);
   if (!arrival) return null;

@@ -1,3 +1,4 @@
+/** The banner that offers to restore an autosaved run from an earlier visit. */
 import { Button } from '../../../ui/button';
 import { DismissButton } from '../../../ui/dismiss-button';
 import { openSavedRuns } from '../../state/dialogs';
@@ -5,7 +6,6 @@ import type { Draft } from '../../state/storage/drafts';
 import { declineRun, openRun } from './kept';
 import { Line } from './line';
 
-/** Offers the stored run of an earlier visit. */
 export function OfferLine({ offer }: { offer: Draft & { line: string } }) {
   return (
     <Line text={offer.line}>

@@ -1,4 +1,7 @@
-/** Opens a lab, and moments in it from an address, a file or a draft. If opening fails, the page stays unchanged. */
+/**
+ * Opens a lab, or a moment (a run and a position in it) from a URL, a file or a draft. If opening fails, the page stays
+ * unchanged.
+ */
 import { navigate } from 'wouter/use-hash-location';
 import { isSameRun, OTHER_VERSION } from '../../../run/history/saved-moment';
 import type { Lesson } from '../../../scenario/lesson';
@@ -27,14 +30,14 @@ import { useShare } from '../../state/share';
 import { isKnownLab, labTitle } from './title';
 import { momentLine } from './words';
 
-/** The names of missing parts in messages. */
+/** Names for lazily loaded code, for the error message if it fails to load. */
 const SCENARIO = 'The scenario of this moment';
 const LINK = 'The code that reads links';
 
 const loadReader = () => import('./read-link');
 const loadExperiments = () => import('../panels/open-experiment');
 
-/** A longer replay is shown to the user. */
+/** A replay that takes longer gets a progress banner. */
 const SLOW_MS = 600;
 
 interface Brought {
@@ -43,10 +46,10 @@ interface Brought {
   placed?: ErrorLocator;
 }
 
-/** A moment of another lab, which is opened first. */
+/** A moment of another lab, held until the navigation to that lab is complete. */
 let waiting: Brought | null = null;
 
-/** A lab to enter. That of an own system comes with the place at which its run begins. */
+/** A lab to open. For a user-built system, it comes with the start of its run. */
 export interface Entry {
   lab: Lab;
   start?: RunStart;
@@ -54,7 +57,10 @@ export interface Entry {
   onOpen?: () => void;
 }
 
-/** Opens a lab at the moment of the address, or otherwise at its beginning. A bare address has the opening knobs. */
+/**
+ * Opens a lab at the moment in the URL, or otherwise at its beginning. A URL that names only the lab starts with the
+ * lesson's initial knob values.
+ */
 export async function enterLab(
   id: string,
   lab: Lab,
@@ -108,7 +114,7 @@ export async function enterLab(
   if (opened && useShare.getState().whole) controller.play();
 }
 
-/** The path of the address. The bare address of an outage stands for its guide. */
+/** The path in the URL. An outage's URL without further segments is an alias for its tour. */
 function pathIn(lab: string): string {
   const path = pathOf(location.hash);
   return lab.startsWith(OUTAGE_LAB) && path.replace(/\/$/, '') === `/${lab}` ? `/${lab}/guide/tour` : path;
@@ -118,7 +124,7 @@ export function namesGuide(lab: string): boolean {
   return ['guide', 'g'].some((part) => pathIn(lab).startsWith(`/${lab}/${part}/`));
 }
 
-/** Opens the guide or the experiment that the address names, if it names one. */
+/** Opens the guide or the experiment that the URL names, if any. */
 async function followGuide(lab: string): Promise<void> {
   const path = pathIn(lab);
   if (namesGuide(lab)) await withGuides((code) => code.openGuidePath(path));
@@ -131,7 +137,7 @@ async function followGuide(lab: string): Promise<void> {
     );
 }
 
-/** Opens the moment of the address in the current lab when the address has changed. */
+/** Handles a change of the URL within the current lab: opens the moment, guide or experiment that it names. */
 export async function followAddress(): Promise<void> {
   const { home } = useShare.getState();
   const code = home ? codeOf(location.hash, home.id) : null;
@@ -145,14 +151,14 @@ export async function followAddress(): Promise<void> {
 }
 
 /**
- * Opens a moment in place of the current run. If this fails, the current run stays. A moment of another lab opens
- * that lab first.
- * @param name the source of the moment, for the sentence about an error
- * @param placed adds the position in a file to this sentence
+ * Opens a moment in place of the current run. If this fails, the current run stays. A moment of another lab opens that
+ * lab first.
+ * @param name names the source of the moment in messages, such as "The link"
+ * @param placed adds the position in a file to an error message
  */
 export async function openMoment(moment: Moment, name: string, placed?: ErrorLocator): Promise<boolean> {
   if (moment.program) {
-    // The page of an exercise takes all code from outside by its address, so that no draft is replaced.
+    // The exercise page accepts external code only through its URL, so that the learner's draft is not replaced.
     waiting = { moment, name, placed };
     navigate((await linkOf(moment, '')).slice(1));
     return true;
@@ -193,7 +199,7 @@ function openElsewhere(moment: Moment, name: string, placed?: ErrorLocator): boo
   return known;
 }
 
-/** Opens a run at a time. If this takes long, the page shows it and offers to stop. */
+/** Calls `open`. If the replay up to `us` is slow, shows a banner with a button that stops it. */
 async function replaying(us: number | undefined, open: () => Promise<boolean>): Promise<boolean> {
   if (us === undefined) return open();
   const timer = setTimeout(() => {
@@ -225,7 +231,7 @@ async function arrive(moment: Moment, { lab, known }: MomentStart, name: string)
   else if (moment.step) await showStep(moment.step.size, moment.step.follows);
 }
 
-/** The selection of the moment, as far as its elements exist. */
+/** The moment's selection; null if the selected element does not exist in this run. */
 function knownSelection({ selection }: Moment): Moment['selection'] {
   const { opened } = useLab.getState();
   if (selection?.kind === 'node')

@@ -1,4 +1,4 @@
-/** Opens a part of a whole system as its own lab, with the settings that it has in the system. */
+/** Opens a component of a larger system as its own lab, with the settings that it has in that system. */
 import { loadLab } from '../../../labs/index';
 import { createLog } from '../../../run/history/log';
 import { ENGINE_REVISION, labRevision } from '../../../scenario/revision';

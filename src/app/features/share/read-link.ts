@@ -1,18 +1,15 @@
-/** Reads links. The page loads this code, with the validation of moments, only when it opens a link. */
+/** Decodes and validates links to a moment. Loaded only when the page opens such a link. */
 import type { Checked } from '../../../patterns/reading/checked';
 import type { Moment } from '../../../scenario/moment';
 import { END } from '../../../scenario/moment-link';
 import { unpack } from '../../../scenario/pack';
 import { readShortMoment } from '../../../scenario/read-moment-link';
 
-/**
- * A mark that protects the end of a link. Programs remove some characters there or add others: Markdown uses such lines
- * for emphasis.
- */
+/** Programs add or strip underscores at the end of a link, because Markdown uses them for emphasis. */
 const EDGE = '_';
 const EDGES = 3;
 
-/** Reads the moment of a link. The result is the moment, or one sentence about the error and its position. */
+/** Decodes the moment in a link, or returns an error message. */
 export async function readLink(lab: string, code: string): Promise<Checked<Moment>> {
   const { version, content } = await unpackCode(code);
   const checked = content.ok ? readShortMoment(lab, version, content.value) : content;
@@ -26,7 +23,7 @@ export async function unpackCode(code: string): Promise<{ version: number; conte
   return { version: Number(version), content };
 }
 
-/** The content of the first valid text among some packed ones; otherwise the problem with the first. */
+/** The content of the first candidate that decodes; otherwise the error of the first candidate. */
 async function contentOf([packed = '', ...others]: readonly string[]): Promise<Checked<unknown>> {
   const unpacked = await unpack(packed);
   const content = unpacked.ok ? parse(unpacked.value) : unpacked;
@@ -43,10 +40,10 @@ function parse(text: string): Checked<unknown> {
   }
 }
 
-/** The possible packed texts of a link, the most probable first. */
+/** Candidates for the packed text of a link that other programs may have mangled, the most probable first. */
 function packings(rest: string): string[] {
   const end = rest.indexOf(END);
-  // Characters between the two marks that cannot be part of the packed text were added by other programs.
+  // Before the end marker, any character outside the packed alphabet was inserted by another program.
   const marked = end < 0 ? [] : [rest.slice(0, end).replace(/[^\w-]/g, '')];
   const bare = /^[\w-]*/.exec(rest)?.[0] ?? '';
   const edges = Array.from({ length: EDGES }, (_, i) => EDGE.repeat(i + 1));

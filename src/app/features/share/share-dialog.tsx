@@ -1,3 +1,4 @@
+/** The share dialog: a description of the moment, the link to it, the embed code, and file downloads. */
 import { FileDown, FolderOpen } from 'lucide-react';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
@@ -11,7 +12,6 @@ import { useShare, type SharedMoment } from '../../state/share';
 import { labTitle } from './title';
 import { momentParts } from './words';
 
-/** The dialog for sharing: a description of the moment, the link to it, and the files that can replace the link. */
 export function ShareDialog() {
   const shared = useShare((state) => state.shared);
   if (!shared) return null;

@@ -1,6 +1,6 @@
 /**
- * The database of drafts in this browser. All tabs share it. Every function fails when the browser allows no
- * database.
+ * The IndexedDB store of drafts (autosaved runs), shared by all tabs. Every function rejects when the browser does not
+ * allow IndexedDB.
  */
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
 import { DRAFT_FORMAT, randomId, type StoredDraft } from '../../state/storage/drafts';
@@ -35,7 +35,7 @@ async function open(): Promise<IDBPDatabase<Shelf>> {
         // This index contains only drafts that have all four fields.
         drafts.createIndex('age', ['version', 'lab', 'changed', 'savedAtMs']);
       },
-      // A newer page waits until this one closes its connection.
+      // A newer version of the app cannot upgrade the database until this tab closes its connection.
       blocking: (_before, _after, event) => {
         (event.target as IDBDatabase).close();
         forget();
@@ -49,9 +49,9 @@ async function open(): Promise<IDBPDatabase<Shelf>> {
 }
 
 /**
- * Stores a draft, and removes the oldest drafts when there are too many.
- * @param known the times at which this page stored it before. If it has another time now, another tab has continued
- * the draft, and this one gets a new id
+ * Stores a draft, and evicts the oldest drafts when there are too many.
+ * @param known the timestamps with which this tab stored it before. If the stored one has a different timestamp,
+ * another tab has continued the draft, and this one gets a new id
  * @returns its id
  */
 export async function shelve(draft: StoredDraft, known: readonly number[]): Promise<string> {
@@ -76,13 +76,13 @@ export async function allShelved(): Promise<StoredDraft[]> {
   return (await shelf()).getAll('drafts');
 }
 
-/** Stores all drafts or none, and removes no other. */
+/** Stores the drafts atomically, and evicts none. */
 export async function addAll(drafts: readonly StoredDraft[]): Promise<void> {
   const change = (await shelf()).transaction('drafts', 'readwrite');
   await Promise.all([...drafts.map((draft) => change.store.put(draft)), change.done]);
 }
 
-/** Notes that the user has declined a draft. This note is removed when the draft is stored again. */
+/** Records that the user declined to restore a draft. Storing the draft again clears the flag. */
 export async function decline(id: string): Promise<void> {
   const change = (await shelf()).transaction('drafts', 'readwrite');
   const there = await change.store.get(id);

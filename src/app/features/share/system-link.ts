@@ -1,4 +1,4 @@
-/** Links to an own system from its start: `#/build/s/1.<packed>.e`. */
+/** Builds and reads links that contain the scenario of a user-built system: `#/build/s/1.<packed>.e`. */
 import type { Checked } from '../../../patterns/reading/checked';
 import { END } from '../../../scenario/moment-link';
 import { pack } from '../../../scenario/pack';

@@ -1,4 +1,4 @@
-/** Turns the current run into a moment. */
+/** Captures the current run as a `Moment`: its setup, inputs, position and view state, for links, files and drafts. */
 import { releasedRevision } from '../../../labs/index';
 import type { Checked } from '../../../patterns/reading/checked';
 import type { Moment } from '../../../scenario/moment';
@@ -26,7 +26,7 @@ export function momentAt({ spec, position, speed, lab }: ResumePoint, hash: stri
   const revision = program ? labRevision({ ...lab, scenario }) : known;
   return {
     lab: home.id,
-    // An own system may have been renamed during its run.
+    // A user-built system may have been renamed during its run.
     scenario: revision === null || home.id === OWN_LAB ? { ...scenario, title: lab.scenario.title } : null,
     ...(program && { program }),
     engine: ENGINE_REVISION,
@@ -35,7 +35,7 @@ export function momentAt({ spec, position, speed, lab }: ResumePoint, hash: stri
     seed,
     log: { ...log, current: position.branch },
     us: position.us,
-    // Until its first frame, a run stands where it was asked to: often after all events of a time.
+    // Before the first frame, the position is the requested one, which often means "after all events at this time".
     events: Math.min(position.events, MOST_EVENTS),
     selection: useLab.getState().selection,
     views: openViews(home.id),
@@ -47,11 +47,11 @@ export function momentAt({ spec, position, speed, lab }: ResumePoint, hash: stri
 }
 
 /**
- * The current moment with its hash from the worker. If it cannot be shared, one sentence gives the reason.
- * @param again repeats the user's action when the code of the check does not come
+ * The current moment with its trace hash from the worker, or the reason why it cannot be shared.
+ * @param again retries the user's action if the validation code fails to load
  */
 export async function takeMoment(again: () => void): Promise<Checked<Moment> | null> {
-  // A replay stands before its request has ended. The moment is the one at which it was asked for.
+  // A *Why?* replay has rewound the run. The moment to share is the one at which the user started the replay.
   const { request: why } = useWhy.getState();
   const { step: told } = useLab.getState();
   const step = told ? { size: told.size, follows: told.follows } : undefined;

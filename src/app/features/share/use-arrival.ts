@@ -1,3 +1,4 @@
+/** The hook that loads and opens a lab when its page mounts, and closes it on unmount. */
 import { useEffect, useState } from 'react';
 import { loadLesson } from '../../../labs/lessons';
 import { loadLab } from '../../../labs/index';
@@ -19,10 +20,9 @@ import { momentAt } from './take';
 import { isInLab } from './title';
 
 /**
- * Opens a lab at the moment of the address. It also follows later changes of the address, and stores drafts of the
- * lab's runs.
- * @param keepsRuns false in a frame of another page, whose runs are not the visitor's own work
- * @param loadOwn gives the lab of an own system
+ * Opens a lab at the moment in the URL, follows later changes of the URL, and autosaves the lab's runs.
+ * @param autosaves false in an embedded iframe, whose runs are not the visitor's own work
+ * @param loadOwn loads the lab of a user-built system
  * @returns the reason why the lab could not be loaded, or null
  */
 export function useArrival(labId: string, keepsRuns: boolean, loadOwn?: () => Promise<Entry>): string | null {
@@ -73,17 +73,19 @@ export function useArrival(labId: string, keepsRuns: boolean, loadOwn?: () => Pr
   return problem;
 }
 
-/** Offers a stored run, if the lab has one. When the code for that does not come, the list of kept runs still has it. */
+/**
+ * Offers to restore an autosaved run, if any. A load failure is ignored: the run is still in the list of saved runs.
+ */
 async function offerKept(lab: string): Promise<void> {
   const code = (await hasDrafts(lab)) ? await import('./kept').catch(() => null) : null;
   await code?.offerRun(lab);
 }
 
-/** Makes the address a link to the current moment, in the same form: a stage stays a stage, and an embed an embed. */
+/** Replaces the URL with a link to the current moment. The display mode, such as stage or embed, is preserved. */
 async function linkAddress(): Promise<void> {
   const place = controller.resumePoint();
   const moment = place && momentAt(place, null);
-  // The address of a guide leads back to its stop.
+  // A guide's URL already restores its current slide.
   if (!moment || (isGuideLeading(useGuide.getState()) && namesGuide(moment.lab))) return;
   const others = displayModeOf(location.hash).filter((word) => word !== 'stage');
   const form = useOnStage.getState().isOn ? ['stage'] : others;

@@ -1,20 +1,18 @@
+/** A hook for copy buttons, with a fallback for browsers that deny access to the clipboard. */
 import { useState, type ReactNode } from 'react';
 import { copyText } from './clipboard';
 import styles from './use-copy.module.css';
 
 interface Copying {
-  /** Call it in the click. A text that takes time to make is passed as a promise. */
+  /** Call it synchronously in the click handler. Pass a promise if the text is not ready yet. */
   copy: (text: string | Promise<string>) => void;
   /** The text that was copied last; null for none. */
   copied: string | null;
-  /** The text, selected, after the browser has refused to copy it. */
+  /** A field with the text selected for manual copying, shown after the browser has denied the write. */
   byHand: ReactNode;
 }
 
-/**
- * The state of a button that copies.
- * @param current the text of the button now, where it can change: what was said about another text is not shown
- */
+/** @param current the text that the button would copy now, if it can change. Feedback about an older text is hidden */
 export function useCopy(current?: string): Copying {
   const [last, setLast] = useState<{ text: string; isCopied: boolean } | null>(null);
   const copy = async (text: string | Promise<string>): Promise<void> => {

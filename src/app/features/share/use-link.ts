@@ -1,7 +1,8 @@
+/** A hook that turns an asynchronously encoded path into a full link. */
 import { useEffect, useState } from 'react';
 import { linkTo } from '../guide/link';
 
-/** The link to a path that is being packed; null until it is ready. */
+/** Null until the link for this path is ready. */
 export function useLink(path: Promise<string> | null): string | null {
   const [made, setMade] = useState<{ path: Promise<string>; link: string }>();
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** Describes moments in words. Pure. */
+/** Formats descriptions of moments and autosaved runs, for banners and dialogs. Pure. */
 import type { Moment } from '../../../scenario/moment';
 import { counted } from '../../../scenario/wording';
 import { inputWords } from '../../../scenario/words';
@@ -8,10 +8,10 @@ import type { Draft } from '../../state/storage/drafts';
 /** The number of inputs that the description names. */
 const DONE_TOLD = 3;
 
-/** The parts of a moment that its words describe. */
+/** The fields of a moment that descriptions use. `beat` is the number of the lesson step. */
 export type DescribedMoment = Pick<Moment, 'us' | 'seed' | 'knobs' | 'log' | 'scenario' | 'beat' | 'why'>;
 
-/** The content of a moment besides its lab, part by part. Missing parts are not named. */
+/** Phrases that describe a moment apart from its lab: time, seed, inputs and so on. */
 export function momentParts({
   us,
   seed,
@@ -27,7 +27,7 @@ export function momentParts({
     `at ${formatMoment(us)}`,
     ...(scenario ? [`the system “${scenario.title}”`] : []),
     `seed ${seed}`,
-    // The knobs of a lesson step are not the visitor's own.
+    // A lesson step sets its knobs itself, so they are not reported as changed.
     ...(lessonStep ? [`step ${lessonStep} of 3`] : []),
     ...(turned > 0 && lessonStep === undefined ? [`${counted(turned, 'knob')} turned`] : []),
     inputs > 0 ? counted(inputs, 'input') : 'no inputs',

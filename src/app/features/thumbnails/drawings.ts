@@ -1,4 +1,4 @@
-/** A still of each lab in its trouble, without words. The letters are those of `pen.ts`. */
+/** The thumbnail of each lab: a wordless sketch of its failure. `pen.ts` defines the letters for colours and styles. */
 import { box, cross, dashed, dot, dots, grid, line, ring, vessel, wire, type Drawing } from './pen';
 
 /** For a lab that has no drawing of its own yet: a client and a server. */

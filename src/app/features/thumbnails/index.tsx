@@ -1,7 +1,7 @@
 /** The SVG thumbnails of labs. */
 import { DEFAULT_DRAWING, DRAWINGS } from './drawings';
 
-/** The thumbnail of a lab. The question beside it says the same in words. */
+/** The thumbnail is decorative: the question beside it says the same in words. */
 export function Thumb({ labId }: { labId: string }) {
   const shapes = (DRAWINGS[labId] ?? DEFAULT_DRAWING).flat();
   return (

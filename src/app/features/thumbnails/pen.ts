@@ -1,4 +1,4 @@
-/** The shapes of which thumbnails are drawn, on a sheet of 120 × 72. Pure. */
+/** Drawing primitives for the thumbnails of labs: SVG paths in a 120 × 72 view box. Pure. */
 
 export interface Shape {
   d: string;
@@ -13,7 +13,7 @@ export interface Shape {
 /** A thumbnail: shapes, and groups of them, from the back to the front. */
 export type Drawing = readonly (Shape | readonly Shape[])[];
 
-/** The colours, by the letters that name them in a drawing. */
+/** Maps the colour letters of a drawing to CSS variables of the theme. */
 const INKS: Readonly<Record<string, string>> = {
   a: 'acc',
   w: 'warn-fill',
@@ -30,8 +30,8 @@ const INKS: Readonly<Record<string, string>> = {
 const colour = (ink: string): string => `var(--${INKS[ink.toLowerCase()]})`;
 
 /**
- * A small letter fills with its colour, and a capital outlines. `d` is dim blue, `n` dim grey, and `x` the dashed
- * outline of what is gone.
+ * `style` is one letter. Lower case fills with that colour, and upper case outlines. `d` is dim blue, `n` dim grey, and
+ * `x` a dashed outline for something that is down or lost.
  */
 function shape(d: string, look: string): Shape {
   if (look === 'd' || look === 'n') return { d, fill: colour(look === 'd' ? 'a' : 'k'), fillOpacity: 0.36 };
@@ -74,12 +74,12 @@ export function dot(x: number, y: number, r: number, look: string): Shape {
   return shape(path('M', x - r, y, 'a', r, r, '0 1 0', 2 * r, 0, 'a', r, r, '0 1 0', -2 * r, 0), look);
 }
 
-/** A curve from left to right, as between two cards. */
+/** A curve from left to right, like a link in the diagram. */
 export function wire(x1: number, y1: number, x2: number, y2: number): Shape {
   return line(path('M', x1, y1, 'C', (x1 + x2) / 2, y1, (x1 + x2) / 2, y2, x2, y2), 'k', 1.8);
 }
 
-/** An open vessel that stands at the floor of the sheet. */
+/** An open-topped container at the bottom of the view box. */
 export function vessel(x: number, width: number, ink: string, top = 14): Shape {
   return line(path('M', x, top, 'V 62 h', width, 'V', top), ink, 2.5);
 }
@@ -88,7 +88,9 @@ export function cross(x: number, y: number, r: number): Shape {
   return line(path('M', x - r, y - r, 'l', 2 * r, 2 * r, 'm 0', -2 * r, 'l', -2 * r, 2 * r), 'b', 2.5);
 }
 
-/** One thing for each letter of rows such as `aab/a.a`. A point leaves its place empty. */
+/**
+ * Draws one shape per style letter of a pattern such as `aab/a.a`. A slash starts a row, and a dot is an empty cell.
+ */
 function each(rows: string, draw: (column: number, row: number, look: string) => Shape): Shape[] {
   return rows
     .split('/')
@@ -104,12 +106,12 @@ export function grid(x: number, y: number, width: number, height: number, rows: 
   );
 }
 
-/** Dots in rows, whose middles are `step` apart. */
+/** Dots in rows, with their centres `step` apart. */
 export function dots(x: number, y: number, r: number, step: number, rows: string): Shape[] {
   return each(rows, (column, row, look) => dot(x + column * step, y + row * step, r, look));
 }
 
-/** Dots on a circle around the middle of the sheet, clockwise from the top. */
+/** Dots on a circle around the centre of the view box, clockwise from the top. */
 export function ring(looks: string, r: number): Shape[] {
   return Array.from(looks, (look, i) => {
     const angle = (2 * Math.PI * i) / looks.length;

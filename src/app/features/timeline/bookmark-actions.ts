@@ -1,4 +1,4 @@
-/** Bookmarks are moments of a run with a note, to which the user wants to return. */
+/** Adds, edits, deletes and seeks to bookmarks. A bookmark is a position in a run, with a note. */
 import type { Bookmark } from '../../../protocol/messages';
 import { formatMoment } from '../../../ui/format';
 import { controller } from '../../state/run/controller';

@@ -1,3 +1,4 @@
+/** The list of bookmarks in time order. The user can add one, seek to one, edit its note, or delete it. */
 import { Trash2 } from 'lucide-react';
 import { useId } from 'react';
 import type { Bookmark } from '../../../protocol/messages';
@@ -10,10 +11,6 @@ import { addBookmark, deleteBookmark, goToBookmark, renameBookmark } from './boo
 import styles from './bookmarks.module.css';
 import { useTimeTools } from './tools';
 
-/**
- * The bookmarks in the order of time. The user can add one for the current moment, go to one, edit its note, or
- * delete it.
- */
 export function BookmarkList() {
   const marks = useLab((state) => state.log?.bookmarks) ?? NONE;
   const us = useLab((state) => state.position.us);

@@ -1,3 +1,4 @@
+/** The toolbar button for bookmarks, and their flags on the timeline. */
 import { Bookmark as BookmarkIcon } from 'lucide-react';
 import { IconButton } from '../../../ui/button';
 import { cssPercent, formatMoment } from '../../../ui/format';

@@ -1,3 +1,7 @@
+/**
+ * Draws the run's other branches (alternative input histories) as thin lines on the timeline. Each line begins where
+ * the branch diverges from the current one, and shows its inputs.
+ */
 import { useMemo } from 'react';
 import type { Branch, InputLog } from '../../../protocol/messages';
 import { clipsOf, sharedUntilUs } from '../../../run/history/log';
@@ -8,10 +12,6 @@ import { useLab } from '../../state/run/store';
 import styles from './branches.module.css';
 import { LINES_SHOWN } from '../../charts/slider/timeline-range';
 
-/**
- * Shows the other branches as thin lines. Each line begins where the branch diverges from the current one, and shows
- * its inputs.
- */
 export function BranchLines({ log, rangeUs }: { log: InputLog; rangeUs: number }) {
   const others = log.branches.filter(({ id }) => id !== log.current).slice(-LINES_SHOWN);
   const compared = useLab((state) => state.overlay?.branch);

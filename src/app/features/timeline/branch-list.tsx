@@ -1,3 +1,6 @@
+/**
+ * The list of the run's branches (alternative input histories). The user can switch to, rename, compare or delete one.
+ */
 import { ChartSpline, Pencil, Trash2 } from 'lucide-react';
 import { useId, useState } from 'react';
 import type { Branch, InputLog } from '../../../protocol/messages';
@@ -12,7 +15,6 @@ import { describeDivergence } from '../../state/run/divergence';
 import { useLab } from '../../state/run/store';
 import styles from './branches.module.css';
 
-/** The branches of the run. The user can switch to one, rename, compare or delete it. */
 export function BranchList() {
   const log = useLab((state) => state.log);
   return (

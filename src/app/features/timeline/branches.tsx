@@ -1,3 +1,4 @@
+/** The toolbar button that opens the list of the run's branches (alternative input histories). */
 import { GitBranch } from 'lucide-react';
 import { IconButton } from '../../../ui/button';
 import { lazyComponent } from '../../state/loading/lazy-component';
@@ -10,7 +11,6 @@ const BranchList = lazyComponent(
   async () => (await import('./branch-list')).BranchList,
 );
 
-/** The button that opens the list of branches. */
 export function Branches() {
   const open = useTimeTools((tools) => tools.open === 'branches');
   const count = useLab((state) => state.log?.branches.length) ?? 0;

@@ -1,4 +1,4 @@
-/** All actions on a clip of the timeline, for pointer, keys and menu. */
+/** Actions on a clip, for pointer, keyboard and menu. A clip is an input, such as a fault, shown on the timeline. */
 import { create } from 'zustand';
 import type { Clip } from '../../../protocol/messages';
 import { formatMoment } from '../../../ui/format';
@@ -11,7 +11,7 @@ import { timelineRange } from '../../charts/slider/timeline-range';
 /** The copied clip. */
 const useClipboard = create<{ id: string | null; words: string }>(() => ({ id: null, words: '' }));
 
-/** Changes the start and end of a clip. */
+/** Changes the start and end of a clip. Quick changes with the same `undoGroup` are undone in one step. */
 export function setSpan({ input, words }: Clip, span: Span, join = ''): void {
   const whole =
     span.untilUs === null

@@ -1,3 +1,4 @@
+/** Renders a clip: an input, such as a fault, as a bar on the timeline that the user can drag, resize and edit. */
 import { memo, type KeyboardEvent } from 'react';
 import type { Clip } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
@@ -11,10 +12,9 @@ import { useClipDrag } from './use-clip-drag';
 
 /** The most rows of clips. If more clips overlap in time, some cover others. */
 export const LANES = 3;
-/** A clip that takes less than this share of the timeline has no room for its words. */
+/** A clip shorter than this fraction of the timeline is too narrow for its label. */
 const SHORT = 0.12;
 
-/** A clip of the timeline. The user can move it, change its length, and use its keys and its menu. */
 export const ClipBar = memo(function ClipBar({
   clip,
   row,
@@ -28,9 +28,9 @@ export const ClipBar = memo(function ClipBar({
   /** The provisional end of an open clip. */
   headUs: number;
   rangeUs: number;
-  /** Only the newest clip has room for words beside it. */
+  /** Only the newest clip has space for a label beside it. */
   isNewest: boolean;
-  /** The words that it shows. Its label has those of the command line. */
+  /** The visible label. The accessible label uses the input syntax of the command line instead. */
   name: string;
 }) {
   const moment = isMoment(clip);

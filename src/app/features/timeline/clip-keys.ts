@@ -1,4 +1,4 @@
-/** The keys for the focused clip. */
+/** Keyboard shortcuts for the focused clip (an input on the timeline). */
 import type { KeyboardEvent } from 'react';
 import type { Clip } from '../../../protocol/messages';
 import { controller } from '../../state/run/controller';

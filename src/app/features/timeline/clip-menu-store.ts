@@ -1,3 +1,4 @@
+/** UI state of the context menu for clips (inputs on the timeline). */
 import { create } from 'zustand';
 
 interface ClipMenuState {

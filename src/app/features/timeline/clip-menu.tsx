@@ -1,9 +1,9 @@
+/** The context menu that all clips (inputs on the timeline) share. Right-click, Shift+F10 or a long press opens it. */
 import { MenuAt } from '../../state/loading/menus';
 import { clipActions } from './clip-actions';
 import { useClipMenu } from './clip-menu-store';
 import { useTimelineClips } from './use-timeline-clips';
 
-/** The menu of all clips. A right-click, Shift+F10 or a long press opens it. */
 export function ClipMenu() {
   const { open, id, x, y } = useClipMenu();
   const clip = useTimelineClips().find(({ input }) => input.id === id);

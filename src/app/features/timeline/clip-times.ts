@@ -1,7 +1,7 @@
-/** The new times of a clip that the user moves. Pure. */
+/** Computes the new start and end of a clip (an input on the timeline) that the user moves or resizes. Pure. */
 import type { Clip } from '../../../protocol/messages';
 
-/** The start and end of a clip. Without an end it is null, and the clip stays open. */
+/** The start and end of a clip. `untilUs` is null for an open-ended clip. */
 export interface Span {
   atUs: number;
   untilUs: number | null;

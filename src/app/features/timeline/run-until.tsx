@@ -1,3 +1,4 @@
+/** The toolbar button for *Run until*, which runs the simulation at full speed until a condition holds. */
 import { Goal } from 'lucide-react';
 import { IconButton } from '../../../ui/button';
 import { lazyComponent } from '../../state/loading/lazy-component';
@@ -9,7 +10,6 @@ const UntilQuestions = lazyComponent(
   async () => (await import('./until-questions')).UntilQuestions,
 );
 
-/** The button and form of *Run until*: it runs at full speed until something happens. */
 export function RunUntil() {
   const open = useTimeTools((tools) => tools.open === 'until');
   return (

@@ -1,3 +1,4 @@
+/** The timeline's seek bar, with marks for important events. Clicking or dragging moves the playhead. */
 import { useRef, useState, type PointerEvent } from 'react';
 import type { Mark } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
@@ -9,7 +10,6 @@ import { thinMarks } from '../../charts/slider/range';
 import { useTimeSlider } from '../../charts/slider/time-slider';
 import styles from './timeline.module.css';
 
-/** The time axis with marks for important events. A click goes to a time, and dragging moves the playhead. */
 export function Scrubber({ rangeUs }: { rangeUs: number }) {
   const bar = useRef<HTMLDivElement>(null);
   const [hoverUs, setHoverUs] = useState<number | null>(null);

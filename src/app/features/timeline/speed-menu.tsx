@@ -1,3 +1,4 @@
+/** The menu of playback speeds, with the switch for adaptive pace. */
 import { Button } from '../../../ui/button';
 import type { MenuGroup } from '../../../ui/menu';
 import { formatSpeed } from '../../../ui/format';
@@ -6,7 +7,6 @@ import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { SPEED_STOPS } from './speed';
 
-/** The named stops of the speed. */
 export function SpeedMenu() {
   const speed = useLab((state) => state.speed);
   const adaptive = useLab((state) => state.adaptive);

@@ -1,3 +1,4 @@
+/** The playback speeds, as simulated time per real time, and their labels. */
 import { formatSpeed } from '../../../ui/format';
 
 /** The possible speeds, from 1/1000 to 1000. */

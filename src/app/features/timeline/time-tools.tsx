@@ -1,3 +1,4 @@
+/** The collapsible toolbar below the timeline, and the button that toggles it. */
 import { Ellipsis } from 'lucide-react';
 import { useEffect } from 'react';
 import { IconButton } from '../../../ui/button';
@@ -10,7 +11,7 @@ import { useTimeTools } from './tools';
 
 const ToolRow = lazyComponent('The tools of time', async () => (await import('./tool-row')).ToolRow);
 
-/** The further tools of time, when they are unfolded. */
+/** Renders the toolbar while it is expanded. The watchers run even while it is collapsed. */
 export function TimeTools() {
   const unfolded = useTimeTools((tools) => tools.unfolded);
   useEffect(watchOverlay, []);
@@ -19,7 +20,6 @@ export function TimeTools() {
   return unfolded && <ToolRow />;
 }
 
-/** Shows the further tools, or folds them away. */
 export function ToolsButton() {
   const unfolded = useTimeTools((tools) => tools.unfolded);
   return (

@@ -1,3 +1,7 @@
+/**
+ * Annotations on the timeline: the range of a forecast, the run that a lesson step is compared with, and the time of
+ * the cause of a failure in an exercise.
+ */
 import type { CSSProperties } from 'react';
 import { cssPercent } from '../../../ui/format';
 import { forecastRange } from '../../charts/model/ranges';
@@ -9,7 +13,7 @@ import { useForecast } from '../../state/run/forecast';
 import { useLab, type LabState } from '../../state/run/store';
 import styles from './timeline.module.css';
 
-/** The name of the run with which the step on screen is compared. */
+/** The label of the run with which the current lesson step is compared. */
 function firstRunName(state: LabState): string | undefined {
   const [lesson, staged] = [lessonFor(state), currentLessonStep(state)];
   const lessonStep =
@@ -17,7 +21,6 @@ function firstRunName(state: LabState): string | undefined {
   return lessonStep ? runLabelsOf(lesson, lessonStep).before : undefined;
 }
 
-/** What the timeline shows besides the run: a forecast, the first run of a step, and the moment of an exercise's cause. */
 export function TimelineNotes({ rangeUs }: { rangeUs: number }) {
   const held = useForecast((state) => state.held);
   const nowUs = useLab(({ position }) => (held ? position.us : 0));

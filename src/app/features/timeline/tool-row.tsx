@@ -1,3 +1,4 @@
+/** The toolbar below the timeline: start over, skip to an event, speed, undo, branches, bookmarks and *Run until*. */
 import { Redo2, RotateCcw, SkipBack, SkipForward, Undo2 } from 'lucide-react';
 import { Button, IconButton } from '../../../ui/button';
 import { shortcutOf } from '../../state/actions/keys';
@@ -13,7 +14,6 @@ import { RunUntil } from './run-until';
 import { SpeedMenu } from './speed-menu';
 import styles from './time-tools.module.css';
 
-/** Further tools for time: start over, meaningful steps, undo, branches, bookmarks, run until. */
 export function ToolRow() {
   return (
     <div className={styles.tools} role="group" aria-label="Tools of time">

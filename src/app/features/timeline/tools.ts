@@ -1,4 +1,4 @@
-/** The open tool of time, and the state of the row with all of them. */
+/** UI state of the toolbar below the timeline: whether it is expanded, and which of its popovers is open. */
 import { create } from 'zustand';
 import { usePrefs } from '../../state/storage/prefs';
 
@@ -8,7 +8,7 @@ interface TimeTools {
   open: TimeTool | null;
   /** The bookmark whose note the user is about to write. */
   noting: string | null;
-  /** They have a row of their own, which can be folded away. */
+  /** The toolbar is expanded. */
   unfolded: boolean;
 }
 

@@ -1,3 +1,4 @@
+/** The playback bar at the bottom of a lab: charts, play and step buttons, clock, timeline, speed and toolbar. */
 import { ChevronDown, ChevronUp, Pause, Play, StepBack, StepForward } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { Button, IconButton } from '../../../ui/button';
@@ -15,7 +16,7 @@ import { Timeline } from './timeline';
 import { TimeTools, ToolsButton } from './time-tools';
 import styles from './transport.module.css';
 
-/** The charts above the timeline; below it, when asked for, the further tools. @param isSlim without charts */
+/** @param isSlim omits the charts */
 export function Transport({ isSlim = false }) {
   const isWide = useMedia(WIDE_SCREEN);
   const isExpanded = usePrefs((prefs) => prefs.moreCharts) && isWide;
@@ -89,7 +90,7 @@ function PlayButton({ isMain }: { isMain: boolean }) {
   );
 }
 
-/** The speed that is reached, when the run does not play in real time. */
+/** Labels the actual playback speed when it is not real time. */
 function Pace() {
   const real = useLab((state) => (state.life === 'running' ? state.realSpeed : 0));
   const asked = useLab((state) => state.speed);
@@ -119,7 +120,7 @@ function Clock() {
     () =>
       controller.frames.subscribe(({ position: { us }, realSpeed }) => {
         if (!text.current) return;
-        // While time runs, nobody can read more than tenths.
+        // During playback, digits beyond tenths of a second change too fast to read.
         const words = realSpeed > 0 ? formatSince(us) : formatMoment(us);
         if (text.current.textContent !== words) text.current.textContent = words;
       }),

@@ -1,3 +1,4 @@
+/** The fields of the *Run until* form, which depend on the kind of stop condition. */
 import { useEffect, useId, useState } from 'react';
 import type { MachineView } from '../../../protocol/messages';
 import { controller } from '../../state/run/controller';
@@ -10,7 +11,6 @@ interface FieldsProps {
   change: (some: Partial<UntilAnswers>) => void;
 }
 
-/** The further fields for the chosen kind of event. */
 export function UntilFields({ answers, lines, change }: FieldsProps & { lines: readonly WatchedLine[] }) {
   switch (answers.kind) {
     case 'time':

@@ -1,4 +1,4 @@
-/** The fields of the *Run until* form, and the condition they give. Pure. */
+/** The values of the *Run until* form, and their conversion to a stop condition. Pure. */
 import type { AwaitedEvent, StopCondition } from '../../../protocol/messages';
 import { typedAmount } from '../../../scenario/typed';
 import type { ChartSpec } from '../../../scenario/types';
@@ -8,7 +8,7 @@ import { shownUnit, unitOfFigure } from '../../charts/units';
 import { decimalSign } from '../../../ui/decimal-sign';
 import { formatMoment } from '../../../ui/format';
 
-/** Kinds of events that can be waited for, in words. */
+/** Labels for the kinds of events that the run can stop at. */
 export const AWAITED_WORDS: Readonly<Record<AwaitedEvent, string>> = {
   mode: 'the next change of mode',
   loss: 'a message is lost',
@@ -26,16 +26,16 @@ export interface UntilAnswers {
   seconds: string;
   what: AwaitedEvent;
   node: string;
-  /** The machine and the state, in the format of `modeKey`. */
+  /** The state machine and its state, as encoded by `machineStateKey`. */
   mode: string;
   invariant: string;
-  /** The chart and the line, in the format of `lineKeyOf`. */
+  /** The `key` of a `WatchedSeries`. */
   line: string;
   above: boolean;
   value: string;
 }
 
-/** A signal or a line of a chart that can be watched. */
+/** A chart series whose value can stop the run. */
 export interface WatchedLine {
   key: string;
   title: string;

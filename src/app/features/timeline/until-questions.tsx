@@ -1,3 +1,4 @@
+/** The *Run until* form: the stop condition and the time limit. */
 import { useState } from 'react';
 import { Button } from '../../../ui/button';
 import { shownSignals } from '../../charts/live/signal-figures';
@@ -17,7 +18,6 @@ const KINDS: readonly (readonly [UntilKind, string])[] = [
   ['time', 'a time'],
 ];
 
-/** The condition to wait for, and the time limit. */
 export function UntilQuestions() {
   const [answers, setAnswers] = useState<UntilAnswers>(firstAnswers);
   const [limitMin, setLimitMin] = useState<number>(DEFAULT_LIMIT_MIN);
@@ -65,7 +65,7 @@ export function UntilQuestions() {
   );
 }
 
-/** The first values of the fields. They refer to the selected element, if there is one. */
+/** The initial values of the fields. The node defaults to the selected one. */
 function firstAnswers(): UntilAnswers {
   const { selection, opened, position } = useLab.getState();
   return {

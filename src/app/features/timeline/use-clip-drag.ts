@@ -1,11 +1,12 @@
+/** Pointer handling for moving and resizing a clip (an input on the timeline). */
 import { useState, type KeyboardEvent, type PointerEvent } from 'react';
 import type { Clip } from '../../../protocol/messages';
 import { setSpan } from './clip-actions';
 import { movedSpan, type ClipPart, type Span } from './clip-times';
 
-/** A pointer that moves by less than this distance has clicked. */
+/** Pointer movement below this many pixels counts as a click. */
 const SLIP = 4;
-/** The width in pixels of the area at each end of a clip that changes its length. */
+/** The width in pixels of the resize handle at each end of a clip. */
 const GRIP = 7;
 
 interface Drag {

@@ -1,3 +1,4 @@
+/** A hook that lists the clips of the timeline: the user's inputs, each with the time span in which it applies. */
 import { useMemo } from 'react';
 import type { Clip } from '../../../protocol/messages';
 import { mutedClipsOf } from '../../../run/history/log';

@@ -1,4 +1,4 @@
-/** The panel of a replay. Its code is loaded with the first replay. */
+/** The slot for the panel of a *Why?* replay, which replays one request with captions. The panel is loaded lazily. */
 import { useEffect } from 'react';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { controller } from '../../state/run/controller';

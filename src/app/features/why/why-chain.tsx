@@ -1,3 +1,4 @@
+/** Lists the causal chain that *Why?* found for an event, one step per row. */
 import { X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import type { CausalChain, WhyStep } from '../../../protocol/messages';
@@ -16,7 +17,6 @@ const ROOTS = {
   start: 'Started with the run.',
 } as const;
 
-/** The highlighted chain of causes in words. */
 export function WhyChain({ chain }: { chain: CausalChain }) {
   const heading = useRef<HTMLHeadingElement>(null);
   const waits = useWhy((state) => state.resumesOnClose);
@@ -56,7 +56,7 @@ export function WhyChain({ chain }: { chain: CausalChain }) {
   );
 }
 
-/** One step of the chain. A click on it goes to the moment after it. */
+/** One step of the chain. Clicking it seeks to just after its event. */
 function Step({ step, before }: { step: WhyStep; before: WhyStep | null }) {
   const current = useLab((state) => state.life !== 'running' && state.position.events === step.event);
   const { atUs, event, depth, part, root, text, tone } = step;

@@ -1,4 +1,4 @@
-/** The commands for *Why?* in the palette. */
+/** The command palette's entries for *Why?*, which shows the causes of an event or replays a request. */
 import type { Command } from '../../state/actions/action';
 import { shortcutOf } from '../../state/actions/keys';
 import type { LabState } from '../../state/run/store';

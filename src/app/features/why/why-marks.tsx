@@ -1,8 +1,8 @@
+/** Marks the steps of the highlighted causal chain on the timeline. */
 import { formatMoment } from '../../../ui/format';
 import styles from './why.module.css';
 import { useWhy } from '../../state/why/store';
 
-/** The steps of the highlighted chain on the timeline. */
 export function WhyMarks({ untilUs }: { untilUs: number }) {
   const steps = useWhy((state) => state.chain?.steps);
   if (!steps) return null;

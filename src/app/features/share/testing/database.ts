@@ -1,11 +1,11 @@
-/** A database in memory with the functions that the drafts need, and a storage beside it. */
+/** In-memory fakes of IndexedDB and `localStorage`, with only the functions that drafts need. */
 import type { StoredDraft } from '../../../state/storage/drafts';
 
 type Range = readonly [from: readonly unknown[], to: readonly unknown[]];
 
 export class Database {
   readonly drafts = new Map<string, StoredDraft>();
-  /** The reason why the database cannot be opened. */
+  /** If set, opening the database fails with this error. */
   refusal: Error | null = null;
 
   /** Replaces the exports of the package `idb`. */
@@ -47,7 +47,7 @@ export class Database {
   }
 }
 
-/** The storage of a browser. */
+/** A fake `localStorage` backed by a map. */
 export function storageOf(kept: Map<string, string>): Storage {
   return {
     get length() {

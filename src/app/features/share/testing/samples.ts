@@ -1,4 +1,4 @@
-/** Opens samples of stored user data in the same way as the page, but without a page. */
+/** Test helpers that create samples of stored user data, and open them as the page does, but without a browser. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { loadLab } from '../../../../labs/index';

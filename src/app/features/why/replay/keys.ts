@@ -1,4 +1,4 @@
-/** The keys of a replay. They come before the keys of the page. */
+/** Keyboard shortcuts during a *Why?* replay. They take precedence over the page's shortcuts. */
 import { keyName } from '../../../state/actions/keys';
 import { usePrefs } from '../../../state/storage/prefs';
 import { leaveReplay, goToCaption, setPlaying, usePlayer } from '../../../state/why/player';
@@ -29,7 +29,7 @@ function onKeyDown(event: KeyboardEvent): void {
   action();
 }
 
-/** @returns a function that ends the listening */
+/** @returns a function that removes the listener */
 export function listenToKeys(): () => void {
   window.addEventListener('keydown', onKeyDown, true);
   return () => {

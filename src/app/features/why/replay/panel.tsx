@@ -128,7 +128,7 @@ function Clock({ count }: { count: number }) {
   );
 }
 
-/** The panel takes the place of its siblings. A `:has()` for that would be checked at every change of the page. */
+/** Flags the parent so that CSS hides the panel's siblings. A `:has()` rule would be checked on every DOM change. */
 function markParent(panel: HTMLElement): () => void {
   const parent = panel.parentElement;
   parent?.toggleAttribute('data-replays', true);

@@ -1,3 +1,4 @@
+/** The time axis of a *Why?* replay, with rows for the captions, the request's attempts and the user's action. */
 import { useRef } from 'react';
 import type { TimeBar, Replay } from '../../../../protocol/messages';
 import { classes } from '../../../../ui/classes';
@@ -11,7 +12,7 @@ import styles from '../../../diagram/replay/replay.module.css';
 const MARK_PX = 40;
 const BOLD = { isBold: true };
 
-/** Moves marks apart that would cover each other, and keeps all of them on the axis. */
+/** Moves overlapping marks apart, and keeps all of them on the axis. */
 function spread(wanted: readonly number[], widths: readonly number[], room: number): number[] {
   const places: number[] = [];
   for (const [i, x] of wanted.entries())
@@ -21,7 +22,6 @@ function spread(wanted: readonly number[], widths: readonly number[], room: numb
   return places;
 }
 
-/** The captions, the request and the user's act on one time axis. */
 export function Rows({ replay: { captions, request, tries, act } }: { replay: Replay }) {
   const { atUs, index } = usePlayer();
   const isOfReport = usePlayer(({ origin: left }) => left?.isOfReport);
