@@ -9,10 +9,10 @@ import styles from './adviser.module.css';
 
 type Advice = Adviser['picture'];
 
-/** Means change slowly. */
+/** The polling interval. It can be long, because the measurements are averages that change slowly. */
 const EVERY_MS = 1000;
 
-/** The answers stay while the view is closed, and in the next run. */
+/** The index of the selected answer to each question. A store, so that it outlives the view and the run. */
 const useAnswers = create<{ answers: readonly number[] }>(() => ({ answers: [] }));
 
 export function View() {
@@ -40,6 +40,7 @@ export function View() {
   );
 }
 
+/** The decision matrix: a row for each question, with its weight and the score of each database. */
 function Marks({ advice: { criteria, ranking }, given }: { advice: Advice; given: readonly number[] }) {
   const answer = (question: number, place: number): void => {
     useAnswers.setState({ answers: criteria.map((_, i) => (i === question ? place : (given[i] ?? 0))) });

@@ -1,8 +1,9 @@
+/** The list of consistency guarantees in the anomalies view. */
 import type { AnomaliesPicture, AnomalyView } from '../../../nodes/consistency/view';
 import styles from './anomalies.module.css';
 import { plainest, sayModel, sayStanding, standingOf } from './picture';
 
-/** All guarantees, with those that the model promises and the number of violations. A click shows an anomaly. */
+/** Lists each guarantee, whether the model provides it, and its violations. A click shows one of its anomalies. */
 export function Guarantees({
   picture,
   chosen,

@@ -17,11 +17,12 @@ import { Guarantees } from './guarantees';
 import { isPartOf, marked, sayBar, stretchOf, unmarked } from './picture';
 import { Telling } from './telling';
 
-/** The view starts with this zoom, because operations are shorter than terms of office. */
+/** The initial zoom factor. Client operations are much shorter than the leader terms that the default range suits. */
 const CLOSER = 6;
 
 /** The selected anomaly and its guarantee. They are kept while the user goes back to an earlier time. */
 interface SelectedAnomaly {
+  /** The run in which the anomaly was selected. The selection is ignored in any other run. */
   opened: unknown;
   guarantee: string;
   anomaly: AnomalyView;

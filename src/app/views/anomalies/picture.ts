@@ -1,4 +1,4 @@
-/** The kept and broken guarantees as the clients report them, and their words. Pure. */
+/** Derives the status of each consistency guarantee from the clients' view data, and formats it as text. Pure. */
 import type {
   AnomaliesPicture,
   AnomalyEvent,
@@ -11,8 +11,8 @@ import { sayWhole } from '../operation-timeline/words';
 export type Standing = 'kept' | 'broken' | 'seen' | 'unseen';
 
 /**
- * The state of a guarantee. A promised guarantee is kept or broken. Any other guarantee has been violated or has not
- * been violated yet.
+ * The status of a guarantee. One that the consistency model provides is `kept` or `broken`. For any other, violations
+ * are allowed, and have been `seen` or are still `unseen`.
  */
 export function standingOf({ promised, count }: GuaranteeView): Standing {
   if (promised) return count === 0 ? 'kept' : 'broken';
@@ -26,7 +26,7 @@ export function sayStanding(guarantee: GuaranteeView): string {
   ];
 }
 
-/** What the consistency model promises, in a sentence. */
+/** One sentence on whether the consistency model has held so far. */
 export function sayModel({ model, guarantees }: AnomaliesPicture): string {
   const broken = guarantees.filter((one) => standingOf(one) === 'broken');
   if (broken.length > 0) return `Promised, but broken: ${broken.map(titleOf).join(', ')}.`;
@@ -54,7 +54,7 @@ export function plainest({ anomalies }: GuaranteeView): AnomalyView | null {
   );
 }
 
-/** The operations, of which only those of an anomaly are marked. */
+/** Copies the operations, flagging those of the anomaly as `failing` and its last one as `misfit`. */
 export function marked(operations: readonly OperationView[], anomaly: AnomalyView | null): OperationView[] {
   const requests = anomaly?.events.map(({ request }) => request) ?? [];
   return operations.map((one) => ({
@@ -66,7 +66,7 @@ export function marked(operations: readonly OperationView[], anomaly: AnomalyVie
   }));
 }
 
-/** An operation without marks. */
+/** Copies an operation without the flags that `markAnomaly` sets. */
 export function unmarked(one: OperationView): OperationView {
   return { ...one, failing: false, misfit: false };
 }

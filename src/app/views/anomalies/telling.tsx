@@ -1,3 +1,4 @@
+/** The panel that explains the selected anomaly. */
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import type { AnomalyEvent, AnomalyView } from '../../../nodes/consistency/view';
 import { Button, IconButton } from '../../../ui/button';

@@ -5,7 +5,7 @@ import { Aside, Empty, Loading } from '../frame';
 import styles from './beliefs.module.css';
 import { tableOf, type Row } from './table';
 
-/** With more believers than these, rows are flat. */
+/** With more rows of beliefs than this, the table uses compact rows. */
 const MOST_ROOMY = 6;
 
 export function View() {

@@ -1,4 +1,4 @@
-/** Joins the pictures of all nodes into the table of beliefs. Pure. */
+/** Builds the table that compares the true state with what each node believes, from the nodes' view data. Pure. */
 import type { BeliefsPicture, BeliefsTopic, Believer, Statement } from '../../../nodes/serving/view';
 
 export interface Cell {
@@ -22,7 +22,7 @@ export interface Table {
 const TOPIC: BeliefsTopic = { title: 'Who believes what', truth: 'in truth', note: '' };
 const NOTHING: Cell = { says: '–', tone: 'muted' };
 
-/** @returns null when no node states anything */
+/** @returns null when no node reports a fact or a belief */
 export function tableOf(glances: readonly { id: string; picture: BeliefsPicture | null }[]): Table | null {
   const topic = glances.find(({ picture }) => picture?.topic)?.picture?.topic ?? TOPIC;
   const truths = glances.flatMap(({ picture }) => picture?.truths ?? []);

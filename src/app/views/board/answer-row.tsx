@@ -1,13 +1,18 @@
+/** The footer of the board that shows a node's progress towards a quorum while the user steps through a protocol. */
 import type { Answers } from '../../../nodes/serving/view';
 import { VoteRow } from '../../diagram/widgets/votes/index';
 import { useLab } from '../../state/run/store';
 import { usePictures } from '../cluster/use-pictures';
 import styles from './board.module.css';
 
-/** The room of all circles, in pixels. One with its gap takes 1.26 diameters. */
+/** The width available to the row of circles, in pixels. A circle and its gap take 1.26 diameters. */
 const ROOM = { wide: 300, narrow: 180 };
 
-/** While one steps: the answers that a node has and needs. The marks above are what only an observer knows. */
+/**
+ * Shows how many responses a node has received and how many it needs. This is the node's own knowledge, whereas the
+ * grid above shows the global state.
+ * @param of the protocol instance that the user is stepping through
+ */
 export function AnswerRow({ of, isNarrow }: { of: string | null; isNarrow: boolean }) {
   const step = useLab((state) => state.step);
   const glances = usePictures<Answers>('answers', of, step ? null : []);

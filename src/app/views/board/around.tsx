@@ -1,4 +1,4 @@
-/** What a board with words has around its marks: faults behind them, a tool above them, and a verdict below. */
+/** The overlays of a board with labelled cells: faults, arrows, the partition tool, and the status line below it. */
 import { ReactFlowProvider } from '@xyflow/react';
 import { useShallow } from 'zustand/react/shallow';
 import type { BoardFrame } from '../../../nodes/serving/view';
@@ -16,10 +16,13 @@ interface Drawn {
   layout: Layout;
 }
 
-/** Rows that break an invariant, columns of nodes that are down, and the wall behind the first side of a partition. */
+/**
+ * Highlights rows that violate an invariant and columns of nodes that are down, and draws the partition line.
+ * @param side the nodes on the first side of the partition
+ */
 export function Faults({ table: { frame, rows }, layout, side }: Drawn & { side: readonly string[] }) {
   const { left, top, cellW, cellH } = layout;
-  // A node with a fault of its own that has no mark in the newest row takes no part either.
+  // A node also counts as down if it reports a fault of its own and has no mark in the newest row.
   const isOut = (summary: SummaryView | undefined, i: number): boolean =>
     summary?.life === 'down' || (summary?.chip?.tone === 'bad' && rows.at(-1)?.marks.at(-1)?.[i] === ' ');
   const down = useLab(useShallow(({ summaries }) => frame.columns.map((id, i) => isOut(summaries[id], i))));
@@ -47,6 +50,7 @@ export function Faults({ table: { frame, rows }, layout, side }: Drawn & { side:
   );
 }
 
+/** The arrows from the responses in one row to the value that the next row takes from them. */
 export function Feeds({ table, layout }: Drawn) {
   return (
     <svg className={styles.feeds} aria-hidden="true">
@@ -55,7 +59,7 @@ export function Feeds({ table, layout }: Drawn) {
   );
 }
 
-/** A line between two columns splits the network. */
+/** Lets the user partition the network by drawing a line between two columns. */
 export function Splitter({ table: { frame }, layout: { left, top, cellW, cellH } }: Drawn) {
   const boxes = new Map(
     frame.columns.map((id, i) => [id, { x: left + i * cellW, y: top, width: cellW, height: cellH }]),
@@ -67,6 +71,7 @@ export function Splitter({ table: { frame }, layout: { left, top, cellW, cellH }
   );
 }
 
+/** The status line: the board's conclusion and, unless that is a violation, how the clients are doing. */
 export function Verdict({ verdict }: Pick<BoardFrame, 'verdict'>) {
   const { says, tone } = useLab(
     useShallow(({ opened, summaries, step }) =>

@@ -1,4 +1,4 @@
-/** The arrow from the answers in one row into the value of the row below. Pure. */
+/** Computes the arrows from the responses in a row of the board to the value of the row below. Pure. */
 import { widthOf } from '../../../ui/text-width';
 import { arrowMarks } from '../../diagram/widgets/arrows';
 import { line, type Mark } from '../../diagram/widgets/marks';
@@ -16,7 +16,7 @@ export function feedMarks({ rows }: Table, { nameW, valueW, left, top, cellW, ce
     if (!value || next?.of !== of || xs.length === 0) return [];
     const between = top + (i + 1) * cellH;
     const below = between - (cellH - pillIn(cellW, cellH).height) / 2;
-    // The type of a value grows with the board, as its column does. A remark under it lifts it.
+    // The font size of a value grows with its column. A remark under the value moves it up.
     const size = Math.min(20, Math.max(15, valueW / 8.8));
     const isLifted = next?.inFull?.remark !== undefined && cellH >= TWO_LINES_PX;
     const turn = { x: left - 6, y: between + cellH / 2 - (isLifted ? 9 : 0) };

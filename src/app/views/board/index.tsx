@@ -1,6 +1,6 @@
 /**
- * A view of a grid of marks, such as ballots by acceptors. An invariant supplies the whole grid, or else each node
- * supplies rows.
+ * The board: a grid view of protocol state, such as ballots by acceptors, with marks (symbols) in its cells. An
+ * invariant supplies the whole grid, or else each node supplies rows.
  */
 import { useRef, type MouseEvent } from 'react';
 import type { Board, BoardLook } from '../../../nodes/serving/view';
@@ -29,13 +29,13 @@ import { paintBoard, paintMark } from './paint';
 import { Painted } from './painted';
 import { Words } from './words';
 
-/** With the time that an answer takes, nodes are asked about once in a frame. */
+/** The polling interval. Together with the worker's response time, it gives about one update per frame. */
 const EVERY_MS = 10;
 
 export function View() {
   const promised = useInvariantView<Board>('board');
   const glances = usePictures<Board>('board', null, promised ? [] : null, EVERY_MS);
-  // The last step of a case follows none any more.
+  // The protocol instance being stepped through. After its last step, only the previous step still names it.
   const of = useLab(({ step }) => step?.follows ?? step?.before?.follows ?? null);
   if (!promised && !glances) return <Loading />;
   const table = tableOf(promised ? [{ id: '', up: true, picture: promised }] : (glances ?? []));
@@ -46,7 +46,7 @@ export function View() {
   );
 }
 
-/** @param of the case that the steps follow */
+/** @param of the protocol instance that the user is stepping through */
 function Drawn({ all, of }: { all: Table; of: string | null }) {
   const stage = useRef<HTMLDivElement>(null);
   const size = useSize(stage);
@@ -108,7 +108,7 @@ function Drawn({ all, of }: { all: Table; of: string | null }) {
   );
 }
 
-/** While one steps: the rows of the case are tinted, and the column in which the next step happens is outlined. */
+/** While stepping, tints the rows of the followed instance and outlines the column of the node that acts next. */
 function Focus({ table: { frame, rows }, layout, of }: { table: Table; layout: Layout; of: string | null }) {
   const { left, top, cellW, cellH } = layout;
   const column = useLab(({ step }) => frame.columns.indexOf(step?.next?.node ?? ''));
@@ -131,7 +131,7 @@ function Focus({ table: { frame, rows }, layout, of }: { table: Table; layout: L
   );
 }
 
-/** The pointer gets the words of a cell. A click selects the node of its row, or else that of its column. */
+/** The canvas with the cells. Hovering describes a cell. A click selects the node of its row, or else of its column. */
 function Marks({ table, layout }: { table: Table; layout: Layout }) {
   const { frame, rows } = table;
   const cellAt = ({ nativeEvent: { offsetX, offsetY } }: MouseEvent) => {
@@ -160,7 +160,7 @@ function Marks({ table, layout }: { table: Table; layout: Layout }) {
   );
 }
 
-/** The cell in which each shape fills a sample of 18 px. */
+/** For each shape, the cell box that makes it fill an 18 px swatch of the legend. */
 const SAMPLES = {
   bar: { x: -4, y: 7, width: 26, height: 16 },
   area: { x: 1, y: 2, width: 16, height: 14 },

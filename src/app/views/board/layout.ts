@@ -1,16 +1,18 @@
-/** The content of a board, and the places of its parts. Pure. */
+/** Builds the table of a board from the nodes' view data, and computes its layout in pixels. Pure. */
 import type { Board, BoardFrame, BoardRow } from '../../../nodes/serving/view';
 import type { NodeSnapshot } from '../../../protocol/messages';
 
 export interface Table {
+  /** What all rows share: the columns, the titles, and in `looks` the style of the mark that each letter stands for. */
   frame: BoardFrame;
+  /** Each string in a row's `marks` is one layer, with one letter per column and a space for no mark. */
   rows: readonly BoardRow[];
 }
 
-/** The letter of a row whose node is down. */
+/** The letter that fills the row of a node that is down. */
 const DOWN = '\u0000';
 
-/** Joins the rows of all nodes; null when no node gives a frame. */
+/** Joins the rows of all nodes. Returns null when no node supplies the `frame`. */
 export function tableOf(
   glances: readonly Pick<NodeSnapshot<Board>, 'id' | 'up' | 'picture'>[],
 ): Table | null {
@@ -26,7 +28,9 @@ export function tableOf(
   return { frame: { ...frame, looks: { ...looks, [DOWN]: { shape: 'hatch', says: 'down' } } }, rows };
 }
 
-/** The table with the rows of a case. Where they have no room, they take that of the first rows. */
+/**
+ * Brings back the rows of the protocol instance `of` if they are among the `older` ones. They replace the first rows.
+ */
 export function withCase(table: Table, older: readonly BoardRow[], of: string | null): Table {
   const own = older.filter((row) => row.of === of);
   if (own.length === 0 || table.rows.some((row) => row.of === of)) return table;
@@ -36,7 +40,7 @@ export function withCase(table: Table, older: readonly BoardRow[], of: string | 
   return { ...table, rows: [...own, ...rest] };
 }
 
-/** The rows that have room for two lines each in this height, from the first one of a case on. */
+/** Keeps as many rows as fit in `height` at two lines each, starting at the first row of the protocol instance `of`. */
 export function fittedTo(table: Table, height: number, of: string | null): Table {
   const count = Math.max(2, Math.floor((height - HEAD_PX) / TWO_LINES_PX));
   if (isDense(table) || count >= Math.max(table.rows.length, table.frame.leastRows ?? 1)) return table;
@@ -65,7 +69,7 @@ export function countsOf({ frame, rows }: Table, letters: string): number[] {
   );
 }
 
-/** The words of the marks in a cell. */
+/** Describes the marks in a cell, for tooltips and screen readers. */
 export function sayCell({ looks }: BoardFrame, { marks }: BoardRow, column: number): string {
   return marks.flatMap((layer) => looks[layer.charAt(column)]?.says ?? []).join(', ');
 }
@@ -75,45 +79,46 @@ export interface Layout {
   nameW: number;
   /** The width for the values, without the gap in which an arrow ends. */
   valueW: number;
+  /** The width for each row's status text (its `edge`), to the right of the cells. */
   edgeW: number;
-  /** The width for the counts of rounds, between the cells and the edge; 0 for none. */
+  /** The width for the vote counts of rounds, between the cells and the status text; 0 for none. */
   tallyW: number;
   left: number;
   top: number;
   cellW: number;
   cellH: number;
-  /** Not every row has room for its words. */
+  /** There are so many rows that only some get a label. */
   isDense: boolean;
   isNarrow: boolean;
-  /** The marks are pills with words. */
+  /** The marks are drawn as pills with text in them, instead of as symbols. */
   hasWords: boolean;
 }
 
-/** The height of a line of the smallest type. */
+/** The line height of the smallest font. */
 export const LINE_PX = 15;
 export const TWO_LINES_PX = 44;
 const HEAD_PX = 44;
 const LARGEST = { cellW: 118, cellH: 104 };
 const NARROW_PX = 560;
-/** Below this width the edge gives room to the cells. */
+/** Below this width, the status column shrinks in favour of the cells. */
 const MEDIUM_PX = 720;
-/** From so many rows on, a board is laid out as a dense one, however much room it has. */
+/** A board with at least this many rows uses the dense layout, whatever its size. */
 const DENSE_ROWS = 13;
 
 export function isDense({ rows }: Table): boolean {
   return rows.length >= DENSE_ROWS;
 }
 
-/** The height that a board wants where the page scrolls. */
+/** The preferred height of a board when the page scrolls. */
 export function wantedHeight(table: Table): number {
   return isDense(table) ? 340 : 48 + 52 * Math.max(table.rows.length, table.frame.leastRows ?? 1);
 }
 
-/** A pill needs so wide a cell. */
+/** The minimum cell width for a pill. */
 const PILL_PX = 78;
 const TALLY_PX = 84;
 
-/** Null when the looks have no words, or these have no room. */
+/** The layout with labelled pills. Null when no mark has a label, or the cells would be too narrow. */
 function wordedLayout({ frame, rows }: Table, width: number, height: number): Layout | null {
   const [nameW, valueW, edgeW] = [Math.max(112, 0.12 * width), Math.max(110, 0.15 * width), 0.19 * width];
   const [free, count] = [width - nameW - valueW - edgeW, Math.max(1, frame.columns.length)];
@@ -138,7 +143,7 @@ function wordedLayout({ frame, rows }: Table, width: number, height: number): La
   };
 }
 
-/** The table of a board with words: the columns of some nodes first, and the rows in the order of time. */
+/** Reorders a table for the pill layout: the columns in `first` come first, and the rows are chronological. */
 export function regrouped({ frame, rows }: Table, first: readonly string[]): Table {
   const rank = (i: number): number => Number(!first.includes(frame.columns[i] ?? ''));
   const order = [...frame.columns.keys()].sort((a, b) => rank(a) - rank(b));
@@ -200,9 +205,9 @@ export function layoutOf(table: Table, width: number, height: number): Layout {
 }
 
 /**
- * The places whose words are shown, so that none covers another: first the wanted ones, then others at even steps.
- * @param stepPx the distance between two places
- * @param needsPx the room that the words of one place take
+ * Picks the rows or columns to label so that no labels overlap: first the `wanted` ones, then evenly spaced others.
+ * @param stepPx the distance between two rows or columns
+ * @param needsPx the space that one label takes
  */
 export function spaced(count: number, stepPx: number, needsPx: number, wanted: readonly number[]): number[] {
   const apart = Math.max(1, Math.ceil(needsPx / stepPx));
@@ -213,7 +218,7 @@ export function spaced(count: number, stepPx: number, needsPx: number, wanted: r
   return shown.sort((a, b) => a - b);
 }
 
-/** The stretches of one letter in a layer of marks, without those of spaces. */
+/** Run-length encodes a layer of marks, leaving out spaces. */
 export function stretchesOf(layer: string): { letter: string; first: number; count: number }[] {
   return Array.from(layer.matchAll(/([^ ])\1*/g), ({ 0: all, index }) => ({
     letter: all.charAt(0),
@@ -222,12 +227,12 @@ export function stretchesOf(layer: string): { letter: string; first: number; cou
   }));
 }
 
-/** Tells whether the edge of a row is shown on a dense board. */
+/** Whether a row's status is a warning or an error. A dense board shows no other status. */
 export function standsOut({ edge }: BoardRow): boolean {
   return edge?.tone === 'warn' || edge?.tone === 'bad';
 }
 
-/** Neighbours among some columns, as the first and the last of each run. */
+/** Groups column indices into ranges of adjacent columns. */
 export function runsOf(columns: readonly number[]): [first: number, last: number][] {
   const runs: [number, number][] = [];
   for (const column of columns.toSorted((a, b) => a - b)) {

@@ -10,10 +10,10 @@ type Pen = PlainPen &
     roundRect: (x: number, y: number, width: number, height: number, radius: number) => void;
   };
 
-/** The value of a CSS variable. */
+/** Resolves the name of a CSS variable to its value. */
 export type Ink = (token: string) => string;
 
-/** Reads colours of the present theme, each once. */
+/** Returns a resolver that reads each variable of the current theme once, and caches it. */
 export function createInk(): Ink {
   const style = getComputedStyle(document.documentElement);
   const known = new Map<string, string>();
@@ -32,7 +32,7 @@ const TONES: Readonly<Record<BoardTone, string>> = {
   muted: '--link',
 };
 
-/** Blocks with the tone `calm` are faint, so that the others stand out among thousands. */
+/** The CSS variable for a mark's colour. Normal (`calm`) blocks are faint, so that others stand out among thousands. */
 function tokenOf({ shape, tone }: BoardLook, colour: number): string {
   if (shape === 'hatch') return '--line2';
   if (shape === 'block' && tone === 'calm') return '--acc2';
@@ -40,12 +40,12 @@ function tokenOf({ shape, tone }: BoardLook, colour: number): string {
   return tone ? TONES[tone] : epochToken(colour);
 }
 
-/** In a small cell a mark takes all the room. */
+/** The radius of a round mark. In a small cell the mark fills the cell. */
 function radiusIn({ width, height }: Box): number {
   return Math.max(Math.min(21, 0.32 * width, 0.26 * height), Math.min(4, 0.42 * width, 0.42 * height));
 }
 
-/** The middle of a mark lies a little low, which leaves room for a bar. */
+/** The centre of a mark is slightly below that of its cell, to leave space for a bar above it. */
 function middleOf({ x, y, width, height }: Box): [x: number, y: number] {
   return [x + width / 2, y + (height > 16 ? 0.56 : 0.46) * height];
 }
@@ -119,8 +119,8 @@ function cellOf({ left, top, cellW, cellH }: Layout, row: number, column: number
 }
 
 /**
- * A dense board has thousands of blocks. So each stretch of equal blocks is one rectangle, and the gaps between the
- * columns are cut out afterwards.
+ * A dense board has thousands of blocks. For speed, each run of equal blocks is one rectangle, and the gaps between the
+ * columns are cleared afterwards.
  */
 function paintDenseBlocks(pen: Pen, ink: Ink, { frame, rows }: Table, layout: Layout): void {
   const { left, top, cellW, cellH } = layout;
@@ -146,11 +146,12 @@ function paintDenseBlocks(pen: Pen, ink: Ink, { frame, rows }: Table, layout: La
     pen.clearRect(xOf(column) - 1, top, 1, rows.length * cellH);
 }
 
-/** Blocks without a tone may have another colour in each column. */
+/** Whether adjacent blocks can be merged into one rectangle. Blocks without a tone may differ in colour by column. */
 function isStretched({ shape, tone }: BoardLook, { isDense }: Layout): boolean {
   return isDense && shape === 'block' && tone !== undefined;
 }
 
+/** Draws the first of the `|`-separated `wordings` that fits in `maxWidth`, or else the last. */
 function write(pen: Pen, ink: Ink, wordings: string, x: number, y: number, size: number, room: number): void {
   pen.font = `650 ${size}px ${ink('--sans')}`;
   pen.textAlign = 'center';
@@ -160,8 +161,9 @@ function write(pen: Pen, ink: Ink, wordings: string, x: number, y: number, size:
 }
 
 /**
- * A pill with the word of a look: filled for a tick, and else hollow. Without a look it is an empty slot.
- * @param box its middle and its size
+ * Draws a pill with a mark's label: filled for a tick or an error, otherwise outlined. Without `look` it is an empty,
+ * dashed slot.
+ * @param box its centre and its size
  */
 function paintPill(pen: Pen, ink: Ink, look: BoardLook | undefined, colour: number, box: Box): void {
   const { x, y, width, height } = box;
@@ -180,14 +182,14 @@ function paintPill(pen: Pen, ink: Ink, look: BoardLook | undefined, colour: numb
   if (look?.word) write(pen, ink, look.word, x, y, width < 104 || height < 24 ? 12 : 16, width - 8);
 }
 
-/** The places of the counts of a round, and of the line behind those that it needs. */
+/** The positions of the dots that count a round's votes, and of the line after the number needed. */
 function tallyOf({ left, cellW, tallyW }: Layout, columns: number, needs: number) {
   const [start, step] = [left + columns * cellW + 6, (tallyW - 14) / columns];
   const xOf = (i: number): number => start + (i + 0.5) * step + (i < needs ? 0 : 8);
   return { xOf, lineX: start + needs * step + 4, radius: Math.min(7, 0.4 * step) };
 }
 
-/** Each round is a lane with a slot for each column. Its count stands behind it, with a line at the quorum. */
+/** Draws each round of a row as a lane with a slot per column, followed by its vote count with a line at the quorum. */
 function paintRounds(pen: Pen, ink: Ink, { frame, rows }: Table, place: number, layout: Layout): void {
   const { rounds = [], values } = rows[place] ?? {};
   const { left, top, cellW, cellH, tallyW } = layout;
@@ -216,7 +218,7 @@ function paintRounds(pen: Pen, ink: Ink, { frame, rows }: Table, place: number, 
   });
 }
 
-/** Each cell has one pill: that of a fault, or else that of its top layer. */
+/** Draws one pill per cell: that of an error, or else that of the topmost layer with a label. */
 function paintPills(pen: Pen, ink: Ink, table: Table, layout: Layout): void {
   const { frame, rows } = table;
   rows.forEach((row, place) => {
@@ -265,6 +267,7 @@ export function paintBoard(pen: Pen, ink: Ink, table: Table, layout: Layout): vo
   });
 }
 
+/** Outlines the cells of a row that form a quorum. */
 function paintFrames(
   pen: Pen,
   ink: Ink,
@@ -284,7 +287,7 @@ function paintFrames(
   }
 }
 
-/** A ring around a mark, and a curve from it to the value of a row. */
+/** Circles the vote that forced a row's value, and draws an arrow from it to that value. */
 function paintArrow(pen: Pen, ink: Ink, from: Box, row: number, layout: Layout): void {
   const [x, y] = middleOf(from);
   const r = 1.3 * radiusIn(from) + 1;

@@ -1,8 +1,9 @@
+/** The canvas element on which the board and its legend are drawn. */
 import { useEffect, useRef, useState, type ComponentProps } from 'react';
 import { fitCanvas } from '../../../ui/fit-canvas';
 import { createInk, type Ink } from './paint';
 
-/** A canvas that is painted anew when `paint` or the theme changes. */
+/** A canvas that is repainted when `paint` or the theme changes. */
 export function Painted({
   paint,
   ...more

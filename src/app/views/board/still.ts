@@ -1,4 +1,4 @@
-/** The board in a still picture: the marks of its painter, and the words around them. Pure. */
+/** Draws the board for a still image, as a list of marks (drawing primitives), reusing the canvas painter. Pure. */
 import type { Board, BoardRow, BoardTone } from '../../../nodes/serving/view';
 import { widthOf } from '../../../ui/text-width';
 import { box, text, type Ink, type Mark, type Type } from '../../diagram/widgets/marks';
@@ -30,7 +30,7 @@ const BOLD: Type = { size: 13, ink: 'ink', isBold: true };
 const ROW = { plain: 62, inRounds: 76 };
 const HEAD = 50;
 
-/** The line of words above a row on a narrow board. */
+/** The height of the label above each row of a narrow board. */
 const ABOVE = 20;
 
 /** A bold line, and a small one below it where both fit. */
@@ -70,7 +70,7 @@ interface Sheet {
   width: number;
 }
 
-/** Between two heights: the columns of nodes that are down, and the wall. */
+/** Shades the columns of nodes that are down and draws the partition line, from `y` down over `height`. */
 function faultMarks(
   { sight, table, side }: Sheet,
   { left, cellW }: Layout,
@@ -95,7 +95,7 @@ function nameMarks({ sight, table }: Sheet, { left, cellW }: Layout): Mark[] {
   });
 }
 
-/** A tint behind a row that takes part in breaking an invariant. */
+/** A tint behind a row that is involved in an invariant violation. */
 function brokenMarks({ table, width }: Sheet, row: BoardRow, y: number, height: number): Mark[] {
   const isBroken = table.rows.some(
     ({ edge, inFull }) => edge?.tone === 'bad' && inFull?.name === row.inFull?.name,
@@ -106,7 +106,7 @@ function brokenMarks({ table, width }: Sheet, row: BoardRow, y: number, height: 
 function pillMarks(table: Table, layout: Layout): Mark[] {
   const pen = new MarksPen();
   paintBoard(pen, (token) => token.slice('--'.length), table, layout);
-  // The painter writes one line, however narrow a pill is.
+  // The painter never wraps text, so labels that are too wide for their pill are wrapped here.
   return pen.marks.flatMap((mark): Mark | Mark[] => {
     if (mark.is !== 'text') return mark;
     const lines = broken(mark.text, layout.cellW - 8, mark);
@@ -114,7 +114,7 @@ function pillMarks(table: Table, layout: Layout): Mark[] {
   });
 }
 
-/** The words of each row stand beside its pills. */
+/** The wide layout: each row's labels are beside its pills. */
 function wideMarks(sheet: Sheet, layout: Layout): Mark[] {
   const { table, width } = sheet;
   const { top, cellH } = layout;
@@ -130,7 +130,7 @@ function wideMarks(sheet: Sheet, layout: Layout): Mark[] {
   ];
 }
 
-/** The words of each row stand above its pills, which get the whole width. */
+/** The narrow layout: each row's labels are above its pills, which take the whole width. */
 function narrowMarks(sheet: Sheet, wide: Layout): Mark[] {
   const { table, width } = sheet;
   const cellH = wide.cellH - 14;

@@ -1,4 +1,4 @@
-/** The words around the marks of a board. */
+/** The text around the cells of a board: column headers, row labels and totals. */
 import { memo, type CSSProperties } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { widthOf } from '../../../ui/text-width';
@@ -77,7 +77,7 @@ export function Words({ table, layout }: { table: Table; layout: Layout }) {
   );
 }
 
-/** The nodes whose names matter most: the selected one, then those with a fault. */
+/** The nodes whose labels have priority: the selected one, then those with a fault. */
 function useNoted(): readonly string[] {
   return useLab(
     useShallow(({ selection, summaries }) => [
@@ -89,7 +89,7 @@ function useNoted(): readonly string[] {
   );
 }
 
-/** A node: a click selects it. Under its name stands its fault, or else its role. */
+/** A button that selects a node. Under the name it shows the node's fault, or else its role. */
 const Name = memo(function Name({
   id,
   hasRole,
@@ -105,7 +105,7 @@ const Name = memo(function Name({
   const leads = useLab(({ summaries }) => summaries[id]?.leads === true);
   const gone = useLab(({ summaries }) => downLabel(summaries[id]));
   const role = (fault === 'down' && isRoomy ? gone : fault) || (chip?.text.split(' · ')[0] ?? '');
-  // A narrow column has room only for what sets its node apart.
+  // A narrow column shows the role only if it is unusual.
   const isSaid = hasRole && (isRoomy || fault !== '' || chip?.tone !== 'calm');
   return (
     <button

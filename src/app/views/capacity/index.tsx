@@ -18,7 +18,7 @@ export function View() {
 
 function Paper({ capacity }: { capacity: Capacity }) {
   const [typed, setTyped] = useState<Values>({});
-  // A reset makes the rows anew, so that they also forget text that is no number.
+  // A reset remounts the rows, so that they also drop input that is not a valid number.
   const [resets, setResets] = useState(0);
   const sec = useLab((state) => Math.floor(state.position.us / US_PER_S));
   const ask = askAt(capacity, sec);

@@ -1,4 +1,4 @@
-/** The arithmetic of a capacity page, and what the run has measured of it. */
+/** The arithmetic of a capacity estimate, and the measurements of the run to compare it with. */
 import type { ResponseOf, Requests } from '../../../protocol/messages';
 import { US_PER_S } from '../../../kernel/time';
 import { typedNumber } from '../../../scenario/typed';
@@ -7,9 +7,9 @@ import type { Capacity, CapacityRow } from '../../../scenario/capacity';
 /** Numbers by the ids of their rows. */
 export type Values = Readonly<Record<string, number>>;
 
-/** Paper and run agree up to this share of the paper's number. */
+/** A measurement agrees with the estimate if it differs by at most this fraction. */
 export const TOLERANCE = 0.1;
-/** The run is measured over this time at most. Its first seconds are left out, because it starts empty. */
+/** The longest measurement window. The first `START_SEC` seconds are left out, because the system starts empty. */
 export const MEASURED_SEC = 10;
 const START_SEC = 2;
 const [LEAST, MOST] = [1e-9, 1e15];
@@ -18,7 +18,7 @@ export function rowsOf({ steps }: Capacity): CapacityRow[] {
   return steps.flatMap(({ rows }) => rows);
 }
 
-/** All numbers. One that the user has typed replaces that of its row, also a computed one. */
+/** Computes the value of every row. A number that the user has typed overrides its row, even a computed one. */
 export function compute(capacity: Capacity, typed: Values = {}): Values {
   const values: Record<string, number> = {};
   const product = (terms: readonly (string | number)[] = []): number =>
@@ -42,7 +42,7 @@ export function formulaOf(capacity: Capacity, { is }: CapacityRow): string {
   return [is.times.map(say).join(' × '), ...(is.over ?? []).map(say)].join(' ÷ ');
 }
 
-/** A number in full, with commas; three digits of a small one. */
+/** Formats a number with thousands separators, or with three significant digits if it is below 100. */
 export function write(value: number): string {
   if (!Number.isFinite(value)) return '–';
   return value.toLocaleString(
@@ -51,7 +51,7 @@ export function write(value: number): string {
   );
 }
 
-/** The number that a user has typed, or a sentence that says what is wrong. */
+/** Parses a number that the user has typed. Returns an error message if it is invalid. */
 export function read(text: string): number | string {
   const value = typedNumber(text);
   if (value > MOST) return `Type a number up to ${write(MOST)}.`;

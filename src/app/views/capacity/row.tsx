@@ -1,3 +1,4 @@
+/** One row of the capacity worksheet. */
 import { useId, useState } from 'react';
 import styles from './capacity.module.css';
 import { read, TOLERANCE, write } from './paper';
@@ -13,7 +14,7 @@ interface RowProps {
   onType: (value: number) => void;
 }
 
-/** One number: a field for the paper, and the run beside it. */
+/** An input with the estimated value, and beside it the value that the run has measured. */
 export function Row({ title, formula, value, isTyped, measured, scale, onType }: RowProps) {
   const id = useId();
   const [draft, setDraft] = useState<string | null>(null);

@@ -1,4 +1,4 @@
-/** Nodes that form a cluster. Pure. */
+/** Helpers that describe the members of a cluster: their roles, leaders and votes. Pure. */
 import type { Membership, MemberVote } from '../../../nodes/serving/view';
 import type { ClusterLabels, NodeSnapshot, NodeDescription } from '../../../protocol/messages';
 import { counted } from '../../../scenario/wording';
@@ -6,9 +6,9 @@ import { counted } from '../../../scenario/wording';
 /** A node of a cluster at the current time. */
 export interface Member {
   id: string;
-  /** The state, by the id of its look; null while the node is not running. */
+  /** The node's state, with the id of the role as which it is drawn; null while the node is not running. */
   mode: { id: string; title: string } | null;
-  /** The term, ballot or epoch. It is null when the node is not running or its kind counts none. */
+  /** The term, ballot or epoch. Null when the node is not running or its protocol has none. */
   epoch: number | null;
   /** Tells whether the server takes part in elections. */
   elects: boolean;
@@ -31,14 +31,12 @@ export function memberOf(
   };
 }
 
-/** The name of the group in which a node is shown. A node without a group has no name here. */
+/** The name of the group in which a node is shown. A node without a group is a group of its own. */
 export function groupOf({ id, group }: NodeDescription): string {
   return group === '' ? id : group;
 }
 
-/**
- * The largest group of nodes with states, and the first of several. It is empty when no group has two nodes or more.
- */
+/** The group with the most nodes that have a state machine; the first one in a tie. Empty when no group has two. */
 export function largestGroup(nodes: readonly NodeDescription[], glances: readonly NodeSnapshot[]): string {
   const modal = new Set(glances.filter(({ mode }) => mode !== null).map(({ id }) => id));
   const counts = new Map<string, number>();
@@ -60,7 +58,7 @@ export function sayLeaders(members: readonly Member[], word = 'term', leader = '
   return `${named.length} ${leader.replace(/y$/, 'ie')}s: ${named.join(', ')}`;
 }
 
-/** The votes of a candidate in words: `2 of 5 votes, s4 refused`. Empty for all who stand in no election. */
+/** Describes a candidate's votes: `2 of 5 votes, s4 refused`. Empty for a node that is not a candidate. */
 export function sayVotes({ votes }: Member): string {
   if (votes.length === 0) return '';
   const of = (wanted: MemberVote['vote']): string[] =>

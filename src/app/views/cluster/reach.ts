@@ -1,10 +1,10 @@
-/** The nodes that cannot be asked now. Pure. */
+/** Computes which nodes are unreachable because of crashes, pauses and network faults. Pure. */
 import type { Clip, SummaryView } from '../../../protocol/messages';
 
 type Fault = Pick<Clip['input'], 'action' | 'target'>;
 type Condition = Pick<SummaryView, 'id' | 'life' | 'paused' | 'isolated'>;
 
-/** @param from the node that asks; with null, the largest side of a partition asks */
+/** @param from the calling node; with null, reachability is judged from the largest side of a partition */
 export function outOfReach(
   nodes: readonly Condition[],
   faults: readonly Fault[],

@@ -1,9 +1,10 @@
+/** A hook for the nodes that are currently unreachable. */
 import { useShallow } from 'zustand/react/shallow';
 import { activeClips } from '../../state/run/active-faults';
 import { useLab } from '../../state/run/store';
 import { outOfReach } from './reach';
 
-/** Ids of the nodes that `from` cannot ask at the shown moment, as in `outOfReach`. */
+/** Ids of the nodes that `from` cannot reach at the playhead. See `unreachableNodes`. */
 export function useOutOfReach(from: string | null): readonly string[] {
   return useLab(
     useShallow((state) =>

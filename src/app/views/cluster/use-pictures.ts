@@ -1,13 +1,14 @@
-/** Hooks with which a view polls nodes for the data that it draws (their *pictures*). */
+/** Hooks with which a view polls nodes for the data that it draws. That data is the `picture` of a node's snapshot. */
 import { useMemo } from 'react';
 import type { NodeSnapshot, NodeView } from '../../../protocol/messages';
 import { NONE, useLab } from '../../state/run/store';
 import { useWorkerQuery } from '../../state/run/use-worker-query';
 
 /**
- * The data `V` from the nodes for a view, updated regularly. The type comes from a `view.ts`. The result is null
- * before the first answer, and when there is nothing to ask.
- * @param nodes the nodes to ask; null for all nodes with such data
+ * Polls the nodes for the data of the view `V`, a type from a module's `view.ts`. Returns null before the first
+ * response, and when `nodes` is empty.
+ * @param query the view's parameters, which are passed to each node
+ * @param nodes the nodes to poll; null for all nodes with such data
  * @param everyMs as in `useWorkerQuery`
  */
 export function usePictures<V extends NodeView>(
@@ -21,7 +22,7 @@ export function usePictures<V extends NodeView>(
   return useWorkerQuery('glances', wanted, everyMs) as readonly NodeSnapshot<V>[] | null;
 }
 
-/** Ids of the nodes that give a picture, or one part of it, whether they are present or not. */
+/** Ids of the nodes that provide data for a view, optionally in one `role`, whether or not they are present now. */
 export function useGivers<V extends NodeView>(
   name: V['name'],
   role?: Extract<V['picture'], { role: string }>['role'],

@@ -1,7 +1,8 @@
+/** A hook for a protocol's own terminology, such as "term" or "ballot". */
 import type { ClusterLabels } from '../../../protocol/messages';
 import { useLab } from '../../state/run/store';
 
-/** Kinds that declare no words are spoken of as the servers of Raft. */
+/** The default for node kinds that declare no labels: Raft's terms. */
 const RAFT_WORDS: ClusterLabels = {
   epoch: 'term',
   leader: 'leader',
@@ -12,7 +13,7 @@ const RAFT_WORDS: ClusterLabels = {
   },
 };
 
-/** The words for the cluster of a node. */
+/** The labels for the cluster of a node. */
 export function useWords(id: string | undefined): ClusterLabels {
   return useLab(({ opened }) => opened?.nodes.find((node) => node.id === id)?.cluster ?? RAFT_WORDS);
 }

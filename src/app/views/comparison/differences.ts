@@ -1,4 +1,4 @@
-/** The figures of the run on screen and of the pinned one, side by side. */
+/** Compares the figures (summary statistics) of the current run with those of the pinned baseline run. */
 import type { RunDescription, RunSummary, Signals } from '../../../protocol/messages';
 import { figureValue, figuresOf, type SweepFigure } from '../../../run/sweep/figures';
 import type { SampleStatistics } from '../../../run/sweep/statistics';
@@ -19,12 +19,13 @@ export interface Row {
   /** The factor for displayed values: shares are shown as percentages. */
   factor: number;
   better: Better;
+  /** The value in the current run. */
   here: number;
-  /** NaN when no run is pinned. */
+  /** The value in the pinned run; NaN when no run is pinned. */
   there: number;
 }
 
-/** A run up to its playhead. */
+/** The measurements of a run up to its playhead. */
 export interface Measured extends RunSummary {
   signals?: Signals;
 }
@@ -90,7 +91,7 @@ function signed(value: number, unit: string): string {
   return `${value > 0 ? '+' : '−'}${formatReading(Math.abs(value), unit)}`;
 }
 
-/** The evidence of many seeds for a change: whether it differs from chance, and its direction. */
+/** Whether a change, measured over many seeds, exceeds its margin of error, and in which direction. */
 export function evidenceOf(
   { mean, margin, count }: SampleStatistics,
   { better, factor, unit }: Row,

@@ -6,7 +6,7 @@ import { knobSpec } from '../../state/run/knob-spec';
 import { isKnobChange } from '../../state/run/baseline';
 import { knobValue, type LabState } from '../../state/run/store';
 
-/** A knob with its values in both runs, in words. */
+/** A knob with its formatted values in the current run (`here`) and the pinned run (`there`). */
 export interface KnobDifference {
   target: string;
   title: string;

@@ -1,3 +1,4 @@
+/** The controls for repeating a run with many seeds. */
 import { useEffect, useState } from 'react';
 import { Button } from '../../../ui/button';
 import { stopManySeeds, runManySeeds, useManySeeds } from './many-seeds';

@@ -11,7 +11,7 @@ import { runSweeps, cancelSweeps, valuesOf, type SweepJob } from '../../state/ru
 import { NONE, useLab, type LabState } from '../../state/run/store';
 import { planOf } from './plan';
 
-/** The results of many seeds. Figures are in the order of `rowsOf`. */
+/** The results of many seeds. Figures are in the order of `comparisonRows`. */
 export interface ManySeeds {
   /** The run from which the results come. They do not apply to any other run. */
   of: RunDescription | null;
@@ -124,7 +124,7 @@ class Samples {
     );
   }
 
-  /** The bands of all charts by step. The page stays responsive, because each turn handles only one chart. */
+  /** The p5 to p95 bands of all charts, for each time step. Yields after each chart, to keep the page responsive. */
   async bands(steps: readonly number[]): Promise<Map<number, Record<string, SpreadBand[]>>> {
     const bands = new Map<number, Record<string, SpreadBand[]>>();
     for (const [step, stepUs] of steps.entries()) {

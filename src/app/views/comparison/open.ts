@@ -21,7 +21,7 @@ export function openComparison(): void {
   showBeside('comparison');
 }
 
-/** Its runs are others than the one on screen, so it takes the place of the picture. */
+/** This view shows runs other than the current one, so it replaces the open views. */
 export function openSideBySide(): void {
   setOpenViews(useLab.getState().labId, ['side-by-side']);
   showCanvas();

@@ -1,3 +1,4 @@
+/** The table of the comparison view. */
 import { counted } from '../../../scenario/wording';
 import { classes } from '../../../ui/classes';
 import { formatReading } from '../../charts/ticks';

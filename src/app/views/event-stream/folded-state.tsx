@@ -1,3 +1,4 @@
+/** The detailed panel of the event stream view: the state that results from replaying the events. */
 import type { StreamPicture } from '../../../nodes/events/view';
 import { Button } from '../../../ui/button';
 import { formatMoment } from '../../../ui/format';

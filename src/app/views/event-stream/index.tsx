@@ -91,7 +91,7 @@ function Head({ isDetailed }: { isDetailed: boolean }) {
   );
 }
 
-/** The meaning of the marks. */
+/** The legend. */
 function Key({ part }: { part: StreamPicture }) {
   return (
     <KeyList>

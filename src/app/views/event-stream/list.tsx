@@ -1,3 +1,4 @@
+/** The virtualised, scrollable list of the event stream view. */
 import { useEffect, useRef, type KeyboardEvent } from 'react';
 import type { StreamPicture } from '../../../nodes/events/view';
 import { useSize } from '../../../ui/use-size';

@@ -1,3 +1,4 @@
+/** One row of the event list. */
 import { memo, type CSSProperties } from 'react';
 import type { EventView } from '../../../nodes/events/view';
 import { counted } from '../../../scenario/wording';
@@ -6,10 +7,7 @@ import styles from './event-stream.module.css';
 import { rowId, topOf } from './window';
 import { sayEvent, saySchema, sayTime } from './words';
 
-/**
- * The maximum number of names in a row, so that there is space for the event. The state beside the list contains all
- * names.
- */
+/** The most reader names that a row shows, to leave space for the event. The panel beside the list names them all. */
 const NAMED = 2;
 
 /**

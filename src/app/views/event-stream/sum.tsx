@@ -1,3 +1,4 @@
+/** The simple panel of the event stream view: an account's balance, and how far each read model has got. */
 import type { StreamPicture } from '../../../nodes/events/view';
 import styles from './event-stream.module.css';
 import type { Reader } from './words';

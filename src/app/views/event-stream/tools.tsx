@@ -1,3 +1,4 @@
+/** The toolbar of the event stream view. */
 import { ChevronDown, ChevronUp, SkipForward } from 'lucide-react';
 import type { StreamPicture } from '../../../nodes/events/view';
 import { IconButton } from '../../../ui/button';

@@ -1,4 +1,4 @@
-/** The words of the view for events, states and subscribers. Pure. */
+/** Formats the events, states and readers of the event stream view as text. Pure. */
 import type { EventStream, FoldedState, EventView } from '../../../nodes/events/view';
 import type { NodeSnapshot } from '../../../protocol/messages';
 import { formatMoment } from '../../../ui/format';

@@ -1,9 +1,12 @@
-/** The text in the editor: its form as an input, and the token in it. Pure. */
+/** Converts the HTTP request in the editor to a simulator input, and decodes and replaces its JWT. Pure. */
 
 /** The longest text that an input can have. */
 export const LONGEST = 200;
 
-/** A request as one line, with `\n` for its line breaks. It is the same after the command line has read it. */
+/**
+ * Encodes a request as one line, with `\n` for line breaks. Whitespace is normalised so that the command line parses it
+ * unchanged.
+ */
 export function lineOf(draft: string): string {
   const [head = '', ...body] = draft.trim().split(/\n\s*\n/);
   const lines = head.split('\n').map((line) => line.trim());
@@ -32,7 +35,7 @@ function encode(text: string): string {
 /** The bearer token in a message; null when there is none that can be decoded. */
 export function tokenIn(text: string): Token | null {
   const [found, header = '', claims = '', signature = ''] = TOKEN.exec(text) ?? [];
-  // One letter alone holds no whole byte.
+  // A length of 4n + 1 is not valid Base64: one character holds no whole byte.
   if (found === undefined || [header, claims].some(({ length }) => length % 4 === 1)) return null;
   return { header: decode(header), claims: decode(claims), signature };
 }

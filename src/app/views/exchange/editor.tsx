@@ -1,3 +1,4 @@
+/** The editor for a raw HTTP request and the parts of its bearer token. */
 import { useState } from 'react';
 import type { ExchangePicture } from '../../../nodes/serving/view';
 import { Button } from '../../../ui/button';
@@ -10,7 +11,7 @@ const PARTS = [
   ['signature', 'Signature'],
 ] as const;
 
-/** The request that the user writes. Until the first change it follows its example, whose token may be renewed. */
+/** Until the user edits it, the text tracks the selected example, whose token may be renewed during the run. */
 export function Editor({
   picture: { examples, note },
   onSend,

@@ -32,11 +32,11 @@ function Desk({
   ids: readonly string[];
   onChoose: (id: string) => void;
 }) {
-  // A copy, because the newest exchange changes faster than anybody reads.
+  // A copy of the selected exchange, because the newest one changes too fast to read.
   const [held, setHeld] = useState<ExchangeView | null>(null);
   const shown = held ?? picture.typed;
   const heading = useRef<HTMLHeadingElement>(null);
-  // In a narrow or low view the response may be out of sight.
+  // Scrolls to the response, which may be out of sight in a small view.
   const show = (exchange: ExchangeView | null): void => {
     setHeld(exchange);
     const view = heading.current?.closest('section');

@@ -1,3 +1,4 @@
+/** Shows one HTTP request and its response. */
 import type { ExchangeView } from '../../../nodes/serving/view';
 import { formatMoment } from '../../../ui/format';
 import { tokenIn } from './draft';
@@ -9,7 +10,7 @@ const WITHOUT = {
   'no answer': 'No response came.',
 };
 
-/** One exchange as on the wire. The response comes first, because it is the news. */
+/** One exchange in wire format. The response comes first, because it is what the user is waiting for. */
 export function Messages({ exchange, isTyped }: { exchange: ExchangeView; isTyped: boolean }) {
   const { atUs, request, response, status } = exchange;
   const [first, ...rest] = response.split('\n');

@@ -1,3 +1,4 @@
+/** Colours an HTTP exchange as an error if it got no response, or a status of 400 or above. */
 import type { ExchangeView } from '../../../nodes/serving/view';
 
 export function toneOf({ status }: ExchangeView): 'bad' | undefined {

@@ -53,7 +53,7 @@ function Plane({ picture }: { picture: FollowPlanePicture }) {
   );
 }
 
-/** A logarithmic axis over whole powers of ten that has room for all values. */
+/** A logarithmic axis over whole powers of ten that covers all values. */
 function axisOf(values: readonly number[], fromPx: number, toPx: number) {
   const low = Math.floor(Math.log10(Math.min(1, ...values)));
   const high = Math.ceil(Math.log10(Math.max(10, ...values)));
@@ -73,7 +73,7 @@ function Dots({ picture: { follows, pullCost }, size }: { picture: FollowPlanePi
     EDGE.left,
     right,
   );
-  // The whole diagonal is in the picture.
+  // The y axis must cover both ends of the break-even diagonal.
   const even = [x.least / pullCost, x.most / pullCost] as const;
   const y = axisOf([...even, ...follows.map(({ looks }) => looks)], bottom, EDGE.top);
   return (

@@ -1,6 +1,5 @@
 /**
- * The positions on the ring in units of its picture. Position 0 is at the top, and positions increase clockwise.
- * Pure.
+ * Maps hash positions to SVG coordinates on the ring. Position 0 is at the top, and positions increase clockwise. Pure.
  */
 
 const ALL = 4294967296;
@@ -29,14 +28,14 @@ export function placeAt(position: number, radius: number): Place {
   return { x: radius * Math.sin(angle), y: -radius * Math.cos(angle) };
 }
 
-/** A part of the ring with one owner. `to` may be more than a full turn. */
+/** A hash range with one owner. `from` is negative for the range that wraps around position 0. */
 export interface Arc {
   owner: number;
   from: number;
   to: number;
 }
 
-/** The parts of the ring. Neighbouring parts with the same owner are joined. A point owns the part before it. */
+/** The ring's hash ranges. A virtual node (point) owns the range before it. Adjacent ranges of one owner are merged. */
 export function arcsOf(points: Float64Array, owners: Int32Array): Arc[] {
   const arcs: Arc[] = [];
   let from = (points.at(-1) ?? 0) - ALL;
@@ -54,7 +53,7 @@ function digits(value: number): string {
   return value.toFixed(2);
 }
 
-/** The SVG outline of a part of a ring. */
+/** The SVG path of a segment of the ring. */
 export function arcPath({ from, to }: { from: number; to: number }, inner: number, outer: number): string {
   // A full turn would begin and end at the same point, and SVG would draw nothing.
   const end = Math.min(to, from + ALL * 0.99999);

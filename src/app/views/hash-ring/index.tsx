@@ -93,7 +93,7 @@ function Placed({ picture, looks }: { picture: RingPicture; looks: Looks }) {
   );
 }
 
-/** The meaning of the dots. */
+/** The legend for the dots. */
 function Key() {
   return (
     <KeyList>

@@ -1,4 +1,6 @@
-/** The steps of a key's lookup in words, with the point of the ring that each step reads. Pure. */
+/**
+ * Explains the lookup of a key step by step, with the point (virtual node) that each step of the search reads. Pure.
+ */
 import type { RingPicture } from '../../../nodes/placement/view';
 import { searchSteps } from '../../../patterns/consistent-hashing/search';
 import { counted } from '../../../scenario/wording';

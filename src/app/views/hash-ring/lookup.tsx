@@ -1,3 +1,4 @@
+/** The panel of the hash ring view in which the user looks up a key. */
 import { Button } from '../../../ui/button';
 import styles from './hash-ring.module.css';
 import type { LookupStep } from './lookup-steps';
@@ -16,6 +17,7 @@ export function Lookup({
   /** The selected key; −1 for none. */
   chosen: number;
   steps: readonly LookupStep[];
+  /** The index of the current step. */
   at: number;
   onChoose: (key: number) => void;
   onStep: (at: number) => void;

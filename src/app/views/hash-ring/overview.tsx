@@ -1,3 +1,4 @@
+/** The compact form of the hash ring view, shown when a lab opens. */
 import type { RingPicture } from '../../../nodes/placement/view';
 import { Button } from '../../../ui/button';
 import { formatNumber } from '../../../ui/format';
@@ -14,7 +15,7 @@ interface Props {
   looks: Looks;
 }
 
-/** The ring in a first picture. The parts of the nodes that matter now stand out, and without a ring this is its place. */
+/** Draws the ring with the nodes of interest highlighted. For a scheme without a ring, it shows the formula instead. */
 export function Overview({ picture, looks, router }: Props & { router: string }) {
   const spot = spotOf(picture, useOutOfReach(router));
   const isOff = !picture.points && spot.tone !== 'bad';
@@ -54,7 +55,7 @@ export function Overview({ picture, looks, router }: Props & { router: string })
   );
 }
 
-/** The other nodes are shades of grey. */
+/** Colours the highlighted nodes by the highlight's tone, and all others in shades of grey. */
 function spotted(looks: Looks, { nodes, tone }: Spot): Looks {
   const colourOf = (id: string, place: number): string =>
     nodes.includes(id)
@@ -63,7 +64,7 @@ function spotted(looks: Looks, { nodes, tone }: Spot): Looks {
   return new Map([...looks].map(([id, look], place) => [id, { ...look, colour: colourOf(id, place) }]));
 }
 
-/** A shorter part of the ring has no room for a name. */
+/** The smallest hash range with enough space for its owner's name. */
 const NAMED = 2 ** 32 / 16;
 
 function Owners({ picture: { points, pointOwners, ids } }: { picture: RingPicture }) {

@@ -1,4 +1,4 @@
-/** The ring of a hash router, and the words of the view. Pure. */
+/** Derives key owners, node styles and the text of the hash ring view from a router's view data. Pure. */
 import type { RingPicture } from '../../../nodes/placement/view';
 import { counted } from '../../../scenario/wording';
 import { formatNumber, formatPercent } from '../../../ui/format';
@@ -54,6 +54,7 @@ export function hex(position: number): string {
  */
 export interface NodeLook {
   colour: string;
+  /** The node uses the second shape (a square), because the colours have run out. */
   second: boolean;
 }
 
@@ -68,10 +69,10 @@ export function sayScheme({ points }: RingPicture): string {
   return points ? 'A ring: each key belongs to the owner of its part' : 'No ring: a formula picks the owner';
 }
 
-/** A hash that is small enough to do the sum. */
+/** An example hash, small enough for mental arithmetic. */
 const EXAMPLE = 26;
 
-/** How a key finds its owner without a ring, in lines. */
+/** Explains, in several lines, how a scheme without a ring picks a key's owner. */
 export function sayFormula({ scheme, ids, before }: RingPicture): string {
   if (scheme !== 'modulo' || ids.length === 0) return 'A formula picks\nthe owner of each key';
   const sumOf = (all: readonly string[]): string =>
@@ -83,7 +84,7 @@ export function sayFormula({ scheme, ids, before }: RingPicture): string {
   return `A key with hash ${EXAMPLE}\nwas on ${ownerIn(was)}:\n${sumOf(was)}\nis now on ${ownerIn(ids)}:\n${sumOf(ids)}`;
 }
 
-/** The nodes that stand out, and the one number of the ring. */
+/** The nodes to highlight, and the key count with its caption for the centre of the ring. */
 export interface Spot {
   nodes: readonly string[];
   tone: 'bad' | 'warn' | 'ink';
@@ -91,12 +92,13 @@ export interface Spot {
   lines: string[];
 }
 
-/** A node with so many times the mean number of keys stands out. */
+/** A node with more than this multiple of the mean number of keys is highlighted. */
 const OVERFULL = 1.8;
 
 /**
- * The keys whose owners cannot be asked, else those of a node that has far too many, else those that moved last, else all.
- * @param out nodes that cannot be asked
+ * Picks what to highlight. In order of priority: keys on unreachable nodes, keys on an overloaded node, the keys that
+ * moved last, or all keys.
+ * @param unreachable ids of the nodes that the router cannot reach
  */
 export function spotOf(
   { ids, keys, shares, last, before, points }: RingPicture,

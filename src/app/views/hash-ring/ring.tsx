@@ -1,3 +1,4 @@
+/** The SVG drawing of the hash ring. */
 import { memo, useMemo } from 'react';
 import type { RingPicture } from '../../../nodes/placement/view';
 import { counted } from '../../../scenario/wording';
@@ -6,12 +7,12 @@ import styles from './hash-ring.module.css';
 import type { LookupStep } from './lookup-steps';
 import { hashTitle, movedFrom, ownerOf, type NodeLook } from './picture';
 
-/** The distance from a dot at which the pointer still finds it. */
+/** The radius around a dot within which a click selects it. */
 const REACH = 6;
 
 export type Looks = ReadonlyMap<string, NodeLook>;
 
-/** The ring with the parts of each node, and the keys outside it. */
+/** The ring with each node's hash ranges, and the keys around it. */
 export function Ring({
   picture,
   looks,
@@ -55,9 +56,9 @@ function inWords({ title, ids, keys, shares }: RingPicture): string {
   return `${title}: ${counted(keys, 'key')} on ${counted(ids.length, 'node')}. ${parts.join(', ')}.`;
 }
 
-/** The parts of every node. All parts of one node are one shape. */
+/** The hash ranges, as one SVG path per node. */
 export const Arcs = memo(function Arcs({ picture, looks }: { picture: RingPicture; looks: Looks }) {
-  // The data arrive again at intervals. The shapes are made again only when the data have changed.
+  // Each poll returns new arrays. Joined into strings they compare by value, so the paths are rebuilt only on a change.
   const points = picture.points?.join() ?? '';
   const owners = picture.pointOwners?.join() ?? '';
   const names = picture.ids.join();
@@ -109,7 +110,7 @@ function Spoke({ position, from, to, kind }: { position: number; from: number; t
   return <line data-kind={kind} x1={a.x} y1={a.y} x2={b.x} y2={b.y} />;
 }
 
-/** A dot for each key in the colour of its owner. It is hollow until the owner has been asked for the key. */
+/** A dot for each key in its owner's colour. It is hollow while the key is cold: not yet read from that owner. */
 function Keys({
   picture,
   looks,

@@ -1,3 +1,4 @@
+/** The table of how keys are distributed over the nodes of a hash ring. */
 import type { RingPicture } from '../../../nodes/placement/view';
 import { select, useLab } from '../../state/run/store';
 import { formatNumber } from '../../../ui/format';

@@ -1,4 +1,4 @@
-/** The ring in a still picture. The parts of the nodes that matter stand out. Pure. */
+/** Draws the hash ring for a still image, with the nodes of interest highlighted. Pure. */
 import type { HashRing, RingPicture } from '../../../nodes/placement/view';
 import { formatNumber } from '../../../ui/format';
 import { disc, line, ORIGIN, outline, text, type Ink, type Mark } from '../../diagram/widgets/marks';
@@ -12,7 +12,7 @@ import { movedFrom, ownerOf, sayFormula, sayScheme, spotOf, type Spot } from './
 
 /** The radius of the whole drawing in the units of its geometry. */
 const REACH = 234;
-/** So few points are discs with the numbers of their nodes. */
+/** Up to this many points (virtual nodes) are drawn as discs with the number of their node. */
 const FEW = 12;
 const DISC = 9;
 const BOLD = { size: 15, isBold: true };
@@ -51,7 +51,7 @@ function numbered(at: Place, id?: string): Mark[] {
   return [disc(at, DISC, { fill: 'ink' }), text(numberOf(id), at, type)];
 }
 
-/** A stroke across the ring for each point. A disc that would cover another stands further inside. */
+/** A tick across the ring for each point. A disc that would cover another moves further inside. */
 function pointMarks({ points, pointOwners, ids }: RingPicture, scale: number): Mark[] {
   const taken: Place[] = [];
   const isFree = ({ x, y }: Place): boolean =>
@@ -69,7 +69,7 @@ function pointMarks({ points, pointOwners, ids }: RingPicture, scale: number): M
   });
 }
 
-/** An arrow in the direction in which a key looks for its point. */
+/** An arrow that shows the clockwise direction of a lookup. */
 function wayMarks(scale: number): Mark[] {
   const [radius, half] = [INNER * scale - 28, 0.4];
   const [x, y] = [radius * Math.sin(half), -radius * Math.cos(half)];
@@ -99,7 +99,7 @@ export const hashRingStill: ViewStill = (sight, width) => {
   const faults = activeClips(sight).map(({ input }) => input);
   const spot = spotOf(picture, outOfReach(sight.summaries, faults, router.id));
   const [scale, isOff] = [width / 2 / REACH, !picture.points && spot.tone !== 'bad'];
-  // The discs of few points stand inside the ring.
+  // With few points, their discs are inside the ring and leave less width for the text.
   const room = (picture.points?.length ?? 0) > FEW ? width : 110;
   const lines = isOff
     ? sayFormula(picture).split('\n')

@@ -1,4 +1,4 @@
-/** A server's answers in an election, in the lines that its row has. Pure. */
+/** Formats the votes that servers cast in an election, to fit the text lines of their rows in the log grid. Pure. */
 import type { ElectionPicture, VoteAnswer, VoteCount } from '../../../nodes/serving/view';
 
 export interface AnswerLine {
@@ -6,12 +6,13 @@ export interface AnswerLine {
   why: string;
 }
 
-/** More candidates are counted instead of named. */
+/** Beyond this many candidates, a count replaces their names. */
 const MOST_NAMES = 2;
 
 /**
- * Each answer has a line. Where lines are short, the first answers share one, which has the reason of the last of them.
- * @param candidates their number; with one, a refusal needs no name
+ * Gives each vote response a line. If there are too few lines, the first responses share one, which shows the reason of
+ * the last of them.
+ * @param candidates the number of candidates; with only one, a rejection needs no name
  */
 export function linesOf(answers: readonly VoteAnswer[], lines: number, candidates: number): AnswerLine[] {
   const sharing = Math.max(1, answers.length - lines + 1);
@@ -23,14 +24,14 @@ export function linesOf(answers: readonly VoteAnswer[], lines: number, candidate
   return groups.map((group) => {
     const named = (isYes: boolean): string[] => group.flatMap((one) => (one.isYes === isYes ? one.to : []));
     const last = group.at(-1);
-    // A reason that is not the same for all names says whom it is for.
+    // A reason that does not apply to all names is prefixed with the one that it applies to.
     const isShared = last !== undefined && named(last.isYes).length === last.to.length;
     const why = isShared || !last ? (last?.why ?? '') : `${last.to[0]}: ${last.why}`;
     return { marks: [...markOf(true, named(true)), ...markOf(false, named(false))], why };
   });
 }
 
-/** A line that has only a vote says whom it is for. A vote for oneself needs no reason. */
+/** Expands a line with a single granted vote to "for s1" or "for itself". A vote for itself needs no reason. */
 export function spelledOut(line: AnswerLine, voter: string): AnswerLine {
   const mark = line.marks.at(0);
   if (!mark?.isYes || line.marks.length > 1) return line;
@@ -46,8 +47,8 @@ export function votesOf({ seats }: VoteCount): number {
 }
 
 /**
- * The counts with seats, and the others. The candidate at which the next step happens always has its seats.
- * @param isTight a second count would take the place of the words beside the first
+ * Splits the candidates' tallies into those drawn in full and the rest. The `next` node to act is always drawn.
+ * @param isTight a second tally would displace the note beside the first
  */
 export function talliesOf(
   { counts, note }: Pick<ElectionPicture, 'counts' | 'note'>,
@@ -61,7 +62,7 @@ export function talliesOf(
   return { shown: sorted.slice(0, most), rest: sorted.slice(most) };
 }
 
-/** All answers in a sentence. */
+/** Describes all of a server's vote responses in one sentence. */
 export function sayAnswers(id: string, answers: readonly VoteAnswer[]): string {
   const parts = answers.map(
     ({ isYes, to, why }) => `${isYes ? 'votes for' : 'refuses'} ${to.join(', ')}${why && ` (${why})`}`,

@@ -1,11 +1,16 @@
-/** How the grid shows logs that have parted. Pure. */
+/**
+ * Prepares diverged logs for the grid: two leaders with conflicting commits, or a follower that skipped entries. Pure.
+ */
 import type { EntryView, VoteCount } from '../../../nodes/serving/view';
 import type { NodeClash } from '../cluster/use-clashes';
 import { differs, entryOf, type NodeLog } from './logs';
 
 export type Tally = VoteCount & { epoch: number };
 
-/** For each of two leaders, the servers that have its entry at the place of their clash. The older term comes first. */
+/**
+ * For each of two leaders with conflicting commits, the servers that hold its entry at the conflicting index. The older
+ * term comes first. Empty unless exactly two leaders have acknowledged such a write to a client (`told`).
+ */
 export function sidesOf(
   logs: readonly NodeLog[],
   clashes: readonly NodeClash[],
@@ -28,14 +33,14 @@ export function sidesOf(
   return sides.length === 2 ? sides.sort((a, b) => a.epoch - b.epoch) : [];
 }
 
-/** The logs of each side together, its leader first. */
+/** Sorts the logs so that each side of the conflict is together, with its leader first. */
 export function bySide(logs: readonly NodeLog[], sides: readonly Tally[]): NodeLog[] {
   const ids = sides.flatMap(({ seats }) => seats.map(({ id }) => id));
   const rank = ({ id }: NodeLog): number => (ids.includes(id) ? ids.indexOf(id) : ids.length);
   return logs.toSorted((a, b) => rank(a) - rank(b));
 }
 
-/** The entries of a follower in the columns of its leader, so that what it has skipped leaves holes. */
+/** Aligns a follower's entries with the indices of its leader, so that the entries it skipped appear as gaps. */
 export function withHoles(entries: readonly EntryView[], log: NodeLog, leader?: NodeLog): EntryView[] {
   return entries.map((entry) => {
     const { at, state } = entry;

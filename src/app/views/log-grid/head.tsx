@@ -1,10 +1,11 @@
+/** The header of a row in the log grid. */
 import { placeOfMenu } from '../../diagram/canvas/hit';
 import { openActionMenu } from '../../diagram/canvas/open-menu';
 import { useIsPointed } from '../../state/pointed';
 import { select, useLab } from '../../state/run/store';
 import styles from './log-grid.module.css';
 
-/** The name before a log. It selects the server, and is lit with it. */
+/** The server's name, as a button that selects it. It is highlighted whenever the server is. */
 export function Head({ id, says }: { id: string; says: string | undefined }) {
   const isSelected = useLab(({ selection }) => selection?.kind === 'node' && selection.id === id);
   const isLit = useIsPointed(id);

@@ -28,9 +28,11 @@ import { useLogs, type LogsView } from './use-logs';
 import { verdictOf, type LogVerdict } from './verdict';
 import { Counts } from './votes';
 
-/** From this width on, the leader's match and next are always shown. Below it, while one of its servers is selected. */
+/**
+ * From this width on, the leader's match and next indices are always shown; below it, only while a server is selected.
+ */
 const WIDE_PX = 760;
-/** The wheel moves the columns by one for so many pixels. */
+/** The wheel distance that scrolls by one column. */
 const WHEEL_PX = 40;
 
 export function View() {
@@ -55,7 +57,7 @@ export function View() {
   );
 }
 
-/** The election among the servers of the first log's group; null where nobody is elected. */
+/** The latest election in the group of the first log's server; null for a protocol without elections. */
 function useElection(logs: readonly NodeLog[]): ElectionPicture | null {
   const nodes = useLab(({ opened }) => opened?.nodes) ?? NONE;
   const own = nodes.filter(({ id }) => logs.some((log) => log.id === id));
@@ -64,7 +66,7 @@ function useElection(logs: readonly NodeLog[]): ElectionPicture | null {
   return usePictures<Election>('election', ids, ids.slice(0, 1))?.at(0)?.picture ?? null;
 }
 
-/** A verdict takes the place of the key, and of the title of the last column. */
+/** A `verdict` replaces both the legend and the title of the last column. */
 function Header({
   verdict,
   title,
@@ -91,7 +93,7 @@ function Header({
   );
 }
 
-/** @param isPlain the fold of the oldest entries gives its place to one more entry */
+/** @param isPlain drops the collapsed column of the oldest entries, to show one more entry instead */
 function columnsIn(window: LogsView['window'], slots: number, isPlain: boolean): Column[] {
   const [first, ...rest] = columnsFor(window, slots + 1);
   return isPlain && first && isFold(first) ? rest : columnsFor(window, slots);
@@ -100,7 +102,7 @@ function columnsIn(window: LogsView['window'], slots: number, isPlain: boolean):
 interface CardProps extends LogsView {
   election: ElectionPicture | null;
   size: Size;
-  /** Ends the columns at an index; null follows a clash or the newest entries again. */
+  /** Scrolls so that the last column is this index; null goes back to following a conflict or the newest entries. */
   onScroll: (end: number | null) => void;
 }
 
@@ -121,7 +123,7 @@ function Card({ logs, window, named, clashes, election, size, onScroll }: CardPr
   const showsPins = size.width >= WIDE_PX || logs.some(({ id }) => id === selected);
   const known = (showsPins ? leaderOf(logs)?.followers : null) ?? NONE;
   const outline = epochColour(Math.max(election?.epoch ?? 0, ...logs.map(({ epoch }) => epoch)));
-  // The reasons for votes matter while an election runs, and to somebody who looks closely.
+  // Votes and their reasons are shown during an election, while stepping, and while a node is selected.
   const hasVotes = next !== undefined || selected !== null || leaderOf(logs)?.epoch !== election?.epoch;
   const sides = next === undefined ? sidesOf(logs, clashes, election?.counts.at(0)?.needs ?? null) : [];
   const rows = bySide(logs, sides).map((log): LogRow => {

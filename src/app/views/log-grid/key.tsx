@@ -1,3 +1,4 @@
+/** The legend of the log grid. */
 import type { EntryView } from '../../../nodes/serving/view';
 import { useLab } from '../../state/run/store';
 import { Pin, Swatch } from './rows';
@@ -9,16 +10,16 @@ interface KeyProps {
   /** The name of a term in the protocol. */
   word: string;
   hasPins: boolean;
-  /** Large entries say themselves that a term begins. */
+  /** Large cells label a no-op themselves, so the legend leaves it out. */
   isLarge: boolean;
 }
 
-/** Of more terms only the first has the word. */
+/** With more terms than this, only the first is prefixed with the word for a term. */
 const TERMS_IN_FULL = 2;
 
-/** The meaning of the colours, outlines and marks that are in sight. */
+/** Explains the colours, outlines and markers that are currently visible. */
 export function Key({ entries, word, hasPins, isLarge }: KeyProps) {
-  // While the run moves, this state comes and goes too fast for a key.
+  // While the run plays, uncommitted entries come and go so fast that their legend item would flicker. So it stays.
   const isRunning = useLab(({ life }) => life === 'running');
   const terms = [...new Set(entries.flatMap(({ term }) => term ?? []))].sort((a, b) => a - b);
   const states = (['tentative', 'gap', 'rival', 'due'] as const).filter(

@@ -1,4 +1,4 @@
-/** The replicated logs of a cluster as the widget *log* draws them. Pure. */
+/** Converts the replicated logs of a cluster to the format of the `log` widget, classifying each entry. Pure. */
 import type { LogEntry, LogPicture, ReplicatedLog, EntryView, LogView } from '../../../nodes/serving/view';
 import type { NodeSnapshot, MessageLabel } from '../../../protocol/messages';
 import { counted } from '../../../scenario/wording';
@@ -8,7 +8,7 @@ export type NodeLog = LogPicture & { id: string; isUp: boolean };
 
 type Glances = readonly NodeSnapshot<ReplicatedLog>[];
 
-/** The logs that the nodes report, with the entries of further parts of them. */
+/** The logs that the nodes report, merged with the entries from further requested ranges (`parts`). */
 export function logsOf(glances: Glances, parts: readonly (Glances | null)[] = []): NodeLog[] {
   return glances.flatMap(({ id, up, picture }) => {
     if (picture === null) return [];
@@ -33,7 +33,7 @@ export function entryOf(log: NodeLog | null | undefined, index: number): LogEntr
   return log?.entries.find((entry) => entry.index === index);
 }
 
-/** The entry that stays at an index: one that is known to be committed, or else the leader's. */
+/** The entry that will survive at an index: the leader's, or else one that is known to be committed. */
 function standardAt(logs: readonly NodeLog[], index: number): LogEntry | undefined {
   const committed = logs.flatMap((log) => (index <= log.commitIndex ? (entryOf(log, index) ?? []) : []));
   return entryOf(leaderOf(logs), index) ?? committed.at(0);
@@ -43,13 +43,14 @@ export function differs(own: LogEntry, other: LogEntry | undefined): boolean {
   return other !== undefined && (other.epoch !== own.epoch || other.short !== own.short);
 }
 
-/** The log that has committed another entry at the place of a committed one. */
+/** Finds a log that has committed a different entry at the index of this committed entry, which violates safety. */
 export function rivalOf(log: NodeLog, entry: LogEntry, logs: readonly NodeLog[]): NodeLog | undefined {
   const { index } = entry;
   if (index > log.commitIndex) return undefined;
   return logs.find((other) => index <= other.commitIndex && differs(entry, entryOf(other, index)));
 }
 
+/** Classifies an entry. `STATE_LABELS` gives the meaning of each state. */
 function stateOf(log: NodeLog, entry: LogEntry, logs: readonly NodeLog[]): EntryView['state'] {
   const { index, epoch } = entry;
   const rival = rivalOf(log, entry, logs);
@@ -62,7 +63,7 @@ function stateOf(log: NodeLog, entry: LogEntry, logs: readonly NodeLog[]): Entry
   const standard = source ? entryOf(source, index) : standardAt(logs, index);
   if ((source && index > source.lastIndex) || differs(entry, standard)) return 'gap';
   if (index <= log.commitIndex) return 'settled';
-  // A crash has taken from a server what it knew to be committed. The others still know it.
+  // A crashed server has lost its commit index, which is volatile. The others may still know the entry is committed.
   const hasForgotten = !log.isUp && log.commitIndex === log.snapshotIndex;
   const knows = (other: NodeLog): boolean =>
     index <= other.commitIndex && entryOf(other, index)?.epoch === epoch;
@@ -87,7 +88,10 @@ function shownEntry(log: NodeLog, at: number, logs: readonly NodeLog[], word: st
   return { at, text: entry.short, term: entry.epoch, state, says };
 }
 
-/** A log at some indices. @param word the name of a term in its protocol */
+/**
+ * The widget data of a log at the given indices.
+ * @param epochLabel the protocol's word for a term
+ */
 export function shownLog(
   log: NodeLog,
   indices: readonly number[],
@@ -98,7 +102,7 @@ export function shownLog(
   return { form: 'row', entries, headline: sayLog(log, leaderOf(logs)) };
 }
 
-/** A whole log in words. */
+/** Describes a whole log in one sentence. */
 export function sayLog(
   { id, lastIndex, commitIndex, snapshotIndex }: NodeLog,
   leader: NodeLog | null,
@@ -113,14 +117,14 @@ export function sayLog(
   return `Log of ${id}: ${parts.filter((part) => part !== '').join(', ')}`;
 }
 
-/** An entry that a message names, with the fields that do so. */
+/** The log entry that a message refers to, with the message fields that identify it. */
 export interface Named {
   id: string;
   at: number;
   lines: readonly string[];
 }
 
-/** Fields name an entry of the sender by its index and term, as `prevIndex` and `prevTerm` do, or by its zxid. */
+/** Finds the entry that a message refers to: by index and term, as in `prevIndex` and `prevTerm`, or by zxid. */
 export function namedBy({ from, to, fields }: MessageLabel, logs: readonly NodeLog[]): Named | null {
   const ends = [from, to].flatMap((id) => logs.find((log) => log.id === id) ?? []);
   const lineOf = ([name, value]: MessageLabel['fields'][number]): string => `${name} ${value}`;

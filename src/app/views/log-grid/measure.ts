@@ -1,38 +1,38 @@
-/** The sizes of the card of logs in its room, in pixels. Pure. */
+/** Computes the pixel sizes of the log grid for the available space. Pure. */
 import { MOST_COLUMNS } from '../../diagram/widgets/log/columns';
 import type { LogSizes } from './rows';
 
 export interface Content {
   rows: number;
-  /** The letters of the longest name. */
+  /** The length of the longest server name. */
   letters: number;
   cellW: number;
-  /** The most answers of one server in an election; null for a cluster without elections. */
+  /** The most vote responses that one server has given; null for a cluster without elections. */
   answers: number | null;
 }
 
 export interface Measures extends LogSizes {
-  /** The key stands below the title, and the words are smaller. */
+  /** The legend is below the title, and the text is smaller. */
   isNarrow: boolean;
   padding: number;
   /** The heights of what is above and below the logs. */
   topH: number;
   footH: number;
-  /** The lines of text that a row has room for. With `isInline` a vote and its reason share a line. */
+  /** The number of text lines that fit in a row. With `isInline`, a vote and its reason share a line. */
   lines: number;
   isInline: boolean;
-  /** The words behind the logs have the small size. */
+  /** The status text to the right of the logs uses the small font. */
   isSmall: boolean;
   /** The entries are fewer and larger. */
   isLarge: boolean;
 }
 
 const NARROW = 540;
-/** The numbers above the columns. */
+/** The height of the indices above the columns. */
 const NUMBERS_H = 14;
 const LINE_H = 15;
 const LARGE_LINE_H = 19;
-/** The room behind the last column. */
+/** The margin after the last column. */
 const BEHIND = 14;
 
 export function measure(width: number, height: number, content: Content): Measures {
@@ -47,7 +47,7 @@ export function measure(width: number, height: number, content: Content): Measur
   const isInline = lines < 2 || (!isNarrow && (answers ?? 0) > 1);
   const isSmall = isNarrow || pitch < 8 + LARGE_LINE_H * Math.max(2, answers ?? 0);
   const headW = Math.max(isNarrow ? 32 : 56, 10 * letters + 12);
-  // On one line all answers of a server stand beside each other.
+  // With a single line, all of a server's vote responses are side by side.
   const inlineW = (isNarrow ? 150 : 176) + (lines < 2 && (answers ?? 0) > 1 ? 30 : 16);
   const tailW = isInline ? inlineW : isNarrow ? 110 : 132;
   const isLarge = isRoomy && answers !== null;

@@ -1,3 +1,4 @@
+/** The grid itself: a row for each log, and a column for each index or collapsed range of indices (a fold). */
 import { useState, type CSSProperties, type ReactNode } from 'react';
 import type { EntryView, LogView } from '../../../nodes/serving/view';
 import { epochColour } from '../../../ui/epochs';
@@ -10,23 +11,23 @@ export interface LogRow {
   log: LogView;
   /** The position of its last entry. */
   last: number;
-  /** What stands left and right of the entries. */
+  /** The content to the left and to the right of the entries. */
   head: ReactNode;
   tail: ReactNode;
   /** The CSS colour of a line around the row. */
   outline?: string;
-  /** The step that the narration describes happened at its server. */
+  /** The step that the narration describes happened at this server. */
   isTold?: boolean;
   isDown?: boolean;
-  /** The rows above it are on the other side of a split. */
+  /** The rows above this one are on the other side of a conflict. */
   beginsSide?: boolean;
-  /** The entry that is followed, with a few short lines beside it where there is room. */
+  /** The highlighted entry, with a few short lines of text that are shown beside it if they fit. */
   mark?: { at: number; lines: readonly string[] };
-  /** Small triangles below positions. One may point just behind the last column. */
+  /** Small triangles below indices, for the leader's match and next index. One may point just past the last column. */
   pins?: readonly { at: number; isHollow: boolean }[];
 }
 
-/** In pixels. `pitch` is the height of a row, and `slots` the number of columns that there is room for. */
+/** In pixels, except `slots`, the number of columns that fit. `pitch` is the height of a row. */
 export type LogSizes = Record<'pitch' | 'cellW' | 'cellH' | 'gap' | 'headW' | 'tailW' | 'slots', number>;
 
 interface LogsProps {
@@ -34,16 +35,16 @@ interface LogsProps {
   rows: readonly LogRow[];
   columns: readonly Column[];
   sizes: LogSizes & { isLarge: boolean };
-  /** The column that is lit while none is pointed at. */
+  /** The column to highlight while the pointer is over none. */
   lit?: number;
   onUnfold: (fold: Column) => void;
 }
 
 const SIZES = ['pitch', 'cellW', 'cellH', 'gap', 'headW', 'tailW'] as const;
-/** The lines of a mark need so many free columns beside it. */
+/** The number of free columns that the text beside a marked entry needs. */
 const MARK_COLUMNS = 2;
 
-/** Logs under each other that share their columns. Pointing at an entry lights its column. */
+/** Logs stacked with aligned indices. Hovering over an entry highlights its column. */
 export function Logs({ label, rows, columns, sizes, lit, onUnfold }: LogsProps) {
   const [hovered, setPointed] = useState<number | null>(null);
   const pointed = hovered ?? lit;
@@ -144,7 +145,7 @@ function colourOf(term: number | undefined): CSSProperties & Record<'--term', st
   return { '--term': term === undefined ? 'var(--ink2)' : epochColour(term) };
 }
 
-/** A small entry, for a key. */
+/** A small sample entry for the legend. */
 export function Swatch({ state, term }: Pick<EntryView, 'state' | 'term'>) {
   return (
     <span
@@ -184,7 +185,7 @@ function Fold({ column, last, isLow, onUnfold }: FoldProps) {
   );
 }
 
-/** The lines beside a marked entry, and the pins. */
+/** The text beside a marked entry, and the pins. */
 function Marks({ row, columns, sizes }: { row: LogRow } & Pick<LogsProps, 'columns' | 'sizes'>) {
   const { cellW, cellH, gap, slots } = sizes;
   const { mark, pins = [], last } = row;
@@ -210,7 +211,7 @@ function Marks({ row, columns, sizes }: { row: LogRow } & Pick<LogsProps, 'colum
   );
 }
 
-/** The same for screen readers. */
+/** The grid as a hidden table, for screen readers. */
 function Table({ label, rows, columns }: Pick<LogsProps, 'label' | 'rows' | 'columns'>) {
   return (
     <div className="visually-hidden">

@@ -1,4 +1,4 @@
-/** The votes below the logs of a still picture: a circle for each voter, and a line behind the quorum. Pure. */
+/** Draws the votes below the logs in a still image: a circle for each voter, and a line at the quorum. Pure. */
 import type { ElectionPicture } from '../../../nodes/serving/view';
 import { disc, text, type Mark } from '../../diagram/widgets/marks';
 import { fitted } from '../../diagram/widgets/type';
@@ -26,7 +26,7 @@ function seatMarks({ seats, voters, needs, epoch }: Tally, left: number, y: numb
   }).flat();
 }
 
-/** The commits of two leaders with what each told its client, or else the newest election. */
+/** The commits of two conflicting leaders, with the client that each acknowledged, or else the latest election. */
 function talliesIn(
   election: ElectionPicture,
   logs: readonly NodeLog[],
@@ -41,7 +41,7 @@ function talliesIn(
   });
 }
 
-/** @returns marks from 0, 0 */
+/** @returns marks relative to the origin, with their total height */
 export function votesPart(
   election: ElectionPicture,
   logs: readonly NodeLog[],

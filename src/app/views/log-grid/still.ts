@@ -1,4 +1,4 @@
-/** The logs in a still picture, with numbered places, and below them the votes. Pure. */
+/** Draws the logs for a still image, with numbered indices and the votes below them. Pure. */
 import type { Clash, Election, ReplicatedLog, EntryView } from '../../../nodes/serving/view';
 import { widthOf } from '../../../ui/text-width';
 import type { Box } from '../../diagram/canvas/geometry';
@@ -29,11 +29,11 @@ const PITCH = 42;
 const CELL = { height: 30, gap: 7 };
 const NAMES = 32;
 const WALL_ROOM = 24;
-/** So many entries before the end of the shortest log, or around a clash, can be in sight. */
+/** The number of entries to fetch before the end of the shortest log, or on each side of a conflict. */
 const REACH = 8;
 const KEY_WORDS = { ...STATE_WORDS, rival: 'in conflict: another entry is committed here too' };
 
-/** The logs from a little before what matters: a clash, or else the end of the shortest. */
+/** Fetches the logs from a little before the index of interest: a conflict, or else the end of the shortest log. */
 function gather(sight: Sight) {
   const ask = (from: number | null, count: number) =>
     logsOf(sight.pictures<ReplicatedLog>('replicated-log', { from, count }));
@@ -56,9 +56,9 @@ function gather(sight: Sight) {
 
 type Gathered = ReturnType<typeof gather>;
 
-/** The places from where the logs part, or else the end of the shortest and that of the longest. */
+/** The columns to draw: from where the logs diverge, or else the ends of the shortest and the longest log. */
 function columnsOf({ rows, clashes, kept, last }: Gathered, count: number): Column[] {
-  // The numbers tell that the logs begin earlier.
+  // No collapsed first column is needed: the indices show that the logs begin earlier.
   if (clashes.length === 0) {
     const [first, ...rest] = columnsFor({ last, end: last, keep: [kept] }, count + 1);
     return first && isFold(first) ? rest : columnsFor({ last, end: last, keep: [kept, kept - 1] }, count);
@@ -111,7 +111,7 @@ function cellMarks(
   return [...marks, ...linesIn(place, lines, ink)];
 }
 
-/** The colours and outlines of the entries in sight. */
+/** The legend for the colours and outlines of the visible entries. */
 function keysOf(entries: readonly EntryView[], word: string): Key[] {
   const swatch = { x: -6.5, y: -6.5, width: 13, height: 13 };
   const terms = [...new Set(entries.flatMap(({ term }) => term ?? []))].sort((a, b) => a - b);
@@ -140,7 +140,10 @@ function wallMarks(y: number, width: number): Mark[] {
   ];
 }
 
-/** The numbers of the places, the rows, and their key. @returns the marks, and their lower edge */
+/**
+ * Draws the indices, the rows and the legend.
+ * @returns the marks, and their bottom edge
+ */
 function gridMarks(sight: Sight, all: Gathered, top: number, width: number): [Mark[], bottom: number] {
   const { rows, clashes, kept, word } = all;
   const room = width - 2 * PAD - NAMES + CELL.gap;

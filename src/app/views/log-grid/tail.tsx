@@ -1,3 +1,4 @@
+/** The status text at the end of a row in the log grid. */
 import type { ElectionPicture } from '../../../nodes/serving/view';
 import { downLabel } from '../../state/down-words';
 import { useLab } from '../../state/run/store';
@@ -11,13 +12,13 @@ interface TailProps {
   log: NodeLog;
   election: ElectionPicture | null;
   sizes: Measures;
-  /** Without them a running server has only its role. */
+  /** Whether votes are shown. If not, a running server shows only its role. */
   hasVotes: boolean;
-  /** It has skipped entries of its leader. */
+  /** The server has skipped entries of its leader. */
   hasGaps: boolean;
 }
 
-/** The words behind a log: the vote of its server, or else its role and how much it has committed. */
+/** Shows the server's vote, or else its role and how much it has committed. */
 export function Tail({ log, election, sizes, hasVotes, hasGaps }: TailProps) {
   const { id, isUp, epoch, commitIndex, lastIndex, followers } = log;
   const down = useLab(({ summaries }) => downLabel(summaries[id]));

@@ -1,3 +1,4 @@
+/** A hook that polls the servers for just the ranges of their logs that the grid can show. */
 import type { ReplicatedLog } from '../../../nodes/serving/view';
 import { AROUND, MOST_COLUMNS, type Window } from '../../diagram/widgets/log/columns';
 import { NONE, useLab } from '../../state/run/store';
@@ -8,18 +9,19 @@ import { logsOf, namedBy, type Named, type NodeLog } from './logs';
 export interface LogsView {
   logs: NodeLog[];
   window: Window;
-  /** The entry that the next message names. */
+  /** The entry that the next message refers to. */
   named: Named | null;
   clashes: readonly NodeClash[];
 }
 
 const COUNT = MOST_COLUMNS + AROUND;
-/** The columns end so many places after a clash. */
+/** The number of columns shown after a conflict. */
 const AFTER_CLASH = 2;
 
 /**
- * The logs with the entries that can be in sight: their ends, the end of the shortest, and what the next message names.
- * @param scrolledTo the index at which the user has ended the columns; null to follow a clash, or else the newest entries
+ * The logs with the entries that may be visible: the newest, those at the end of the shortest log, and the one that the
+ * next message refers to.
+ * @param scrolledTo the last index that the user has scrolled to; null to follow a conflict or the newest entries
  */
 export function useLogs(scrolledTo: number | null): LogsView | null {
   const letter = useLab(({ step }) => step?.next?.letter ?? null);

@@ -1,4 +1,4 @@
-/** What matters most about the logs of a cluster, in one sentence. Pure. */
+/** Summarises a cluster's logs in one sentence: a safety violation, a lost quorum or a successful failover. Pure. */
 import { counted } from '../../../scenario/wording';
 import type { ElectionPicture } from '../../../nodes/serving/view';
 import type { NodeClash } from '../cluster/use-clashes';
@@ -9,7 +9,9 @@ export interface LogVerdict {
   tone: 'good' | 'warn' | 'bad';
 }
 
-/** Two committed entries at one place, or a log that has the entries of its leader in another order. */
+/**
+ * Describes a safety violation: two entries committed at one index, or a log with its leader's entries out of order.
+ */
 function breachOf(logs: readonly NodeLog[], shown: readonly number[]): string | undefined {
   const leader = leaderOf(logs);
   const leads = (log: NodeLog): number => Number(log.followers.length > 0);
@@ -30,7 +32,10 @@ function breachOf(logs: readonly NodeLog[], shown: readonly number[]): string | 
   return undefined;
 }
 
-/** Null while there is nothing to tell. @param shown the indices in sight */
+/**
+ * Null while there is nothing to report.
+ * @param shown the visible indices
+ */
 export function verdictOf(
   logs: readonly NodeLog[],
   election: ElectionPicture | null,

@@ -1,3 +1,4 @@
+/** The election in the log grid: each server's votes, and the candidates' tallies in the footer. */
 import { Check, X } from 'lucide-react';
 import type { ElectionPicture, VoterView } from '../../../nodes/serving/view';
 import { VoteRow } from '../../diagram/widgets/votes/index';
@@ -14,7 +15,7 @@ interface VoteProps {
   sizes: Measures;
 }
 
-/** The answers of a server, with their reasons. */
+/** A server's responses to vote requests, with their reasons. */
 export function Vote({ voter: { id, answers }, election, sizes }: VoteProps) {
   const short = linesOf(answers, sizes.isInline ? sizes.lines : 1, election.candidates.length);
   const lines = short.map((line) => spelledOut(line, id));
@@ -39,20 +40,20 @@ export function Vote({ voter: { id, answers }, election, sizes }: VoteProps) {
   );
 }
 
-/** The words beside the circles need so many pixels, and so do those at the right. */
+/** The width of the text beside the circles, and of the note on the right. */
 const WORDS_W = 150;
-/** A circle with its gap, by its diameter. */
+/** The width of a circle and its gap, in diameters. */
 const STEP = 1.26;
 
 interface CountsProps extends Omit<VoteProps, 'voter'> {
   width: number;
-  /** The commits of two leaders, which take the place of the election. */
+  /** The commits of two conflicting leaders, which are shown instead of the election. */
   sides: readonly Tally[];
-  /** Without them, votes that came after the win are left out. */
+  /** If false, votes that arrived after the election was won are left out. */
   hasVotes: boolean;
 }
 
-/** The votes that the best candidates have and need. */
+/** The votes that the leading candidates have and need. */
 export function Counts({ election, sizes, width, sides, hasVotes }: CountsProps) {
   const { note, epoch } = election;
   const { isNarrow, footH, padding, tailW } = sizes;
@@ -76,7 +77,7 @@ export function Counts({ election, sizes, width, sides, hasVotes }: CountsProps)
   const room = width - 2 * padding - (isNarrow ? WORDS_W - 10 : WORDS_W + tailW + 10);
   const largest = shown.length > 1 ? (isLow ? 21 : 27) : isLow ? 32 : 42;
   const size = Math.floor(Math.min(largest, room / (STEP * voters)));
-  // A narrow card has the words of the right side only when they are news, in place of the second line.
+  // A narrow card has no note on the right. An important note replaces the second line instead.
   const isNews = isNarrow && (note.isAlarm || others !== '');
   if (shown.length === 0) return <footer className={styles.counts}>{note.says}</footer>;
   return (

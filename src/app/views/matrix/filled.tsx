@@ -1,3 +1,4 @@
+/** The matrix that a lab declares: each column turns on one setting, and each row is an input to try under it. */
 import { Zap } from 'lucide-react';
 import { useId } from 'react';
 import type { Lab, LabMatrix } from '../../../scenario/types';
@@ -16,7 +17,7 @@ import { useRuns } from './use-runs';
 /** Later than the end of any run. */
 const NEVER_US = Number.MAX_SAFE_INTEGER;
 
-/** A table that runs fill, one run a column. Its switches and its last column belong to the run on screen. */
+/** Each column is computed by a background run. The switches and the last column act on the current run. */
 export function Filled({ lab, matrix }: { lab: Lab; matrix: LabMatrix }) {
   const { made, isBusy, problem } = useRuns(lab, matrix);
   const picture = pictureOf(matrix, made);
@@ -46,7 +47,7 @@ function ColumnSwitch({ column: { title, knob, value } }: { column: LabMatrix['c
   const isOn = useLab((state) => knobValue(state, knob) === value);
   const spec = () => knobSpec(useLab.getState(), { target: knob });
   const turn = (on: boolean): void => {
-    // Off is the value of the scenario.
+    // Switching off restores the scenario's own value.
     const to = on ? value : knobValue({ ...useLab.getState(), log: null, spec: null }, knob);
     const known = spec();
     if (known && to !== undefined) void setKnob(knob, known, to);
@@ -61,7 +62,7 @@ function ColumnSwitch({ column: { title, knob, value } }: { column: LabMatrix['c
   );
 }
 
-/** When the run on screen last got an input whose words begin so; null when it has not. */
+/** The time of the current run's latest input whose text starts with `words`; null if there is none. */
 function lastTimeOf({ log, position }: LabState, words: string): number | null {
   const inputs = log?.branches.find(({ id }) => id === log.current)?.inputs ?? [];
   const last = inputs.findLast(
@@ -71,7 +72,7 @@ function lastTimeOf({ log, position }: LabState, words: string): number | null {
   return last?.atUs ?? null;
 }
 
-/** A button that gives the row's input to the run on screen, and shows what has come of the last one. */
+/** A button that applies the row's input to the current run, and shows the outcome of its latest use. */
 function OwnCell({ row, words }: { row: LabMatrix['rows'][number]; words: LabMatrix['own'] }) {
   const givenUs = useLab((state) => lastTimeOf(state, row.does));
   // An outcome from before the last change of a setting says nothing about the system as it is now.

@@ -8,13 +8,13 @@ import { Filled } from './filled';
 import styles from './matrix.module.css';
 import { Table } from './table';
 
-/** The table that runs fill, if the lab declares one. */
+/** Shows the matrix that the lab declares, if any, and otherwise the supplied tables. */
 export function View() {
   const lab = useLab((state) => state.lab);
   return lab?.matrix ? <Filled lab={lab} matrix={lab.matrix} /> : <Drawn />;
 }
 
-/** The table that an invariant draws, else those that nodes draw. */
+/** The table that an invariant supplies, or else those of the nodes. */
 function Drawn() {
   const promised = useInvariantView<Matrix>('matrix');
   const glances = usePictures<Matrix>('matrix', null, promised ? [] : null);

@@ -1,4 +1,4 @@
-/** The runs that fill the matrix of a lab, and the table that comes of their numbers. Pure. */
+/** Plans the background runs for a lab's matrix, and builds the table from their results. Pure. */
 import type { MatrixCell, MatrixPicture } from '../../../nodes/serving/view';
 import type { RunSpec, SweepPlan } from '../../../protocol/messages';
 import { experimentSetup } from '../../../scenario/experiment';
@@ -6,13 +6,13 @@ import type { ChartSpec, Lab, LabMatrix } from '../../../scenario/types';
 
 const US_PER_S = 1_000_000;
 
-/** Counters as a chart, so that a run can be asked for them. */
+/** Wraps counters in a chart spec, because that is how metrics are requested from a run. */
 export function countsChart(metrics: readonly string[]): ChartSpec {
   const series = metrics.map((metric) => ({ label: metric, metric, stat: 'count' as const }));
   return { id: 'matrix', title: '', unit: '', help: '', series };
 }
 
-/** Two numbers for each row, and then two for the price. */
+/** The counters to measure: good and bad outcomes for each row, then the trade-off (`price`) and its total. */
 export function chartsOf({ rows, price }: LabMatrix): ChartSpec[] {
   return [countsChart([...rows.flatMap(({ good, bad }) => [good, bad]), price.metric, price.of])];
 }
@@ -49,7 +49,7 @@ function shareCell(good: number, bad: number): MatrixCell | null {
   return { text: `${good} of ${good + bad}`, tone: 'warn', ratio: good / (good + bad) };
 }
 
-/** @param made the numbers of `chartsOf` from the columns whose runs have ended */
+/** @param results for each column whose run has finished, the counters of `chartsOf` */
 export function pictureOf(matrix: LabMatrix, made: readonly (readonly number[])[]): MatrixPicture {
   const { title, columns, rows, price } = matrix;
   const cells = (row: number, cell: (first: number, second: number) => MatrixCell | null) =>

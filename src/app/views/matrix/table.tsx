@@ -1,3 +1,4 @@
+/** Renders a matrix as an HTML table. */
 import { Check } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { MatrixCell, MatrixPicture } from '../../../nodes/serving/view';
@@ -8,11 +9,11 @@ interface TableProps {
   picture: MatrixPicture;
   /** One under the title of each column. */
   controls?: readonly ReactNode[];
-  /** A further column, which stays in view. */
+  /** An extra last column, which stays visible while scrolling. */
   last?: { title: string; cells: readonly ReactNode[] };
 }
 
-/** A table of rows by columns. Where it is too wide, it scrolls and the names of the rows stay. */
+/** If the table is too wide, it scrolls horizontally and the row names stay in place. */
 export function Table({ picture: { title, columns, rows, note }, controls, last }: TableProps) {
   return (
     <>

@@ -1,3 +1,4 @@
+/** A hook that computes a table with background runs, part by part, and caches the latest result. */
 import { useEffect } from 'react';
 import { create } from 'zustand';
 import { NONE } from '../../state/run/store';
@@ -7,11 +8,11 @@ export interface Made {
   /** The numbers of the parts of the table that are finished. */
   made: readonly (readonly number[])[];
   isBusy: boolean;
-  /** A sentence, when the runs have stopped before their end. */
+  /** The error message, if the runs stopped early. */
   problem: string | null;
 }
 
-/** Makes the runs of a table, and adds the numbers of each part when it is finished. */
+/** Performs the runs of a table, and calls `add` with the numbers of each part as it finishes. */
 export type Maker<Subject> = (
   pool: WorkerPool,
   subject: Subject,
@@ -21,14 +22,16 @@ export type Maker<Subject> = (
 
 const BEGUN: Made = { made: NONE, isBusy: true, problem: null };
 
-/** The last table stays, so that it is there at once when its view opens again. */
+/** Caches the latest table, so that it appears at once when its view is reopened. */
 const useKept = create<Made & { subject: unknown; settings: string }>(() => ({
   ...BEGUN,
   subject: null,
   settings: '',
 }));
 
-/** Makes the runs of a table in a worker of their own, so that a sweep can go on beside them. */
+/**
+ * Runs in a worker of its own, so that a sweep can continue meanwhile. Restarts when `subject` or `settings` change.
+ */
 export function useMade<Subject>(subject: Subject, settings: string, make: Maker<Subject>): Made {
   useEffect(() => {
     const kept = useKept.getState();

@@ -1,3 +1,4 @@
+/** A hook that computes the columns of a lab's matrix, with one background run each. */
 import type { RunSpec } from '../../../protocol/messages';
 import type { Lab, LabMatrix } from '../../../scenario/types';
 import { runSweep, type SweepJob } from '../../state/run/sweeps';
@@ -5,7 +6,7 @@ import { currentKnobs, useLab } from '../../state/run/store';
 import { chartsOf, plansOf, sharedKnobs } from './plan';
 import { useMade, type Made, type Maker } from './use-made';
 
-/** The numbers of the columns of a matrix, from the left, for the knobs and the seed of the run on screen. */
+/** The results of the columns, from the left, for the knobs and the seed of the current run. */
 export function useRuns(lab: Lab, matrix: LabMatrix): Made {
   const settings = useLab((state) =>
     JSON.stringify([sharedKnobs(matrix, currentKnobs(state)), state.spec?.seed ?? 1]),

@@ -1,3 +1,4 @@
+/** The bar of one operation on the operation timeline. */
 import { widthOf } from '../../../ui/text-width';
 import type { OperationView } from '../../../protocol/messages';
 import type { Window } from '../role-timeline/window';
@@ -8,7 +9,7 @@ import { shortOf } from './words';
 /** The bar of an operation with an unknown outcome has no end. It fades out over this distance. */
 const FADES_PX = 26;
 
-/** One operation from its call to its answer, with the time at which it takes effect. */
+/** One operation from its invocation to its response, with a mark at its linearization point. */
 export function Bar({
   one,
   window,

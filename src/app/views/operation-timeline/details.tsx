@@ -1,3 +1,4 @@
+/** The panel below the operation timeline. */
 import type { OperationView } from '../../../protocol/messages';
 import { Button } from '../../../ui/button';
 import { formatMoment, formatSpan } from '../../../ui/format';

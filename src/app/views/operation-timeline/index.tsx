@@ -19,7 +19,7 @@ import { useMemory } from './use-memory';
 import styles from './operation-timeline.module.css';
 
 const ZOOM = 2;
-/** The view starts with this zoom, because operations are shorter than terms of office. */
+/** The initial zoom factor. Client operations are much shorter than the leader terms that the default range suits. */
 const CLOSER = 12;
 
 export function View() {

@@ -1,3 +1,4 @@
+/** The legend of the operation timeline. */
 import { KeyList } from '../frame';
 import styles from './operation-timeline.module.css';
 

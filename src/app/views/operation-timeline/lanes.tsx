@@ -1,3 +1,4 @@
+/** The lanes of the operation timeline, with their ruler, playhead and keyboard navigation. */
 import { useEffect, useRef, useState, type KeyboardEvent, type MouseEvent } from 'react';
 import type { OperationView } from '../../../protocol/messages';
 import { useSize } from '../../../ui/use-size';
@@ -21,8 +22,8 @@ export interface LaneHead {
 }
 
 /**
- * A lane for each session. Each bar runs from the call of an operation to its answer, with a mark at the time at
- * which it takes effect.
+ * A lane for each session. Each bar runs from an operation's invocation to its response, with a mark at its
+ * linearization point.
  */
 export function Lanes({
   lanes,
@@ -41,6 +42,7 @@ export function Lanes({
   onChoose: (one: OperationView, go: boolean) => void;
   /** Only one key is shown, and a line shows the order of its operations. */
   ordered: boolean;
+  /** A violation is shown. */
   broken: boolean;
   /** Describes an operation in one sentence, for screen readers. */
   says?: (one: OperationView) => string;
@@ -153,7 +155,7 @@ function Ruler({ window, width }: { window: Window; width: number }) {
   );
 }
 
-/** Connects the effects of the operations in the order that the checker has found. */
+/** Connects the linearization points of the operations in the order that the checker has found. */
 function OrderLine({
   operations,
   lanes,

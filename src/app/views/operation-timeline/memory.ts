@@ -2,9 +2,9 @@
 import type { HistoryView, OperationView } from '../../../protocol/messages';
 
 export interface Memory {
-  /** The answer that was processed last. */
+  /** The worker's response that was merged last. */
   answer: HistoryView | null;
-  /** The run and inputs to which the memory belongs. When they change, the memory is cleared. */
+  /** Identifies the run and inputs to which the cache belongs. When they change, the cache is cleared. */
   of: unknown;
   operations: readonly OperationView[];
   /** The violation that was found, and its time; null while there is none. */
@@ -13,7 +13,7 @@ export interface Memory {
 
 export const NOTHING: Memory = { answer: null, of: null, operations: [], broken: null };
 
-/** Adds an answer to the memory. It replaces the known operations up to its time, and later operations stay. */
+/** Merges a response into the cache. It replaces the known operations up to its time, and later operations stay. */
 export function remember(memory: Memory, answer: HistoryView, of: unknown): Memory {
   const known = memory.of === of ? memory : NOTHING;
   const before = new Map(known.operations.map((one) => [one.request, one]));
@@ -28,7 +28,7 @@ export function remember(memory: Memory, answer: HistoryView, of: unknown): Memo
   return { answer, of, operations, broken };
 }
 
-/** An operation that is in progress at the current time, but whose end is known from a later time. */
+/** Merges two records of an operation, keeping an outcome or a violation that is known only from a later time. */
 function laterOf(now: OperationView, before: OperationView | undefined): OperationView {
   if (before?.invokedUs !== now.invokedUs) return now;
   if (now.outcome === 'open' && before.outcome !== 'open') return before;

@@ -1,3 +1,4 @@
+/** A hook that accumulates the operation history across the worker's responses. */
 import { useState } from 'react';
 import type { HistoryView } from '../../../protocol/messages';
 import { useLab } from '../../state/run/store';

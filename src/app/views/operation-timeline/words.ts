@@ -1,4 +1,4 @@
-/** Describes operations in words. Pure. */
+/** Describes operations as text, and finds the one to which an arrow key moves. Pure. */
 import type { OperationView } from '../../../protocol/messages';
 import { formatMoment } from '../../../ui/format';
 

@@ -1,4 +1,4 @@
-/** The places of SQL queries on the time axis of their request. Pure. */
+/** Lays out SQL queries as bars on the time axis of their request. Pure. */
 import type { QueryLog, RoundLog } from '../../../nodes/graphql/view';
 
 export interface Bar {
@@ -9,7 +9,7 @@ export interface Bar {
   isAnswered: boolean;
 }
 
-/** @param endUs the end of the axis, where a query without an answer ends */
+/** @param endUs the end of the axis, where a query without a response ends */
 export function barsOf({ sent }: RoundLog, endUs: number): Bar[] {
   const freeFromUs: number[] = [];
   return sent.map(({ fromUs, toUs }) => {
@@ -20,7 +20,7 @@ export function barsOf({ sent }: RoundLog, endUs: number): Bar[] {
   });
 }
 
-/** The end of the axis: that of the request, or the newest thing that is known of it. */
+/** The end of the axis: the request's duration or, while it is pending, the time of its latest event. */
 export function endOf({ tookUs, rounds }: QueryLog): number {
   const times = rounds.flatMap(({ fromUs, sent }) => [fromUs, ...sent.map((one) => one.toUs ?? one.fromUs)]);
   return Math.max(1, tookUs ?? Math.max(...times));

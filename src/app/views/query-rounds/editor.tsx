@@ -1,10 +1,11 @@
+/** The GraphQL query editor of the query rounds view. */
 import { useState, type ReactNode } from 'react';
 import { Button } from '../../../ui/button';
 import { controller } from '../../state/run/controller';
 import { offerToPlay } from '../../state/run/offer-to-play';
 import styles from './query-rounds.module.css';
 
-/** Inputs hold no longer text. */
+/** The longest text that a simulator input can carry. */
 const LONGEST = 200;
 
 /** The text of a query. The user can change it, and let the server run it. */

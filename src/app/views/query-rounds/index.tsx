@@ -10,7 +10,7 @@ import { Editor } from './editor';
 import styles from './query-rounds.module.css';
 import { Rounds } from './rounds';
 
-/** Each request replaces the one before, and the eye needs time for it. */
+/** The polling interval. Each request replaces the previous one, so the user needs time to read it. */
 const EVERY_MS = 900;
 
 export function View() {

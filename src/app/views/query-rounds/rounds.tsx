@@ -1,3 +1,4 @@
+/** The waterfall chart of the SQL queries that one GraphQL request causes. */
 import type { CSSProperties } from 'react';
 import type { QueryLog, RoundLog } from '../../../nodes/graphql/view';
 import { KeyList } from '../frame';

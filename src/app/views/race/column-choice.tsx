@@ -1,3 +1,4 @@
+/** The column picker for a list of cache keys that was given as a table. */
 import { Button } from '../../../ui/button';
 import { startRace, type Columned } from './key-race';
 import styles from './race.module.css';

@@ -1,6 +1,6 @@
 /**
- * A view that compares several algorithms on the same input stream, a row for each. The stream comes from the run or
- * from a list of keys.
+ * The race view: it compares algorithms, such as cache eviction policies, on the same input stream, a row for each. The
+ * stream comes from the run or from a list of keys.
  */
 import { useEffect, useState } from 'react';
 import type { Race } from '../../../nodes/caching/view';

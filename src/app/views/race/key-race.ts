@@ -1,6 +1,6 @@
 /**
- * Races on a list of keys. A worker computes them in the background. The previous race stays visible until the next
- * one has finished.
+ * Runs a race, which is a comparison of cache eviction policies, on a list of keys. A worker computes it in the
+ * background. The previous result stays visible until the next one has finished.
  */
 import { create } from 'zustand';
 import type {
@@ -46,9 +46,9 @@ interface KeyRaceState {
   /** The text in the field. */
   text: string;
   raced: Raced | null;
-  /** The finished share of the current race; null when there is none. */
+  /** The progress of the running race, from 0 to 1; null when none is running. */
   done: number | null;
-  /** The reason why the last list was refused, or the parts of it that were left out. */
+  /** Why the last list was rejected, or which parts of it were skipped. */
   problems: readonly string[];
   /** The last list, if it has columns. */
   columned: Columned | null;
@@ -71,7 +71,7 @@ export const useKeyRace = create<KeyRaceState>(() => IDLE);
 /** The id of the race: a worker has one race open at a time. */
 const RACE = 1;
 
-/** Lets a worker do a step of the race. */
+/** Has the worker perform one step of the race task. */
 async function ask<S extends keyof KeyRace>(
   client: WorkerClient,
   step: S,
@@ -84,7 +84,7 @@ async function ask<S extends keyof KeyRace>(
 }
 
 const NO_KEY = 'The text has no keys: give one key on each line.';
-/** The worker reads its messages after this time of work, in milliseconds. */
+/** The worker checks for new messages after this many milliseconds of work. */
 const SLICE_MS = 100;
 
 /** The worker of the visible race, which can return any moment of it, and the worker of the race in progress. */
@@ -98,7 +98,7 @@ export function stopRace(): void {
   useKeyRace.setState({ done: null });
 }
 
-/** Shows the reason why a list is refused before it is read. */
+/** Shows why a list was rejected before it was read. */
 export function refuseList(problem: string): void {
   useKeyRace.setState({ problems: [problem], columned: null });
 }

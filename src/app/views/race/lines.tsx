@@ -1,3 +1,4 @@
+/** The line chart of hit ratios in the race view. */
 import { useRef } from 'react';
 import type { RaceRow } from '../../../nodes/caching/view';
 import { pathOf } from '../../charts/path';

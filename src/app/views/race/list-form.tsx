@@ -1,3 +1,4 @@
+/** The form in which the user supplies cache keys and a cache size, and starts a comparison of eviction policies. */
 import { useId, useRef, useState, type ClipboardEvent, type DragEvent } from 'react';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
@@ -5,11 +6,11 @@ import { ANOMALY, refuseList, startRace, stopRace, useKeyRace, type KeySource } 
 import { readersStream } from './readers-stream';
 import styles from './race.module.css';
 
-/** A longer text is used at once instead of being put into the field, which would take long. */
+/** Longer pasted text is used directly, because putting it into the text area would be slow. */
 const FIELD_TAKES = 50_000;
 const MOST_BYTES = 256 * 1024 * 1024;
 const MOST_PLACES = 1_000_000;
-/** The cache size for the first list of the form, as in its publication. */
+/** The cache size at which the default list shows Belady's anomaly. */
 const ANOMALY_PLACES = 3;
 
 /**

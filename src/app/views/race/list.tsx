@@ -1,3 +1,4 @@
+/** The part of the race view that compares eviction policies on the user's own list of keys. */
 import { useState } from 'react';
 import type { RaceRow, RacePicture } from '../../../nodes/caching/view';
 import { Button } from '../../../ui/button';
@@ -10,7 +11,10 @@ import styles from './race.module.css';
 import { Stepper } from './stepper';
 import { Table } from './table';
 
-/** A list of keys, and the results of the last race on such a list. */
+/**
+ * The form and the latest result.
+ * @param places the capacity of the cache in the current run
+ */
 export function KeyListRace({ places }: { places: number }) {
   const { raced, problems, columned, choosing, done } = useKeyRace();
   return (
@@ -37,7 +41,7 @@ function keyOf({ title, opened }: Raced): string {
   return [title, opened.reads, opened.columns?.keys].join(' ');
 }
 
-/** The places of larger caches are not drawn one by one. */
+/** The largest cache whose slots are drawn individually. */
 const PLACES_DRAWN = 24;
 /** With fewer reads, lines would show only random variation. */
 const LINES_FROM = 1000;

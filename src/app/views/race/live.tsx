@@ -1,3 +1,4 @@
+/** The part of the race view that compares algorithms on the requests of the current run. */
 import { useState } from 'react';
 import type { ChartData } from '../../../protocol/messages';
 import type { ChartSpec } from '../../../scenario/types';
@@ -10,7 +11,7 @@ import styles from './race.module.css';
 import { Table } from './table';
 import type { LiveRace } from './words';
 
-/** The race in the current run. */
+/** Shows each cache's slots if the node supplies them, and otherwise a chart of hit ratios. */
 export function Live({ live }: { live: LiveRace }) {
   const { race } = live;
   const drawn = race.rows.some(({ slots }) => slots !== undefined);
@@ -24,7 +25,7 @@ export function Live({ live }: { live: LiveRace }) {
   );
 }
 
-/** The meaning of the marks. */
+/** The legend. */
 export function Key() {
   return (
     <KeyList>
@@ -44,7 +45,7 @@ export function Key() {
   );
 }
 
-/** The period of the run that the curves show, in intervals of so many seconds. */
+/** The period of the run that the chart shows, and the interval between its points. */
 const SPAN_US = 120_000_000;
 const STRETCH_US = 4_000_000;
 
@@ -54,7 +55,7 @@ interface LiveLinesProps {
   onPoint: (id: string) => void;
 }
 
-/** Shows the schemes over time when the cache has too many places to draw. */
+/** Shows the hit ratios over time, when the cache has too many slots to draw. */
 function LiveLines({ live: { node, race }, lit, onPoint }: LiveLinesProps) {
   // The data are requested again at the end of each interval.
   const toUs = useLab((state) => Math.ceil(state.position.us / STRETCH_US) * STRETCH_US);

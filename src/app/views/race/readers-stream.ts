@@ -5,8 +5,8 @@ import { controller } from '../../state/run/controller';
 import { currentKnobs, useLab } from '../../state/run/store';
 
 /**
- * A stream of keys with the same distribution as the requests of the first source that has an order of keys;
- * null when there is none.
+ * A stream of keys with the same distribution as the requests of the first node with a `keyOrder` parameter; null when
+ * there is none.
  */
 export async function readersStream(count: number): Promise<DrawnStream | null> {
   const state = useLab.getState();

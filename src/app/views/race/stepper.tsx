@@ -1,3 +1,4 @@
+/** Steps through a finished comparison of eviction policies, one read at a time. */
 import { useEffect, useState } from 'react';
 import { ChevronFirst, ChevronLast, ChevronLeft, ChevronRight } from 'lucide-react';
 import type { RacePicture } from '../../../nodes/caching/view';

@@ -1,3 +1,4 @@
+/** The results table of the race view. */
 import type { CSSProperties } from 'react';
 import type { RaceRow, RaceSlot, RacePicture } from '../../../nodes/caching/view';
 import styles from './race.module.css';
@@ -12,7 +13,7 @@ interface TableProps {
   onPoint?: (id: string) => void;
 }
 
-/** A row for each scheme with its result and its content. */
+/** A row for each algorithm, with its hit ratio and the content of its cache. */
 export function Table({ race, coloured = false, lit = '', onPoint }: TableProps) {
   const { rows, count, words } = race;
   const bound = rows.find(({ role }) => role === 'bound');
@@ -76,7 +77,7 @@ function Swatch({ place, role }: { place: number; role: RaceRow['role'] }) {
   );
 }
 
-/** The places of a cache with their items. The last evicted item is shown below the place that it had. */
+/** The slots of a cache with their items. The last evicted item is shown below its former slot. */
 function Slots({ row, slots }: { row: RaceRow; slots: readonly (RaceSlot | null)[] }) {
   const { at, out } = row;
   return (

@@ -1,4 +1,4 @@
-/** The words of the race view, and the data that it takes from its source. Pure. */
+/** Text, line styles and label placement for the race view, which compares algorithms on one input stream. Pure. */
 import type { KeyColumns, Race, RaceRow, RacePicture } from '../../../nodes/caching/view';
 import type { NodeSnapshot } from '../../../protocol/messages';
 import { counted } from '../../../scenario/wording';
@@ -16,7 +16,7 @@ export function raceOf(glances: readonly NodeSnapshot<Race>[]): LiveRace | null 
   return null;
 }
 
-/** Tells whether the newest item was a hit, or a success in the node's own terms. */
+/** Whether the newest item was a hit, or whatever else counts as a success for this node. */
 export function isGood({ recent }: RaceRow): boolean {
   return (recent & 1) === 1;
 }

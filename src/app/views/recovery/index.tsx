@@ -11,7 +11,7 @@ const STEPS = [
   { title: 'Servers start', help: 'until all of them run' },
 ];
 
-/** The bar stands for at least this time, so that it grows during a recovery. */
+/** The bar's full width represents at least this time, so that it visibly grows during a recovery. */
 const LEAST_SEC = 25;
 
 const seconds = (sec: number): string => `${sec.toFixed(1)} s`;
@@ -93,7 +93,7 @@ function Figures({
           ['Dropped writes', droppedWrites],
           ['Writes out of order', inversions],
         ];
-  // Without a primary, nothing deletes them: they arrive when the region is back.
+  // Without a primary, nothing discards these writes: they are replicated when the region is back.
   if (droppedWrites !== null && loss?.isBack === false)
     counts.push([`Writes only in ${loss.region}`, loss.lostWrites]);
   return (

@@ -1,4 +1,4 @@
-/** The places of the answers that candidates have got, each on its wire. Pure. */
+/** Positions the vote responses that candidates have received, each on the link to its voter. Pure. */
 import type { Box } from '../../diagram/canvas/geometry';
 import type { Member } from '../cluster/members';
 import { chord, SOCKET } from './layout';
@@ -10,17 +10,20 @@ export interface PlacedAnswer {
   isYes: boolean;
   epoch: number;
   box: Box;
-  /** There is room for the word, beside its sign. */
+  /** There is space for "yes" or "no" beside the icon. */
   hasWord: boolean;
 }
 
 const WITH_WORD = { width: 60, height: 24 };
 const SIGN = { width: 18, height: 18 };
-/** Places on a wire, from the candidate on. Among several candidates, an answer stands near the one that it is for. */
+/**
+ * Positions to try, as fractions of the link from the candidate. With several candidates, a response stays near its
+ * own.
+ */
 const ALONE = [0.5, 0.4, 0.6, 0.3, 0.7];
 const NEAR = [0.2, 0.28, 0.12, 0.36, 0.05, 0.44, 0.5];
 
-/** An answer that has no free place on its wire is left out. The dots of its candidate still count it. */
+/** A response with no free position on its link is left out. The candidate's vote dots still count it. */
 export function placeAnswers(members: readonly Member[], { centres, nodeR }: Stage): PlacedAnswer[] {
   const candidates = members.filter(({ votes }) => votes.length > 0);
   const placed: PlacedAnswer[] = [];

@@ -1,3 +1,4 @@
+/** The clients beside the ring of servers. */
 import { memo, type CSSProperties, type ReactNode } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { GlyphMark } from '../../../ui/glyph';
@@ -13,11 +14,11 @@ interface ClientsProps {
   ids: readonly string[];
   box: Box;
   hasLeader: boolean;
-  /** The places of single clients that stand away from the card. */
+  /** The boxes of the individual clients while a partition separates them; otherwise null. */
   apart: ReadonlyMap<string, Box> | null;
 }
 
-/** All clients as one small card. It opens to a button for each when it is pointed at, or when one of them matters. */
+/** All clients as one small card. It expands to a button for each on hover, or when one of them needs attention. */
 export const Clients = memo(function Clients({ ids, box, hasLeader, apart }: ClientsProps) {
   const [first = ''] = ids;
   const glyph = useLab(({ opened }) => opened?.nodes.find(({ id }) => id === first)?.glyph);
@@ -66,7 +67,10 @@ export const Clients = memo(function Clients({ ids, box, hasLeader, apart }: Cli
   );
 });
 
-/** What a client on its own side of a partition was told against another one, or else whether it waits. */
+/**
+ * The status of a client on one side of a partition: the conflicting write acknowledged to it, or whether it is
+ * waiting.
+ */
 function Fate({ id, hasLeader }: { id: string; hasLeader: boolean }) {
   const write = useClashes().find(({ told }) => told?.client === id)?.told?.write;
   const { says, tone } = useLab(

@@ -64,7 +64,7 @@ function Nothing() {
   );
 }
 
-/** The group on the ring. It stays when all of its nodes crash. */
+/** The group of nodes to show on the ring. It is remembered, so that it stays when all of its nodes crash. */
 function useGroup(nodes: readonly NodeDescription[], glances: readonly NodeSnapshot[] | null): string {
   const [known, setKnown] = useState<{ of: readonly NodeDescription[]; group: string }>({
     of: NONE,
@@ -82,11 +82,11 @@ function Ring({ glances }: { glances: readonly NodeSnapshot<Membership>[] }) {
   const members = useMemo(() => glances.map((glance) => memberOf(glance, roles)), [glances, roles]);
   const paused = useLab((state) => state.life !== 'running');
   const us = useLab((state) => (state.life === 'running' ? 0 : state.position.us));
-  // Steps need the link for their letters.
+  // While stepping, the link is needed to show the next message, so arrows must not replace it.
   const isReordered = useLab(
     (state) => state.step === null && activeClips(state).some(({ input }) => input.action === 'reorder'),
   );
-  // Under other faults the middle of a link belongs to their labels.
+  // Whether to label the replication arrows. During other faults, the middle of a link is taken by the fault's label.
   const isTold = useLab(
     (state) => paused && state.step === null && (currentLessonStep(state) !== null || isHealthy(state)),
   );
@@ -102,7 +102,7 @@ function Ring({ glances }: { glances: readonly NodeSnapshot<Membership>[] }) {
   const avoid = useMemo(() => answers.map(({ box }) => box), [answers]);
   const clients = useMemo(() => [...(layout?.sockets.keys() ?? [])], [layout]);
   const hasLeader = members.some(({ mode }) => mode?.id === 'leader');
-  // A letter has the colour of its sender's term.
+  // The next message has the colour of its sender's term.
   const sender = useLab(({ step }) => step?.next?.letter?.from);
   const term = members.find(({ id }) => id === sender)?.epoch ?? 0;
   const style: CSSProperties & Record<'--letter', string> = {
@@ -152,8 +152,9 @@ function Ring({ glances }: { glances: readonly NodeSnapshot<Membership>[] }) {
 }
 
 /**
- * The layout of the ring and the data for the painter. They are computed again only when they change.
- * @param replaced the two servers between which arrows replace the link, with a space between them
+ * The layout of the ring and the data for the painter. The inputs are joined into strings, so that they compare by
+ * value and nothing is recomputed until they change.
+ * @param replaced the space-separated ids of two servers whose link is replaced by arrows
  */
 function usePicture(
   members: readonly Member[],

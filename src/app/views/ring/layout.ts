@@ -2,7 +2,6 @@
  * The positions and sizes of the nodes on a ring. The first node is at the top, and the others follow clockwise.
  * Pure.
  */
-
 import type { Curve, Point } from '../../diagram/canvas/geometry';
 
 export interface RingLayout {
@@ -15,15 +14,15 @@ export interface RingLayout {
 
 const LARGEST_NODE = 46;
 const SMALLEST_NODE = 22;
-/** The width is at least so many radii of a node, so that a letter has room between the nodes. */
+/** The width is at least this many node radii, so that a message label fits between the nodes. */
 const NODES_ACROSS = 10;
 /** The distance from a node to the start of its links, outside the timer. */
 export const SOCKET = 10;
-/** In a wide room the ring is up to so many times as wide as high. */
+/** In a wide container, the ring is an ellipse with up to this ratio of width to height. */
 const STRETCH = 1.3;
-/** In a low room it is wider still, so that its links can be seen. */
+/** In a low container, the horizontal radius is still at least this, if it fits, so that the links stay visible. */
 const LEAST_ACROSS = 220;
-/** More nodes than these give up the length of the links between neighbours, and keep their size. */
+/** With more nodes than this, the links between neighbours shrink instead of the nodes. */
 const FEW = 5;
 
 /** The layout for a number of nodes in the available space. They are as large as their neighbours allow. */
@@ -54,7 +53,7 @@ function centresOf(count: number, width: number, height: number, edge: number): 
   }));
 }
 
-/** The straight path of a link between two nodes, in the format of the canvas. */
+/** The straight link between two nodes, as the Bézier curve that the canvas expects. */
 export function chord(a: Point, b: Point, nodeR: number): Curve {
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const gap = Math.min(nodeR + SOCKET, length / 2);

@@ -1,3 +1,4 @@
+/** The annotations over the ring: vote responses, reordered messages, replication arrows, and the note on timers. */
 import { Check, X } from 'lucide-react';
 import type { ReplicatedLog } from '../../../nodes/serving/view';
 import { touch, type Box, type Point } from '../../diagram/canvas/geometry';
@@ -17,7 +18,7 @@ import styles from './ring.module.css';
 import type { Stage } from './stage';
 import { useSides } from './use-sides';
 
-/** The answers of a running election, on their wires. */
+/** The vote responses of a running election, on their links. */
 export function Answers({ answers }: { answers: readonly PlacedAnswer[] }) {
   return answers.map(({ candidate, voter, isYes, epoch, hasWord, box: { x, y, width, height } }) => (
     <span
@@ -36,7 +37,7 @@ export function Answers({ answers }: { answers: readonly PlacedAnswer[] }) {
 /** The distance of two arrows from the link that they replace. */
 const LANE = 19;
 
-/** The two messages that have changed their order on the way to a follower. */
+/** Two messages that were reordered on the way to a follower, as parallel arrows. */
 export function Overtaking({ clash: { id, skipped }, stage }: { clash: NodeClash; stage: Stage }) {
   const [sender, receiver] = [stage.centres.get(skipped?.leader ?? ''), stage.centres.get(id)];
   if (!skipped || !sender || !receiver) return null;
@@ -61,10 +62,12 @@ export function Overtaking({ clash: { id, skipped }, stage }: { clash: NodeClash
   );
 }
 
-/** Only a ring of so few and so large servers has room for a label on each link of its leader. */
+/** The most servers, and the smallest radius, at which a label fits on each of the leader's links. */
 const LABELLED = { servers: 5, nodeR: 42 };
 
-/** From each leader to the followers that it reaches: the newest entry that they have from it, or that of a clash. */
+/**
+ * An arrow from each leader to each follower it reaches, labelled with the newest replicated or the conflicting entry.
+ */
 export function Copies({ stage: { centres, nodeR, apart } }: { stage: Stage }) {
   const logs = usePictures<ReplicatedLog>('replicated-log', { from: null, count: 1 }) ?? [];
   const sides = [...(useSides([...centres.keys()])?.values() ?? [])];
@@ -78,7 +81,7 @@ export function Copies({ stage: { centres, nodeR, apart } }: { stage: Stage }) {
       const isParted = sides.some((side) => side.includes(id) !== side.includes(follower.id));
       if (!sender || !receiver || !entry || entry.epoch !== picture?.epoch || isParted) return [];
       const { from, to } = chord(sender, receiver, nodeR);
-      // The client of a leader stands near it, so a long link has its label further away.
+      // A leader's client is drawn near it, so on a long link the label moves further away.
       const wished = Math.hypot(to.x - from.x, to.y - from.y) > 5 * nodeR ? 0.62 : 0.5;
       const write = clashes.find((one) => one.id === id)?.told?.write ?? entry.short;
       const text = write === 'no-op' ? 'I lead' : `copy ${write}`;
@@ -101,7 +104,7 @@ export function Copies({ stage: { centres, nodeR, apart } }: { stage: Stage }) {
   );
 }
 
-/** Says what the arc around a server is. It makes way for the line of a partition. */
+/** Explains the timer arc around a server. It is hidden during a partition, to leave space for the partition line. */
 export function ArcNote({ id, box: { x, y, width } }: { id: string | undefined; box: Box }) {
   const { title, text } = useWords(id).arc;
   const isSplit = useLab((state) => activeClips(state).some(({ input }) => input.action === 'partition'));

@@ -1,3 +1,4 @@
+/** Connects a `RingPainter` to a canvas, the worker's frames, the stores and the theme. */
 import { useEffect, useRef } from 'react';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';

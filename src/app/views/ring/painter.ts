@@ -11,7 +11,7 @@ import { useLab } from '../../state/run/store';
 import { useWhy } from '../../state/why/store';
 import { leftOfDial } from './layout';
 
-/** The data of a node on the ring for the painter, by its index in `Opened.nodes`. */
+/** What the painter needs to know about a node. `RingDrawing.spots` holds these by index in `Opened.nodes`. */
 export interface Spot {
   centre: Point;
   /** The CSS variable of the colour of its term. */
@@ -115,7 +115,7 @@ export class RingPainter {
     };
   }
 
-  /** Draws an arc for each timer, which runs back to the top. A leader waits for nobody, and has none. */
+  /** Draws each node's timer as an arc that shrinks towards the top. Leaders get none, as they wait for nobody. */
   private paintDials(context: CanvasRenderingContext2D, frame: Frame): void {
     const { spots, nodeR } = this.picture;
     for (let at = 0; at < frame.dials.length; at += DIAL_STRIDE) {

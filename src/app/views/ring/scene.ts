@@ -1,11 +1,11 @@
-/** The links between the nodes of a ring, as the canvas draws links. Pure. */
-
+/** Builds the scene of links for a ring, in the canvas's format, and decides which links to emphasise or hide. Pure. */
 import { curvePoint, type Curve, type Point } from '../../diagram/canvas/geometry';
 import { makeScene, type Cable, type Scene } from '../../diagram/canvas/scene';
 import { chord, SOCKET } from './layout';
 
 /** How far the link of a client may bend to pass other servers, the straightest first. */
 const BENDS = [0, 40, -40, 80, -80, 120, -120, 170, -170, 230, -230];
+/** The number of `BENDS` that count as gentle. */
 const GENTLE = 5;
 const SAMPLES = Array.from({ length: 40 }, (_, i) => i / 40);
 
@@ -17,7 +17,7 @@ function apart(a: Point, b: Point): number {
   return Math.hypot(a.x - b.x, a.y - b.y) || 1;
 }
 
-/** The way from a client to a server, around the other servers where that is possible. */
+/** The curve from a client to a server, bent around the other servers where possible. */
 function approach(from: Point, server: Point, all: readonly Point[], r: number): Curve {
   const bent = (by: number): Curve => {
     const { x, y } = between(from, server, 0.5);
@@ -31,7 +31,7 @@ function approach(from: Point, server: Point, all: readonly Point[], r: number):
       (other) => other === server || SAMPLES.every((t) => apart(curvePoint(curve, t), other) > r + by),
     );
   const curves = BENDS.map(bent);
-  // A line that only just passes a server seems to end there. A wide bend may leave the picture.
+  // A line that passes close to a server seems to end there, but a wide bend may leave the visible area.
   return (
     curves.slice(0, GENTLE).find((curve) => isClear(curve, 20)) ??
     curves.find((curve) => isClear(curve, 4)) ??
@@ -76,8 +76,8 @@ export interface Roles {
 }
 
 /**
- * Links of leaders and candidates are strong, and those between other servers faint. Clients have a line to the
- * leader, or to a server of their own. Their other links are `spare`: they show only while a message is on them.
+ * Emphasises the links of leaders and candidates, and dims those between other servers. A client has a line to the
+ * leader, or to its assigned server. Its other links are `spare`: they appear only while they carry a message.
  */
 export function withUse(scene: Scene, ring: ReadonlySet<string>, roles: Roles) {
   const { leaders, candidates, down, servers, sides } = roles;
@@ -92,10 +92,10 @@ export function withUse(scene: Scene, ring: ReadonlySet<string>, roles: Roles) {
   const isIdle = (cable: Cable): boolean =>
     isInRing(cable) && !isUsed(cable) && !down.has(cable.a) && !down.has(cable.b);
   const all = scene.cables.map((cable) => ({ ...cable, isInMesh: isIdle(cable) }));
-  // The line of the partition stands for the links that it cuts.
+  // The partition line replaces the links that it cuts.
   const isParted = ({ a, b }: Cable): boolean =>
     [...(sides?.values() ?? [])].some((side) => side.includes(a) !== side.includes(b));
-  // Clients that it parts stand between the servers, where idle links would run.
+  // Partitioned clients are drawn between the servers, where idle links would cross them.
   const isKept = (cable: Cable): boolean => !isParted(cable) && !(sides && isIdle(cable));
   const cables = all.filter((cable) => (isInRing(cable) ? isKept(cable) : isUsed(cable)));
   const shown: Scene = { ...scene, cables, bundles: cables.map((cable) => [cable]) };

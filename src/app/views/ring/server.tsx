@@ -1,3 +1,4 @@
+/** One server on the ring. */
 import { Crown } from 'lucide-react';
 import { memo, type CSSProperties } from 'react';
 import type { Point } from '../../diagram/canvas/geometry';
@@ -14,7 +15,7 @@ import styles from './ring.module.css';
 
 /** From this radius on, a node has space for a third line. */
 const ROOMY = 33;
-/** From this radius on, its words are larger, and it has space for a fourth line. */
+/** From this radius on, a node has larger text and space for a fourth line. */
 const LARGE = 42;
 
 const DOTS = ['granted', 'asked', 'refused'] as const;
@@ -32,7 +33,7 @@ export const Server = memo(function Server({
   nodeR: number;
   /** The time until its timer fires; null when there is no timer or the run is playing. */
   firesInUs: number | null;
-  /** The logs stand beside the ring. They name the term of an election. */
+  /** The log grid is open beside the ring, and already shows the term of an election. */
   hasLogs: boolean;
 }) {
   const { id, mode, epoch } = member;
@@ -98,7 +99,7 @@ function inWords(
     .join(', ');
 }
 
-/** A dot for each voter: filled for a vote, hollow before the answer, and struck out for a refusal. */
+/** A dot for each voter: filled if granted, hollow while pending, and struck out if rejected. */
 function Votes({ member, nodeR }: { member: Member; nodeR: number }) {
   const { size, gap } = voteDots(member.votes.length, nodeR);
   return (

@@ -1,4 +1,4 @@
-/** The places of all that belongs to a ring: its servers, their clients, the notes and the action bar. Pure. */
+/** Lays out the whole ring view: the servers, their clients, the note on timers and the action bar. Pure. */
 import type { Box, Point } from '../../diagram/canvas/geometry';
 import { layoutRing, SOCKET } from './layout';
 import type { Sides } from './scene';
@@ -10,24 +10,24 @@ export interface Stage {
   centres: ReadonlyMap<string, Point>;
   /** The point at which the links of each client begin. */
   sockets: ReadonlyMap<string, Point>;
-  /** Of servers, with their timers, and of clients, each of which has a slice of their card. */
+  /** The bounding boxes of the servers with their timers, and of the clients, each a slice of their shared card. */
   boxes: ReadonlyMap<string, Box>;
   /** The card of the clients in the upper left corner, and the note on the arcs in the upper right one. */
   card: Box;
   note: Box;
-  /** While the clients are on different sides of a partition: the card of each, at the edge on its side. */
+  /** While the clients are on different sides of a partition: a separate card for each, on its own side. */
   apart: ReadonlyMap<string, Box> | null;
 }
 
-/** Below these sizes the card of the clients is smaller, and the margins are. */
+/** Below either of these sizes, the clients' card and the margins shrink. */
 const SMALL = { width: 480, height: 400 };
-/** In a narrower room the action bar has no place at a node. */
+/** The minimum width at which the action bar is shown next to a node. */
 const BAR_FROM = 420;
 const BAR = { width: 264, height: 36 };
 /** The button of a single client. */
 const EACH = { width: 38, height: 24 };
 const NOTE = { width: 104, height: 32 };
-/** The ring is at most so wide, with its corners. */
+/** The maximum width of the ring, including the cards in its corners. */
 const WIDEST = 760;
 
 export function layoutStage(
@@ -74,19 +74,19 @@ export function layoutStage(
   return { width, height, nodeR, centres, sockets, boxes, card, note, apart };
 }
 
-/** The middle of some things of one size, from their upper left corners. */
+/** The mean centre of equally sized boxes, given their upper left corners. */
 function middleOf(points: readonly Point[], { width, height } = { width: 0, height: 0 }): Point {
   const mean = (axis: 'x' | 'y'): number =>
     points.reduce((sum, point) => sum + point[axis], 0) / points.length;
   return { x: mean('x') + width / 2, y: mean('y') + height / 2 };
 }
 
-/** What speaks against a place of a client, in pixels of its distance from the other side. */
+/** Penalties for a client's position, in the same unit as its score: pixels of distance from the other side. */
 const COSTS = { offEdge: 200, onLink: 400, onOtherSide: 800 };
 
 /**
- * Each client gets the free place that lies furthest in the direction from the other servers to its own. It keeps to
- * an edge, unless it would lie on a link of a leader there.
+ * Gives each client the free position that is furthest from the unreachable servers relative to its own. It prefers an
+ * edge, unless it would cover a leader's link there.
  */
 function placesFor(
   sides: Sides,
@@ -135,7 +135,7 @@ function pointsBetween(a: Point, b: Point): Point[] {
   }));
 }
 
-/** Tells whether a box reaches into a circle. */
+/** Whether a box intersects a circle. */
 export function touches({ x, y, width, height }: Box, centre: Point, r: number): boolean {
   const across = Math.max(x - centre.x, 0, centre.x - x - width);
   return Math.hypot(across, Math.max(y - centre.y, 0, centre.y - y - height)) < r;
@@ -145,7 +145,7 @@ export function overlap(a: Box, b: Box): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 }
 
-/** A place for the action bar at a node, where it covers no other; null when there is none. */
+/** A position for the action bar next to a node, where it covers no other node; null when there is none. */
 export function barAt({ boxes, width, height, centres, nodeR, card, apart }: Stage, id: string): Box | null {
   // The buttons of single clients hang below their card.
   const isInCard = boxes.has(id) && !centres.has(id) && !apart;

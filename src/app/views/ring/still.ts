@@ -1,4 +1,4 @@
-/** The ring in a still picture: each server with its role and term, and the links that still work. Pure. */
+/** Draws the ring for a still image: each server with its role and term, and the state of each link. Pure. */
 import type { Clash, Membership } from '../../../nodes/serving/view';
 import type { NodeSnapshot, SummaryView } from '../../../protocol/messages';
 import type { Point } from '../../diagram/canvas/geometry';
@@ -20,7 +20,7 @@ interface Server extends NodeSnapshot<Membership> {
 const HEIGHT = { wide: 330, narrow: 270 };
 const NARROW = 350;
 
-/** The word of a cluster for its terms. */
+/** The cluster's word for a term, such as "ballot" or "epoch". */
 export function epochWord({ opened }: Sight): string {
   return opened.nodes.find(({ cluster }) => cluster)?.cluster?.epoch ?? 'term';
 }

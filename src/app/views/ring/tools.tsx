@@ -1,3 +1,4 @@
+/** Adds the main diagram's fault injection tools to the ring. */
 import { ReactFlowProvider } from '@xyflow/react';
 import { memo, useEffect } from 'react';
 import { ActionButtons } from '../../diagram/canvas/action-buttons';
@@ -11,15 +12,15 @@ import { useShownViews } from '../use-shown-views';
 import styles from './ring.module.css';
 import { barAt, type Stage } from './stage';
 
-/** Partitions and the action bar, as on the canvas. Beside the canvas the ring leaves the bar to it. */
+/** The partition tool and the action bar. If the main diagram is open too, it shows the action bar instead. */
 export const Tools = memo(function Tools({ stage }: { stage: Stage }) {
   const { open } = useShownViews();
-  // The line goes by the servers. Clients that it parts stand in the corners.
+  // Only the servers determine the partition line, because partitioned clients are drawn in the corners.
   const parted = stage.apart
     ? new Map([...stage.boxes].filter(([id]) => stage.centres.has(id)))
     : stage.boxes;
   return (
-    // The parts of the canvas read its pan and zoom. Here there is neither.
+    // These components read the pan and zoom from React Flow, so they need a provider even though the ring has neither.
     <ReactFlowProvider>
       {!open.includes(TOPOLOGY) && <Bar stage={stage} />}
       <PartitionVeils boxes={parted} isNamed={stage.apart !== null} />
@@ -30,7 +31,7 @@ export const Tools = memo(function Tools({ stage }: { stage: Stage }) {
 
 function Bar({ stage }: { stage: Stage }) {
   const node = useLab(({ selection }) => (selection?.kind === 'node' ? selection : null));
-  // While one steps, the middle of the ring belongs to the letter.
+  // While stepping, the middle of the ring is reserved for the next message.
   const isStepping = useLab(({ step }) => step !== null);
   const place = useMedia(TOUCH_SCREEN) || isStepping ? null : node && barAt(stage, node.id);
   const isAtThing = place !== null;
@@ -41,7 +42,7 @@ function Bar({ stage }: { stage: Stage }) {
     };
   }, [isAtThing]);
   if (!node || !place) return null;
-  // Longer words stick out towards the middle, where no edge cuts them off.
+  // Long labels overflow towards the middle, where no edge clips them.
   const justifyContent = place.x + place.width / 2 > stage.width / 2 ? 'flex-end' : 'flex-start';
   return (
     <div className={styles.bar} style={{ left: place.x, top: place.y, width: place.width, justifyContent }}>

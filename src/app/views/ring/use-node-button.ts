@@ -1,10 +1,11 @@
+/** A hook for buttons that represent a node outside the main diagram. */
 import type { MouseEvent } from 'react';
 import { useAimed } from '../../diagram/canvas/aimed';
 import { useIsPointed } from '../../state/pointed';
 import { select, useLab } from '../../state/run/store';
 import { useWhy } from '../../state/why/store';
 
-/** The properties of a button that stands for a node: it selects the node, and is lit with it. */
+/** The props that make a button select the node, and highlight it whenever the node is highlighted. */
 export function useNodeButton(id: string) {
   const isSelected = useLab(({ selection }) => selection?.kind === 'node' && selection.id === id);
   const isPointed = useIsPointed(id);

@@ -1,10 +1,11 @@
+/** A hook for which side of a partition each client is on. */
 import { useMemo } from 'react';
 import { activeClips } from '../../state/run/active-faults';
 import { useLab } from '../../state/run/store';
 import { outOfReach } from '../cluster/reach';
 import type { Sides } from './scene';
 
-/** The servers that each client can reach, while the network is split between the clients; else null. */
+/** The servers that each client can reach while a partition separates the clients; otherwise null. */
 export function useSides(servers: readonly string[]): Sides | null {
   const text = useLab((state) => {
     const faults = activeClips(state).flatMap(({ input }) => (input.action === 'partition' ? [input] : []));

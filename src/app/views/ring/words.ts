@@ -1,4 +1,4 @@
-/** The words on and beside a ring. Pure. */
+/** Short status texts for the servers and clients of a ring. Pure. */
 import type { SummaryView } from '../../../protocol/messages';
 import { formatNumber } from '../../../ui/format';
 import {
@@ -8,7 +8,7 @@ import {
   throughputWords,
 } from '../../diagram/canvas/client-words';
 
-/** The effect of a fault on a node that is up. */
+/** A label for the fault on a node that is up: paused, isolated or slow. Empty for none. */
 export function faultOn(summary: SummaryView | undefined): string {
   if (!summary || summary.life === 'down') return '';
   if (summary.paused) return 'paused';
@@ -17,8 +17,9 @@ export function faultOn(summary: SummaryView | undefined): string {
 }
 
 /**
- * The clients in two words: those that wait while nobody leads or for too long, else their error rate or throughput.
- * @param isStepping every open request counts as waiting
+ * A short status of the clients: the number of requests that are stuck or waiting for a leader, or else the error rate
+ * or throughput.
+ * @param isStepping counts every pending request as waiting
  */
 export function sayClients(
   summaries: readonly SummaryView[],

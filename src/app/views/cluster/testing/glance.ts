@@ -1,6 +1,7 @@
+/** A factory of node snapshots for the tests of views. */
 import type { NodeSnapshot, NodeView } from '../../../../protocol/messages';
 
-/** The data of a node that is up and has no states, unless the test says otherwise. */
+/** The snapshot of a node that is up and has no state machine, unless `overrides` says otherwise. */
 export function glance<V extends NodeView>(
   id: string,
   picture: NodeSnapshot<V>['picture'],
