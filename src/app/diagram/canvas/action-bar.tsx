@@ -1,3 +1,4 @@
+/** Positions the action bar (crash, slow, cut and so on) next to the selected node or link. */
 import { ViewportPortal } from '@xyflow/react';
 import { useEffect } from 'react';
 import { classes } from '../../../ui/classes';
@@ -13,14 +14,16 @@ import { middlePoint, touch } from './geometry';
 import type { Cable } from './scene';
 import { showsState } from './shows-state';
 
+/** The minimum diagram width at which a node's main values fit beside its action bar. */
 const LEAST_WIDTH = 560;
+/** The bar in the header of an expanded card: the minimum card width, the bar's width, and the close button's. */
 const IN_HEAD = { from: 720, width: 288, button: 44 };
 const LINK_BAR = { width: 264, height: 36 };
 
-/** The actions for the selected thing, beside it. The bar never moves the picture. */
+/** Renders nothing when there is no room, because the bar must never shift the diagram. See `bar-place.ts`. */
 export function ActionBar({ picture, cables }: { picture: Picture; cables: readonly Cable[] }) {
   const selection = useLab((state) => state.selection);
-  // The state of a server needs room beside its bar, and the letter needs the same room.
+  // A server's main values need room beside its bar, and so does the next-message card while the user steps.
   const isTight = useLab(
     (state) => showsState(state) && (state.step !== null || picture.width < LEAST_WIDTH),
   );
@@ -46,7 +49,7 @@ export function ActionBar({ picture, cables }: { picture: Picture; cables: reado
   );
 }
 
-/** A wide opened card without room around it has the bar in its head, left of the button that closes it. */
+/** A wide expanded card with no room around it has the bar in its header, left of the collapse button. */
 function inHeadOf({ level, x, y, width }: Card): { x: number; y: number; width: number } | null {
   if (level !== 'opened' || width < IN_HEAD.from) return null;
   return { x: x + width - IN_HEAD.width - IN_HEAD.button, y: y + 2, width: IN_HEAD.width };

@@ -1,3 +1,4 @@
+/** The buttons of the action bar, which inject faults into a node or a link. */
 import {
   ChevronLeft,
   CircleQuestionMark,
@@ -31,17 +32,20 @@ const MainValues = lazyComponent('The state', async () => (await import('./main-
 
 interface Choice {
   title: string;
-  /** Shown on a phone, where the bar is as high as a thumb. */
+  /** Shown on a phone, where the buttons are sized for touch. */
   Icon: LucideIcon;
-  /** What follows the title on a phone. */
+  /** A word appended to the title on a phone, as in "Kill process". */
   of?: string;
   help?: string;
-  /** The reason why it cannot be done now. */
+  /** Why the action is unavailable now. */
   refusal?: string | null;
   run: () => void;
 }
 
-/** The actions of a node or a link, always in the same order. *Slow* and *Lose some* open their choices in place. */
+/**
+ * The actions of a node or a link, always in the same order. An action that needs a value replaces the bar's buttons
+ * with its choices.
+ */
 export function ActionButtons({ about }: { about: Thing }) {
   const hasValues = useLab(showsState);
   return about.kind === 'node' ? (
@@ -199,7 +203,7 @@ export function Bar({ about, label = about, choices, asks, onMore, onBack }: Bar
         const refused = typeof refusal === 'string';
         const button = (
           <button
-            // By place, so that the focus stays when Crash becomes Restart.
+            // Keyed by position, so that the button keeps the focus when Crash becomes Restart.
             key={i}
             type="button"
             className={classes(isFirst && styles.first)}

@@ -1,3 +1,4 @@
+/** The context menu with all actions on a node, a link or a message. */
 import { useEffect, useState } from 'react';
 import type { NodeDetails } from '../../../protocol/messages';
 import type { ActionGroup } from '../../state/actions/action';
@@ -7,7 +8,7 @@ import { controller } from '../../state/run/controller';
 import { useLab, type Selection } from '../../state/run/store';
 import { useActionMenu } from './open-menu';
 
-/** The action menu of all views. A right-click, Shift+F10 or a long press opens it. */
+/** One menu serves all views. A right-click, Shift+F10 or a long press opens it. */
 export function ActionMenu() {
   const { about, x, y } = useActionMenu();
   const groups = useGroups(about);
@@ -32,7 +33,7 @@ export function ActionMenu() {
   );
 }
 
-/** The actions for an element. The actions of a node's kind appear when the worker has sent them. */
+/** The actions for an element. Those specific to a node's kind appear once the worker has sent the node's details. */
 function useGroups(about: Selection | null): ActionGroup[] {
   const [details, setDetails] = useState<NodeDetails | null>(null);
   const node = about?.kind === 'node' ? about.id : null;

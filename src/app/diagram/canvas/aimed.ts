@@ -1,4 +1,7 @@
-/** The target of the violet button, which the picture outlines beforehand. */
+/**
+ * The node, link or partition that a suggested action, such as that of a lesson step, would affect. The diagram
+ * outlines it before the user clicks.
+ */
 import { useEffect } from 'react';
 import { create } from 'zustand';
 
@@ -14,7 +17,7 @@ export function useAimAt(target: string | null): void {
   }, [target]);
 }
 
-/** Tells whether a target is the link between two nodes, in either direction. */
+/** Whether an input's target, such as `a->b` or `a<->b`, is the link between two nodes, in either direction. */
 export function isLinkBetween(target: string, a: string, b: string): boolean {
   const ends = target.split(/<?->/);
   return ends.length === 2 && ends.includes(a) && ends.includes(b);

@@ -1,3 +1,4 @@
+/** Decorations behind the cards of the diagram. */
 import { ViewportPortal } from '@xyflow/react';
 import { Minimize2 } from 'lucide-react';
 import { classes } from '../../../ui/classes';
@@ -8,7 +9,7 @@ import type { Box } from './geometry';
 
 const placed = ({ x, y, width, height }: Box) => ({ left: x, top: y, width, height });
 
-/** The frames of folded teams, and the headings of systems that stand side by side. */
+/** The frames around groups of cards, and the headings of systems that are compared side by side. */
 export function Backdrop({ picture: { frames, headings = [] } }: { picture: Picture }) {
   return (
     <ViewportPortal>

@@ -1,4 +1,5 @@
+/** Shares where the action bar is rendered, so that only one component renders it. */
 import { create } from 'zustand';
 
-/** The action bar stands at the selected thing, or in the row of the narration when there is no room at the thing. */
+/** The action bar is next to the selection, or in the narration row when there is no room there. */
 export const useBarPlace = create<{ isAtThing: boolean }>(() => ({ isAtThing: false }));

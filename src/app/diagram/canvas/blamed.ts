@@ -1,6 +1,6 @@
 /**
- * The nodes and links that took part in breaking an invariant.
- * They are lit while somebody points at it, in the narration or on its badge: lit unasked, they look broken.
+ * The nodes and links in the causal chain of an invariant violation. They are highlighted only while the user hovers
+ * over the violation, in the narration or on its badge: a permanent highlight would make them look faulty.
  */
 import { useEffect } from 'react';
 import { create } from 'zustand';
@@ -11,7 +11,7 @@ import { highlightsOf, type ChainHighlights } from '../../state/why/highlights';
 
 export const useBlamed = create<{ blamed: ChainHighlights | null }>(() => ({ blamed: null }));
 
-/** Keeps the lit set in step with the pointer. */
+/** Fetches the causal chain of the hovered violation into `useBlamed`. */
 export function useBlaming(isWanted: boolean): void {
   const broken = useLab(({ invariants }) =>
     invariants.flatMap(({ brokenAtUs, brokenAtEvent }) => (brokenAtUs >= 0 ? [brokenAtEvent] : [])).join(' '),

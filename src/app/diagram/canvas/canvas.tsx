@@ -63,15 +63,15 @@ const edgeTypes = { link: LinkEdgeView };
 const MESSAGE_REACH = 14;
 
 interface CanvasProps {
-  /** The run that the canvas shows. The pinned run can only be looked at. */
+  /** The run that the canvas shows. The pinned run is read-only. */
   side?: Side;
   /** The caption that names the run, when two runs are visible. */
   caption?: ReactNode;
   /** The size of the lower left corner that something else covers. */
   corner?: Size | null;
-  /** Ids of the nodes and groups that the canvas is limited to. */
+  /** Ids of the nodes and groups to show; null for all. */
   cards?: readonly string[] | null;
-  /** The cards can be opened. `opening` is the first picture of the lab, when that is shown. */
+  /** Set when cards can be expanded. `opening` is the lab's initial view, while that is shown. */
   opens?: { opening: Opening | null };
   /** Called with the diagram's layout, and the space that it was placed in. */
   onPlaced?: (picture: Picture, room: Size) => void;
@@ -104,7 +104,7 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
   }, [onPlaced, picture, size]);
   const paused = useLab((state) => state.life === 'paused' || state.life === 'seeking');
   const flow = useReactFlow();
-  // In a small window, fingers and the wheel scroll the page.
+  // In a small window, touch and wheel gestures scroll the page instead of panning or zooming.
   const wide = useMedia(WIDE_SCREEN);
   const isRoomy = useMedia(LARGE_SCREEN);
   const whole = useRef<HTMLElement>(null);
@@ -205,7 +205,7 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
   );
 }
 
-/** The letter under pan and zoom. It leaves the headings, the covered corner and the action bar free. */
+/** `NextMessage` under pan and zoom. It avoids the headings, the covered corner and the action bar. */
 function MovedLetter({ picture, corner, ...props }: LetterProps & { picture: Picture; corner: Box | null }) {
   const bar = useLab(
     ({ selection }) =>
@@ -219,7 +219,7 @@ function MovedLetter({ picture, corner, ...props }: LetterProps & { picture: Pic
   return <NextLetter {...props} avoid={avoid} transform={useStore((state) => state.transform)} />;
 }
 
-/** The handlers that open the menu of a node, a link or a message: by the other button, or by a long press. */
+/** Handlers that open the context menu of a node, a link or a message, on a right-click or a long press. */
 function useMenus(
   picture: Picture,
   messageAt: (at: Point) => ReturnType<typeof nearestMessage>,
@@ -245,7 +245,7 @@ function useMenus(
   return { onContextMenu, ...longPress };
 }
 
-/** The node that a card selects. For a group it is the member that is worst off, and the group then opens. */
+/** The node that a click on a card selects. For a group it is the least healthy member, and the group then expands. */
 function nodeBehind({ cards }: Picture, id: string): string {
   const { summaries } = useLab.getState();
   const members = cards.find((card) => card.id === id)?.nodes ?? [];
@@ -260,7 +260,7 @@ function selectLink(changes: EdgeChange<LinkEdge>[]): void {
   }
 }
 
-/** The data for drawing the picture: the path of every link, and the nodes and links in the format of React Flow. */
+/** The path of every link, and the nodes and edges in React Flow's format. */
 function useGraph(picture: Picture, dragged: ({ id: string } & Point) | null) {
   const opened = useLab((state) => state.opened);
   const selection = useLab((state) => state.selection);
@@ -300,14 +300,14 @@ function useGraph(picture: Picture, dragged: ({ id: string } & Point) | null) {
   return { scene, nodes, edges };
 }
 
-/** The faults on the link between two nodes, in either direction, in words. */
+/** Descriptions of the faults on the link between two nodes, in either direction. */
 function faultsOn(faults: readonly Clip[], a: string, b: string): string[] {
   return faults.filter(({ input }) => isLinkBetween(input.target, a, b)).map(({ words }) => words);
 }
 
 /**
- * Shows the picture as it was placed, at its own size, whenever its room changes and when somebody asks for it.
- * @param outer the size with the margins, which can change while the room keeps its size
+ * Resets pan and zoom whenever the available space changes, and on `requestFit`.
+ * @param outer the size including margins, which can change while the inner size stays the same
  */
 function useWholePicture(room: RefObject<HTMLElement | null>, size: Size | null, outer: Size | null) {
   const { setViewport } = useReactFlow();

@@ -1,4 +1,7 @@
-/** What a card says in the room that it has. Words that do not fit are left out whole, and its tip tells them. Pure. */
+/**
+ * The text on a node card, and whether it fits. Text that does not fit is omitted rather than truncated; the tooltip
+ * has it. Pure.
+ */
 import type { SummaryView, Tone } from '../../../protocol/messages';
 import { formatRate, formatRatio } from '../../../scenario/signal-format';
 import { afterNumber, formatGlance, formatNumber } from '../../../ui/format';
@@ -10,37 +13,40 @@ import { inFlightWhileStuck, windowWords } from './client-words';
 
 export type CardRoom = Pick<Card, 'id' | 'level' | 'width'>;
 
-/** Widths in the style sheet of cards. */
+/** Widths that mirror `node-card.module.css`. */
 const PX = { edges: 28, tileEdges: 6, glyph: 24, gap: 8, signals: 84, places: 62 };
-/** Widths of other type beside that of names. */
+/** The width of numbers relative to the same text in the font of node names. */
 const TYPE = { number: 1.6, large: 1.85 };
-/** A few slow requests are no trouble: overdue ones count from this number on, and from the throughput of so many seconds. */
+/**
+ * A few slow requests are normal. Stuck requests are reported from `count` requests on, and only if they also amount to
+ * `sec` seconds of throughput.
+ */
 const MANY = { count: 3, sec: 0.5 };
 
 const smallWidth = (text: string): number => widthOf(text, { size: 12 });
-/** Short numbers count as three digits, so that words do not come and go with them. */
+/** Short numbers count as three digits, so that adjacent text does not flicker as they change. */
 const numberWidth = (text: string): number => Math.max(nameWidth(text), nameWidth('000'));
 
-/** A reading with no more digits than can be read while it changes. */
+/** Formats a metric with few enough digits to be readable while it changes. */
 export function readingOf(value: number | string, unit: string): string {
   if (typeof value === 'string') return value;
   if (unit === '% hits') return formatRatio(value / 100).replace(/\s%$/, '');
   return formatGlance(Number(value.toFixed(unit.startsWith('%') ? 0 : 1)));
 }
 
-/** The large number of a card with its unit, in full. */
+/** The headline metric of a card with its unit, not abbreviated. */
 export function headlineWords({ headline: { value, unit } }: SummaryView): string {
   const number = formatNumber(value);
   return `${number} ${afterNumber(number, unit)}`;
 }
 
-/** The requests that clients have in flight, when they are many and stuck; else 0. */
+/** The number of requests that clients have in flight, when many are stuck; otherwise 0. */
 export function manyOverdue({ signals }: SummaryView): number {
   const count = inFlightWhileStuck(signals);
   return count >= Math.max(MANY.count, MANY.sec * (signals?.throughput ?? 0)) ? count : 0;
 }
 
-/** A fault in words, else the state of the node, else how busy it is. */
+/** The status line of a card: a fault if there is one, else the node's state, else its first meter. */
 export function stateOf(summary: SummaryView, fault: string): [text: string, tone: Tone] {
   if (summary.life === 'down') return [summary.died === '' ? downLabel(summary) : summary.died, 'muted'];
   if (summary.paused) return ['paused', 'chosen'];
@@ -79,7 +85,7 @@ function headlineWidth(value: string, unit: string): number {
   return numberWidth(value) * TYPE.large + PX.gap + lines;
 }
 
-/** The place of the squares and their label: beside the number, in a line below it, or none. */
+/** Where the slot squares and their label fit: beside the headline metric, below it, or nowhere. */
 export function placeOfSlots(
   { level, width }: CardRoom,
   { headline: { value, unit }, slots }: SummaryView,
@@ -91,7 +97,7 @@ export function placeOfSlots(
   return label + PX.places <= free ? 'below' : null;
 }
 
-/** Tells whether a headline, such as the name of a policy, needs smaller type. */
+/** Whether a headline, such as the name of a policy, needs a smaller font. */
 export function isLong({ id, level, width }: CardRoom, value: string, unit: string): boolean {
   const number = nameWidth(value) * TYPE.number;
   if (level === 'tile') return number > width;
@@ -100,7 +106,7 @@ export function isLong({ id, level, width }: CardRoom, value: string, unit: stri
   return value.length > 3 && headlineWidth(value, unit) > width - PX.edges;
 }
 
-/** The kind of a node, its state, and the meaning of its numbers. */
+/** A card's tooltip: the node's kind, its status, and what its metrics mean. */
 export function tipOf(title: string, summary: SummaryView, state: string): string {
   if (summary.life === 'down') return `${title}: ${state}.`;
   if (summary.signals) return `${title}. Throughput and error rate of the ${windowWords(summary.signals)}.`;

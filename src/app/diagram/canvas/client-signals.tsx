@@ -1,9 +1,10 @@
+/** The metrics on the card of a client node. */
 import type { ClientSignals as Signals } from '../../../protocol/messages';
 import { formatRate } from '../../../scenario/signal-format';
 import styles from './client-signals.module.css';
 import { errorWords } from './client-words';
 
-/** The throughput and the error rate of clients, as the chart has them. */
+/** Throughput and error rate, the same values as in the chart. */
 export function ClientSignals({ signals }: { signals: Signals }) {
   return (
     <p className={styles.signals}>

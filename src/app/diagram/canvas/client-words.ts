@@ -1,9 +1,9 @@
-/** The signals of clients in words, the same on every card. Pure. */
+/** Aggregates and formats client metrics (throughput, error rate, requests in flight) for cards. Pure. */
 import type { ClientSignals, SummaryView } from '../../../protocol/messages';
 import { errorRateOf } from '../../../scenario/signals';
 import { formatRate, formatRatio } from '../../../scenario/signal-format';
 
-/** The signals of all clients among these nodes together; undefined when there is none. */
+/** The combined signals of all clients among these nodes; undefined when there are no clients. */
 export function signalsOfAll(summaries: readonly SummaryView[]): ClientSignals | undefined {
   const [first, ...others] = summaries.flatMap(({ signals }) => signals ?? []);
   return (
@@ -21,7 +21,7 @@ export function signalsOfAll(summaries: readonly SummaryView[]): ClientSignals |
   );
 }
 
-/** Requests are stuck when the oldest one in flight has waited for so long. */
+/** Requests count as stuck once the oldest one in flight has waited this long. */
 const STUCK_MS = 2_500;
 
 /** The requests in flight while some are stuck; otherwise 0. */
@@ -37,7 +37,7 @@ export function errorWords(signals: ClientSignals): string {
   return signals.errors > 0 ? `${formatRatio(errorRateOf(signals))} errors` : 'no errors';
 }
 
-/** Both signals, and for less room the one that matters more. */
+/** A long label with throughput and error rate, and a short one with whichever matters more. */
 export function signalWordings(signals: ClientSignals): [string, string] {
   const [throughput, errors] = [throughputWords(signals), errorWords(signals)];
   return [`${throughput}, ${errors}`, signals.errors > 0 ? errors : throughput];

@@ -1,4 +1,4 @@
-/** Draws links, messages and flashes of a frame. The canvas shows only what was simulated. */
+/** Draws the links, the messages in flight and the short animations (flashes) of one frame on a 2D canvas. */
 import { MESSAGE_STYLE, MESSAGE_STRIDE, type Traffic } from '../../../protocol/messages';
 import type { Pen } from '../../../ui/pen';
 import { formatNumber } from '../../../ui/format';
@@ -9,10 +9,10 @@ import { drawLabels, type Label } from './link-labels';
 import { isControlOnly, labelOf, sufferingOf, type Suffering } from './link-state';
 import { middleOf, type Cable, type Scene } from './scene';
 
-/** The data that is drawn in addition to the frame. */
+/** What drawing needs in addition to the frame. */
 export interface View {
   palette: Palette;
-  /** Smoothed messages per second, in the order of `sentOn`. */
+  /** Smoothed messages per second, in the order of `sentCounters`. */
   rates: Float64Array;
   paused: boolean;
   /** The selected message, or null. */
@@ -22,13 +22,16 @@ export interface View {
   zoom: number;
   /** The elements that a chain of causes highlights, or null. */
   lit: ChainHighlights | null;
-  /** Links that arrows stand for. They are faint while the run moves, and else drawn only for a fault or a cause. */
+  /**
+   * Links that the arrows of a traced request replace; see `replaced.ts`. They are faint during playback. While paused
+   * they are drawn only to show a fault or a chain of causes.
+   */
   replaced?: ReadonlyMap<number, boolean>;
-  /** A step has paused to tell its outcome. Beside opened cards, the other messages would only distract. */
+  /** A lesson step has paused at its outcome. Beside expanded cards, messages would distract from it. */
   isTold?: boolean;
 }
 
-/** A flash on the canvas. Its age runs from 0 to 1. */
+/** A short animation for a dropped message, a rejection or a timeout. Its age runs from 0 to 1. */
 export interface FlashView {
   kind: 'drop' | 'refuse' | 'timeout';
   at: Point;
@@ -41,12 +44,12 @@ const RATE_UNIT = 10;
 const WIDEST = 5;
 const FAINT = 0.22;
 
-/** The width of a link for its traffic. The legend shows the same scale. */
+/** The line width of a link for its message rate. The legend shows the same scale. */
 export function widthOfRate(ratePerSec: number): number {
   return 1.25 + Math.min(WIDEST, Math.log2(1 + ratePerSec / RATE_UNIT));
 }
 
-/** The strength of an idle link of a mesh, and the requests per second from which it has its full strength. */
+/** The opacity of an idle link in a mesh, and the messages per second at which it is fully opaque. */
 const MESH = { idle: 0.3, busyRate: 16 };
 
 /** Links of a mesh are faint unless they carry traffic, a fault or a label. */
@@ -157,7 +160,7 @@ function cross(context: Pen, at: Point, size: number, colour: string, width: num
   context.lineCap = 'butt';
 }
 
-/** The share of its way that a message has covered. */
+/** The fraction of its link that a message has travelled, from 0 to 1. */
 export function shareOfWay(frame: Traffic, row: number): number {
   const base = row * MESSAGE_STRIDE;
   const sentUs = frame.messages[base + 2] ?? 0;
@@ -166,12 +169,12 @@ export function shareOfWay(frame: Traffic, row: number): number {
 }
 
 const LOOKS = Object.keys(MESSAGE_STYLE).length;
-/** The least distance of two marks, and the length of a link that has no room for arrowheads. */
+/** The minimum distance between two message marks, and the track length up to which arrowheads are omitted. */
 const APART = 10;
 const SHORT_TRACK = 110;
 /** On a shorter track, messages would cover each other and both cards. */
 const NO_ROOM = 14;
-/** Nearer to a card, half of a mark would be under it. */
+/** Any closer to a card, half of a mark would be hidden under it. */
 const AT_CARD = 4;
 
 export function drawMessages(context: Pen, scene: Scene, frame: Traffic, view: View): void {
@@ -191,7 +194,7 @@ export function drawMessages(context: Pen, scene: Scene, frame: Traffic, view: V
     const look = frame.messages[base + 4] ?? 0;
     const count = frame.messages[base + 5] ?? 1;
     const isSmall = scene.labelled?.has(link) === true;
-    // Marks that look the same and would cover each other are one.
+    // Marks of the same style that would overlap are drawn once.
     const [kind, place] = [link * LOOKS + look, share * track.length];
     const places = taken.get(kind) ?? [];
     const isClear = Math.min(place, track.length - place) >= AT_CARD;
@@ -215,7 +218,7 @@ export function drawMessages(context: Pen, scene: Scene, frame: Traffic, view: V
   context.globalAlpha = 1;
 }
 
-/** Draws a message. Requests are filled and replies are hollow. Errors also have another shape. */
+/** Draws a message: a filled dot for a request, a hollow one for a response, a diamond for an error or rejection. */
 function drawMark(
   context: Pen,
   at: Point,
@@ -273,7 +276,7 @@ function bar(context: Pen, at: Point, colour: string): void {
   context.fillRect(at.x - 2.5, at.y - 1, 5, 2);
 }
 
-/** Draws an arrowhead for the direction, for displays without motion. */
+/** Shows a message's direction while the run is paused. */
 function arrowhead(context: Pen, at: Point, heading: number, palette: Palette): void {
   const [cos, sin] = [Math.cos(heading), Math.sin(heading)];
   const tip = { x: at.x + cos * 12, y: at.y + sin * 12 };
@@ -294,10 +297,7 @@ function ring(context: Pen, at: Point, palette: Palette): void {
   context.stroke();
 }
 
-/**
- * Draws the end of a message. The mark of a dropped message is a fading cross, a refused message bounces back, and a
- * timeout drains.
- */
+/** A dropped message is a fading cross, a rejected one bounces back, and a timeout is a shrinking pie. */
 export function drawFlash(context: Pen, flash: FlashView, palette: Palette): void {
   const { kind, at, age } = flash;
   context.globalAlpha = 1 - age;
@@ -317,7 +317,7 @@ export function drawFlash(context: Pen, flash: FlashView, palette: Palette): voi
   context.globalAlpha = 1;
 }
 
-/** The word beside the draining circles of a node. */
+/** Draws the label beside a node's timeout animations. */
 export function nameTimeouts(context: Pen, at: Point, palette: Palette): void {
   context.font = `550 12px ${palette.sans}`;
   context.fillStyle = palette.warn;

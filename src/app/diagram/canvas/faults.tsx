@@ -1,3 +1,4 @@
+/** Chooses the layer that draws faults over the diagram. */
 import { lazyComponent } from '../../state/loading/lazy-component';
 import type { Picture } from '../layout/types';
 import { useLab } from '../../state/run/store';
@@ -12,7 +13,7 @@ const SketchLayer = lazyComponent(
   },
 );
 
-/** The partitions of a lab, or the partitions and the failure of own code. */
+/** A run with user code gets the sketch layer, which also explains failures. Other runs show only partitions. */
 export function Faults({
   boxes,
   ...props

@@ -1,4 +1,4 @@
-/** Requests to the canvas to show the whole topology. Any part of the page can make them. */
+/** Lets any part of the page ask the canvas to reset its pan and zoom. */
 import { create } from 'zustand';
 
 /** The number of requests so far. */

@@ -1,17 +1,17 @@
-/** The paths of links and messages: curves between the sockets of cards, sampled once for each layout. */
+/** Geometry for the diagram: points, boxes, Bézier curves, and the sampled tracks that messages move along. */
 
 export interface Point {
   x: number;
   y: number;
 }
 
-/** A card on the canvas. */
+/** An axis-aligned rectangle. `x` and `y` are its top left corner. */
 export interface Box extends Point {
   width: number;
   height: number;
 }
 
-/** A curve from socket to socket, as a cubic Bézier. */
+/** A cubic Bézier curve. */
 export interface Curve {
   from: Point;
   controlA: Point;
@@ -43,7 +43,7 @@ export function middlePoint(curves: readonly Curve[]): Point {
   return placeOnTrack(trackOf(curves, 0), 0.5, { x: 0, y: 0 });
 }
 
-/** A curve cut into pieces of equal length: places at even speed, without computing per frame. */
+/** A path sampled at equal distances, so that messages move at constant speed without evaluating curves per frame. */
 export interface Track {
   /** Pairs of x and y. */
   points: Float64Array;
@@ -53,7 +53,7 @@ export interface Track {
 const PIECES = 40;
 const FINE = 160;
 
-/** The track of curves that follow one another, moved sideways by `offset` so that the two ways of a link lie side by side. */
+/** Samples consecutive curves. `offset` shifts the track sideways, to separate the two directions of a link. */
 export function trackOf(curves: Curve | readonly Curve[], offset: number): Track {
   const fine = [curves]
     .flat()
@@ -86,7 +86,7 @@ export function trackOf(curves: Curve | readonly Curve[], offset: number): Track
   return { points, length };
 }
 
-/** The position at a share of the track, from 0 to 1. The result is written into `out`. */
+/** The position at a fraction of the track, from 0 to 1. The result is written into `out`. */
 export function placeOnTrack({ points }: Track, share: number, out: Point): Point {
   const at = Math.min(1, Math.max(0, share)) * PIECES;
   const piece = Math.min(PIECES - 1, Math.floor(at));
@@ -98,7 +98,7 @@ export function placeOnTrack({ points }: Track, share: number, out: Point): Poin
   return out;
 }
 
-/** The direction of the track at a share of the way, in radians. */
+/** The direction at a fraction of the track, in radians. */
 export function headingOnTrack(track: Track, share: number): number {
   const [a, b] = [
     { x: 0, y: 0 },

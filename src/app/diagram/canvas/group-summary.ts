@@ -1,10 +1,13 @@
-/** The summary of a folded group: the sum of its members, and the worst that is to be said of one. */
+/** The summary on the card of a collapsed group: its members' metrics aggregated, and their worst status. */
 import type { SummaryView } from '../../../protocol/messages';
 import { signalsOfAll } from './client-words';
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
-/** A share is the mean of the members, a time that of the slowest one, and all else their sum, which needs every part. */
+/**
+ * Hit ratios are weighted by lookups, other percentages are averaged, and durations take the maximum. Anything else is
+ * summed, so one unknown value makes the total unknown.
+ */
 function combined(summaries: readonly SummaryView[], first: SummaryView): SummaryView['headline'] {
   const { unit, help } = first.headline;
   const parts = summaries
@@ -31,7 +34,7 @@ function troubleOf({ life, paused, isolated, slow }: SummaryView): string {
   return slow > 1 ? 'slow' : '';
 }
 
-/** The member to look at first: one with a fault, else one with a warning, else the first. */
+/** The least healthy member: one with a fault, else one with an error or a warning, else the first. */
 export function worstOf(summaries: readonly SummaryView[]): SummaryView | undefined {
   return (
     summaries.find((summary) => troubleOf(summary) !== '') ??
@@ -53,7 +56,7 @@ function chipOf(summaries: readonly SummaryView[], worst: SummaryView): SummaryV
     : { text: `×${summaries.length}`, tone: 'muted' };
 }
 
-/** @param summaries those of the nodes that a card stands for */
+/** @param summaries those of the nodes that the card represents */
 export function cardSummary(id: string, summaries: readonly SummaryView[]): SummaryView | undefined {
   const working = summaries.filter(({ life }) => life === 'up');
   const [first, worst] = [working[0], worstOf(summaries)];

@@ -8,8 +8,8 @@ import { placeOnTrack, type Point } from './geometry';
 import type { Scene } from './scene';
 
 /**
- * The node or link to which an element of the page belongs.
- * @param message the message under the pointer, if any. It has priority over the link on which it is
+ * The node or link that a DOM element belongs to.
+ * @param message the message under the pointer, if any. It takes priority over its link
  */
 export function thingAt(element: Element, message: MessageSelection | null = null) {
   const node = element.closest('.react-flow__node');
@@ -36,19 +36,19 @@ export function isPointed({ button, ctrlKey }: MouseEvent): boolean {
   return button === 2 || ctrlKey;
 }
 
-/** A point of the window in the pixels of an element, which the stage scales. */
+/** Converts a window position to an element's own pixels. They differ on the stage page, which scales the diagram. */
 export function pointIn(element: HTMLElement, { x, y }: Point): Point {
   const { left, top, width } = element.getBoundingClientRect();
   const scale = width / element.offsetWidth;
   return { x: (x - left) / scale, y: (y - top) / scale };
 }
 
-/** Nobody can aim at a message that crosses its wire in less real time. */
+/** A message that crosses its link in less wall-clock time is too fast to click. */
 const LEAST_SEEN_US = 150_000;
 
 /**
- * The message in flight that is nearest to a position of the canvas, within a distance. While the run plays, only a
- * message that is slow enough to be aimed at counts, at half the distance: a click beside it means its link.
+ * The message in flight nearest to a canvas position, within `reach`. During playback only messages slow enough to
+ * click count, and at half the distance, so that a near miss selects the link.
  */
 export function nearestMessage(scene: Scene, at: Point, reach: number) {
   const frame = controller.frames.latest;

@@ -1,16 +1,16 @@
-/** The places that the user has given to nodes of a lab. */
+/** Persists the positions to which the user has dragged the nodes of a lab. */
 import { create } from 'zustand';
 import { OWN_LAB } from '../../../scenario/types';
 import { fieldsOf, loadFields, saveFields, type StorageFormat } from '../../state/storage/storage';
 import type { Point } from './geometry';
 
 const NAME = 'faultline.layout.';
-/** The first pages wrote the same fields without a version. */
+/** Early releases wrote the same fields without a version. */
 const FORM: StorageFormat = { subject: 'layout', version: 1, migrations: { 0: (old) => old } };
 
 type Places = Readonly<Record<string, Point>>;
 
-/** The moves in the run of an own system. Its drawing keeps them. */
+/** Positions in a custom system. They are kept with its drawing, not under a storage key of their own. */
 export const useOwnPlaces = create<Places>(() => ({}));
 
 /** The positions that the user has chosen for nodes of a lab. Invalid stored data give none. */

@@ -1,3 +1,4 @@
+/** The legend of the diagram: a popover that explains the marks for messages, links and cards. */
 import type { ReactNode } from 'react';
 import { standsFor } from '../../../builder/stands-for';
 import { MessageMark, type MarkName } from '../../../ui/message-mark';

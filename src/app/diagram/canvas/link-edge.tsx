@@ -1,3 +1,4 @@
+/** The React Flow edge for a link. It handles pointer input and highlights; `message-layer.tsx` draws the link. */
 import { BaseEdge, type Edge, type EdgeProps } from '@xyflow/react';
 import { memo } from 'react';
 import { classes } from '../../../ui/classes';
@@ -9,7 +10,7 @@ import { curvePath, type Curve } from './geometry';
 
 export type LinkEdge = Edge<{ curves: readonly Curve[]; links: readonly number[] }, 'link'>;
 
-/** The area of a link that reacts to the pointer. The canvas layer draws the visible link. */
+/** The hit area of a link. */
 export const LinkEdgeView = memo(function LinkEdgeView({ id, data, selected }: EdgeProps<LinkEdge>) {
   // The ends of the edge may be cards of groups; its id names the nodes.
   const [source = '', target = ''] = id.split(' ');

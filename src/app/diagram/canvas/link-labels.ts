@@ -1,4 +1,4 @@
-/** The labels of links. They lie over all lines, and keep clear of cards and of each other. */
+/** Places and draws link labels (rates and faults) above all lines, avoiding cards and each other. */
 import type { Pen } from '../../../ui/pen';
 import { touch, type Box, type Point } from './geometry';
 import type { Palette } from '../../../ui/colours';
@@ -20,10 +20,10 @@ const HEIGHT = 17;
 const PADDING = 3;
 /** The distance from the line. */
 const CLEAR = 9;
-/** All rates ask for this room at least, so that they do not come and go with their digits. */
+/** Every label reserves at least this text's width, so that it does not flicker as its digits change. */
 const USUAL_RATE = '00 msg/s';
 
-/** The places on both sides of a link, the lower one first. */
+/** The candidate positions on both sides of a link, the lower one first. */
 function placesBeside({ at, heading }: Label, width: number): Box[] {
   const down = Math.cos(heading) < 0 ? -1 : 1;
   const [x, y] = [-Math.sin(heading) * down, Math.cos(heading) * down];

@@ -1,4 +1,4 @@
-/** Measures the traffic of each link from its total number of messages. */
+/** Computes each link's message rate from its cumulative counters, as an exponential moving average. */
 import { LINK_FRAME_STRIDE, type Traffic } from '../../../protocol/messages';
 
 /** Rates are smoothed over about 1.5 seconds of simulated time. Only the display uses them. */
@@ -14,8 +14,8 @@ export interface LinkRates {
 }
 
 /**
- * The traffic of each link at a later moment. After a jump back, and in another run, it is the mean since the start,
- * because later measurements and those of other runs do not apply to this moment.
+ * Updates the rates to the time `us`. After a seek backwards, or in another run, the previous measurement does not
+ * apply, so the rate is the mean since the start.
  */
 export function measureLinks(known: LinkRates | null, us: number, sent: Float64Array): LinkRates {
   const wentBack = known !== null && (known.us - us) / 1e6 > STEP_BACK_SEC;
@@ -33,7 +33,7 @@ export function measureLinks(known: LinkRates | null, us: number, sent: Float64A
   return { us, sent, rates };
 }
 
-/** Two totals for each link: all its messages, and the requests and news among them. */
+/** Two counters for each link: all messages, and those that are neither responses nor control messages. */
 export function sentOn(links: Traffic['links']): Float64Array {
   return links.filter((_, i) => i % LINK_FRAME_STRIDE === 1 || i % LINK_FRAME_STRIDE === 8);
 }

@@ -1,26 +1,32 @@
-/** The traffic and the faults of a drawn line, and its label. A line to a group stands for the links of all members. */
+/** The traffic and faults of a drawn line, and its label. A line to a group represents the links of all its members. */
 import { LINK_FRAME_STRIDE, type Traffic } from '../../../protocol/messages';
 import { formatGlance, formatNumber, formatSpan } from '../../../ui/format';
 import type { Bundle } from './scene';
 
 export interface Suffering {
+  /** `there` is the direction from the cable's `a` to its `b`, and `back` the reverse. */
   cutThere: boolean;
   cutBack: boolean;
   /** Such as `1/6 cut`, when the line as a whole is not cut; else empty. */
   partlyCut: string;
   delayUs: number;
   loss: number;
+  /** The probability that a message is duplicated. */
   twice: number;
+  /** The probability that a message is reordered. */
   overtaken: number;
   /** Messages per second, in the direction that has more. */
   rate: number;
-  /** The same for requests and news, without replies, acknowledgements, polls and probes. */
+  /** The same without responses, acknowledgements, polls and health checks. */
   carried: number;
 }
 
 const FIELD = { cut: 3, delayUs: 4, loss: 5, twice: 6, overtaken: 7 };
 
-/** Rates are sums over all links of the line, and a fault is that of the worst. @param rates in the order of `sentOn` */
+/**
+ * Rates are summed over the links of the line, and each fault takes its worst value.
+ * @param rates in the order of `sentCounters`
+ */
 export function sufferingOf(bundle: Bundle, frame: Pick<Traffic, 'links'>, rates: Float64Array): Suffering {
   const read = (link: number, field: number): number =>
     link < 0 ? 0 : (frame.links[link * LINK_FRAME_STRIDE + field] ?? 0);
@@ -49,7 +55,7 @@ export function sufferingOf(bundle: Bundle, frame: Pick<Traffic, 'links'>, rates
   };
 }
 
-/** A line below this rate of requests and news has had none for some seconds. */
+/** Below this rate, a line has carried only responses and control messages for some seconds. */
 const NONE_CARRIED = 0.02;
 
 export const isControlOnly = ({ carried }: Suffering): boolean => carried < NONE_CARRIED;
@@ -59,7 +65,7 @@ function rateWords(state: Suffering): string | false {
   return Math.round(rate) >= 1 && `${formatGlance(Math.round(rate))} ${unit}`;
 }
 
-/** @param flowing single messages are not drawn, so the label tells their rate */
+/** @param flowing individual messages are not drawn, so the label includes their rate */
 export function labelOf(state: Suffering, flowing: boolean): string {
   const share = (value: number, word: string): string | false =>
     value > 0 && `${formatNumber(value * 100)} % ${word}`;

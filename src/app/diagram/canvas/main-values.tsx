@@ -1,3 +1,4 @@
+/** Shows the main state variables of the selected node. */
 import { useCallback, useRef, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import { mainRows } from '../inspect/plain-words';
@@ -6,7 +7,7 @@ import { useBarPlace } from './bar-place';
 import styles from './main-values.module.css';
 import { useFloating } from './use-floating';
 
-/** The values of a node that matter most: beside it where its action bar is, and else above that bar. */
+/** They float beside the node when its action bar is there, and otherwise form a strip above the bar. */
 export function MainValues({ id }: { id: string }) {
   const details = useInspection(id);
   const isAtThing = useBarPlace((bar) => bar.isAtThing);

@@ -1,3 +1,4 @@
+/** The 2D canvas below the node cards, on which links and messages are animated. */
 import { useStoreApi } from '@xyflow/react';
 import { useEffect, useRef } from 'react';
 import { type Flash, type Frame } from '../../../protocol/messages';
@@ -85,7 +86,7 @@ class Painter {
     return this.canvas.parentElement?.querySelectorAll('.react-flow__node') ?? [];
   }
 
-  /** Draws links and messages into a picture file. */
+  /** Draws links and messages with another pen, for image export. */
   drawInto(pen: Pen): void {
     if (!this.frame) return;
     drawLinks(pen, this.scene, this.frame, this.view());
@@ -132,7 +133,7 @@ class Painter {
   }
 }
 
-/** Draws links and messages on one canvas below the nodes. It follows the zoom and position of the topology. */
+/** Repaints on every frame of the run, and follows React Flow's pan and zoom. */
 export function MessageLayer({
   picture,
   scene,

@@ -1,3 +1,4 @@
+/** The React Flow node that renders the card of a simulated node, or of a collapsed group. */
 import { Handle, Position as Side, useStore, type Node, type NodeProps } from '@xyflow/react';
 import { Maximize2, Minimize2 } from 'lucide-react';
 import { memo, use, useMemo } from 'react';
@@ -55,9 +56,9 @@ export type CardNode = Node<
   'card'
 >;
 
-/** From this zoom on a card also shows what is inside its node. */
+/** Above this zoom a card also shows its node's internal state. */
 const NEAR = 1.7;
-/** A card of clients that is higher than this has its numbers below its name, also among cards of one line. */
+/** A client card taller than this has its metrics below its name, even when the layout uses one-line cards. */
 const LOW = 80;
 
 const ROLES = {
@@ -71,7 +72,7 @@ const ROLES = {
   },
 };
 
-/** The card of a node, the same component for all kinds: its readings, and the effect of faults on it. */
+/** One component for all node kinds: it shows the node's summary and its faults. */
 export const NodeCard = memo(function NodeCard({
   id,
   data,
@@ -86,12 +87,12 @@ export const NodeCard = memo(function NodeCard({
   const marks = useMarks(id, data.members, own);
   const isBlamed = useBlamed(({ blamed }) => own && data.members.some((one) => blamed?.nodes.has(one)));
   const trouble = useLessonStepFault(own ? [id, ...data.members] : NONE, apartIn(data));
-  // In a lab, a router or witness is a machine. Only those from the palette stand for something else.
+  // In a lab, a router or witness is a real machine. Only nodes from the builder's palette stand for something else.
   const role = useLab(({ spec }) => {
     const node = spec?.scenario.nodes.find((one) => one.id === id);
     return node?.part ? standsFor(node) : undefined;
   });
-  // A card tells a fault itself while it lasts.
+  // While a fault is active the card's status shows it, so the tag is not needed.
   const tag =
     trouble !== '' && summary?.life === 'up' && stateOf(summary, fault)[1] !== 'chosen' ? (
       <TroubleTag id={id} words={trouble} picture={data.picture} />
@@ -165,7 +166,7 @@ function apartIn({ level, members }: CardNode['data']): readonly string[] {
   return level === 'opened' ? members : NONE;
 }
 
-/** Where it has no room it is left out: the chart names the trouble too. */
+/** Names the fault of a lesson step. Omitted when there is no room, since the chart names the fault too. */
 function TroubleTag({ id, words, picture }: { id: string; words: string; picture: Picture }) {
   const box = useMemo(() => placeTag(picture, id, words), [picture, id, words]);
   return (
@@ -186,7 +187,7 @@ function Handles() {
   );
 }
 
-/** The mark in the corner of a card that has a detail. The key `O` does the same, so Tab passes over it. */
+/** The expand or collapse button in a card's corner. The key `O` does the same, so it is not a tab stop. */
 function OpenMark({ id, isOpened }: { id: string; isOpened: boolean }) {
   const label = `${isOpened ? 'Hide' : 'Show'} the inside`;
   const Icon = isOpened ? Minimize2 : Maximize2;
@@ -211,7 +212,7 @@ function OpenMark({ id, isOpened }: { id: string; isOpened: boolean }) {
   );
 }
 
-/** The classes for the condition of a node. */
+/** The CSS classes for a node's health and role. */
 function looksOf(summary: SummaryView): string {
   return classes(
     summary.leads === true && styles.leads,
@@ -224,7 +225,7 @@ function looksOf(summary: SummaryView): string {
   );
 }
 
-/** The classes by which other parts of the page point at a card. */
+/** The CSS classes with which other parts of the page highlight a card. */
 function useMarks(id: string, members: readonly string[], own: boolean): string {
   const next = useLab((state) => own && members.includes(state.step?.next?.node ?? ''));
   const isTold = useLab(({ step }) => own && members.includes(step?.nodes?.at(0) ?? ''));
@@ -247,17 +248,17 @@ interface PartProps {
 
 function State({ summary, room, fault }: PartProps & { fault: string }) {
   const [text, tone] = stateOf(summary, fault);
-  // The smallest cards tell only roles and what is unusual.
+  // The smallest cards show only roles and abnormal states.
   const isSmall = room.level === 'tile' || room.level === 'name';
   const isUsual = tone === 'muted' && summary.life === 'up' && summary.leads === undefined;
-  // Of `primary · term 2` the first part is better than nothing.
+  // If `primary · term 2` does not fit, its first part is better than nothing.
   const shown = [text, text.replace(/ · .*/, '')].find((words) => fitsState(room, summary, words));
   if (isSmall && isUsual) return room.level === 'name' && <SignalsLine summary={summary} room={room} />;
   if (!shown) return summary.life === 'down' && <span className="visually-hidden">{text}</span>;
   return <span className={classes(styles.state, styles[tone])}>{shown}</span>;
 }
 
-/** Clients on a card without room for a large number. */
+/** Client metrics on a card that has no room for a large number. */
 function SignalsLine({ summary, room }: PartProps) {
   const { signals } = summary;
   const words = signals && signalWordings(signals).find((one) => fitsState(room, summary, one));
@@ -286,7 +287,7 @@ function Body({ summary, room }: PartProps) {
   );
 }
 
-/** A folded team: how many of it work, and who does not. */
+/** A collapsed group: how many members are up, and which are down. */
 function Team({ members }: { members: readonly string[] }) {
   const up = useLab((state) => members.filter((id) => state.summaries[id]?.life === 'up').join(' '));
   const working = new Set(up.split(' '));
@@ -301,7 +302,7 @@ function Team({ members }: { members: readonly string[] }) {
   );
 }
 
-/** The time since a node went down, in steps that can be read. */
+/** The time since a node went down, rounded so that it stays readable during playback. */
 function Down({ sinceUs }: { sinceUs: number }) {
   const tenths = useLab((state) => Math.max(0, Math.round((state.position.us - sinceUs) / 100_000)));
   return (

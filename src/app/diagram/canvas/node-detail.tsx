@@ -1,8 +1,9 @@
+/** The internal state of a node, shown on its card at high zoom. */
 import { useInspection } from '../../state/run/use-inspection';
 import { PlainTree } from '../inspect/plain-tree';
 import styles from './node-card.module.css';
 
-/** The inner state of a node, visible at high zoom. */
+/** Lazy-loaded by `node-card.tsx`. */
 export function NodeDetail({ id }: { id: string }) {
   const details = useInspection(id);
   if (!details) return null;

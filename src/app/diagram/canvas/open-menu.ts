@@ -1,3 +1,4 @@
+/** The state of the context menu. It is apart from `action-menu.tsx`, so that any view can open the menu. */
 import { create } from 'zustand';
 import { controller } from '../../state/run/controller';
 import { useLab, type Selection } from '../../state/run/store';
@@ -11,7 +12,7 @@ interface MenuState {
 
 export const useActionMenu = create<MenuState>(() => ({ about: null, x: 0, y: 0 }));
 
-/** Opens the menu of an element at a position of the screen. A message is stopped for it. */
+/** Opens the menu of an element at a screen position. For a message it also pauses the run. */
 export function openActionMenu(about: Selection, x: number, y: number): void {
   if (about.kind === 'message') controller.pause();
   useLab.setState({ selection: about });

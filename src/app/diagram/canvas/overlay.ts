@@ -1,12 +1,12 @@
-/** What code that is loaded on demand lays over the picture. */
+/** A store through which a lazy-loaded layer, such as the failure sketch, overrides what the diagram shows. */
 import { create } from 'zustand';
 import type { Mark } from '../widgets/marks';
 import type { Picture } from '../layout/types';
 
 interface Overlay {
-  /** It is shown in place of the picture `of`. */
+  /** A layout to show in place of the layout `of`. */
   instead: { of: Picture; picture: Picture } | null;
-  /** For the export. */
+  /** What the layer has drawn, for image export. */
   marks: readonly Mark[];
 }
 

@@ -1,4 +1,4 @@
-/** The line between the sides of a partition. Pure. */
+/** Computes the line that separates the two sides of a network partition in the diagram. Pure. */
 import type { Box, Point } from './geometry';
 
 export function middleOf(box: Box): Point {
@@ -9,7 +9,11 @@ const MARGIN = 6;
 const LINE_REACH = 420;
 const LEAST_GAP = 40;
 
-/** The line between the sides of a partition, and the areas to tint; null unless both sides are in the picture. */
+/**
+ * The line between the sides of a partition, and the areas to tint. `isLevel` means that the line is horizontal.
+ * @param target the sides, as in `a,b|c`
+ * @returns null unless both sides have a visible node
+ */
 export function cutOf(target: string, boxes: ReadonlyMap<string, Box>) {
   const sides = target.split('|').map((side) =>
     side
@@ -69,7 +73,7 @@ function dividing(
   const along = ({ x, y }: Point): number => (x - from.x) * ux + (y - from.y) * uy;
   const half = (Math.max(...a.map(along)) + Math.min(...b.map(along))) / 2;
   const middle = { x: from.x + half * ux, y: from.y + half * uy };
-  // Where no straight line parts the sides, it would put nodes on the wrong one. The tint and the cut links remain.
+  // If no straight line separates the sides, draw none: it would mislead. The tint and the cut links remain.
   const reach = gapAt(best) > LEAST_GAP ? LINE_REACH : 0;
   const [dx, dy] = [-uy * reach, ux * reach];
   return { x1: middle.x - dx, y1: middle.y - dy, x2: middle.x + dx, y2: middle.y + dy };

@@ -1,4 +1,4 @@
-/** The sides of a drawn partition. A node on neither side would reach both, so hidden nodes get a side too. */
+/** Assigns hidden nodes to the sides of a partition that the user drew. A node on neither side would reach both. */
 import type { RunDescription } from '../../../protocol/messages';
 
 type Node = Pick<RunDescription['nodes'][number], 'id' | 'group' | 'isSource'>;
@@ -24,9 +24,12 @@ export function withHidden(drawn: Sides, nodes: readonly Node[], links: RunDescr
   const servers = count(({ isSource }) => !isSource);
   // A tie goes to the side with more servers.
   const heavier = ([a, b]: Weights): Side => ((b - a || servers[1] - servers[0]) > 0 ? 1 : 0);
-  /** The side of its visible group, else of the neighbours that depend on it most; null while none has a side. */
+  /**
+   * The side with most of the node's visible group, else that of the neighbours that depend on it most; null while no
+   * neighbour has a side.
+   */
   const choose = ({ id, group, isSource }: Node): Side | null => {
-    // Clients that are cut off from every visible server keep no hidden one.
+    // If all visible servers are on one side, hidden servers join them.
     if (!isSource && servers.includes(0)) return heavier(servers);
     const peers = count((one) => one.group === group);
     if (peers[0] + peers[1] > 0) return heavier(peers);
@@ -37,7 +40,7 @@ export function withHidden(drawn: Sides, nodes: readonly Node[], links: RunDescr
     }
     return pull[0] + pull[1] > 0 ? heavier(pull) : null;
   };
-  // The sides spread from the visible nodes, one link a round.
+  // Sides propagate from the visible nodes, one hop per round.
   for (let known = 0; known < sideOf.size;) {
     known = sideOf.size;
     const round = hidden.filter(({ id }) => !sideOf.has(id)).map((one) => [one.id, choose(one)] as const);

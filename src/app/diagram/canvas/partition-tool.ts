@@ -1,14 +1,15 @@
+/** The state of the tool with which the user draws a partition line. */
 import { create } from 'zustand';
 
 interface Tool {
   armed: boolean;
-  /** How many pictures on screen take a drawn line. */
+  /** The number of diagrams on screen on which a line can be drawn. */
   pictures: number;
 }
 
 export const usePartitionTool = create<Tool>(() => ({ armed: false, pictures: 0 }));
 
-/** Counts a picture that takes a drawn line. @returns what to call when it leaves the screen */
+/** Registers a diagram on which a line can be drawn. @returns a function that unregisters it */
 export function offerPicture(): () => void {
   const add = (more: number): void => {
     usePartitionTool.setState(({ pictures }) => ({ pictures: pictures + more }));

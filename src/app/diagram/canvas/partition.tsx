@@ -78,7 +78,7 @@ export function PartitionTool({ boxes }: { boxes: ReadonlyMap<string, Box> }) {
   );
 }
 
-/** Longer than any window: the whole line divides, not only the stretch that is drawn. */
+/** Longer than any window: the infinite line splits the nodes, not only the segment that was drawn. */
 const BEYOND = 4000;
 
 function extended(a: Point, b: Point): { x1: number; y1: number; x2: number; y2: number } {
@@ -95,7 +95,7 @@ function split(boxes: ReadonlyMap<string, Box>, a: Point, b: Point): [string[], 
   return [left, right];
 }
 
-/** Shows the open partitions: a click on the line between the sides heals one. That of the violet button is dotted. */
+/** Shows the active partitions, and previews that of a suggested action as a dotted line. A click heals one. */
 export function PartitionVeils({ boxes, isNamed }: Omit<VeilProps, 'target'>) {
   const transform = useStore((store) => store.transform);
   const clips = useLab((state) => state.clips);
@@ -123,7 +123,7 @@ export function PartitionVeils({ boxes, isNamed }: Omit<VeilProps, 'target'>) {
 interface VeilProps {
   target: string;
   boxes: ReadonlyMap<string, Box>;
-  /** The line has room for its name in any direction, and needs no tint. */
+  /** Label the line whatever its direction, and omit the tint. */
   isNamed?: boolean;
 }
 

@@ -1,31 +1,34 @@
-/** Finds the place of a card that belongs to a wire. Pure. */
+/** Positions a floating card near a link, by a grid search for the position that covers least. Pure. */
 import type { Size } from '../../../ui/use-size';
 import type { Box, Point } from './geometry';
 
 export interface Surroundings {
   room: Size;
-  /** Points at even distances, from the sender to the receiver. One point where there is no wire. */
+  /** The link as evenly spaced points from sender to receiver, or a single anchor point where there is no link. */
   wire: readonly Point[];
-  /** The sender and the receiver. They stay free wherever the room allows it. */
+  /** The boxes of the sender and the receiver. They stay uncovered whenever possible. */
   ends: readonly Box[];
-  /** What else is better left free. */
+  /** Other boxes, which cost less to cover. */
   others: readonly Box[];
   /** Unless this is false, the card leaves the first and the last point of the wire free. */
   keepsTips?: boolean;
 }
 
 export interface Placed extends Box {
-  /** From the wire to the edge of the card; null for a card on its wire, or where a node is in the way. */
+  /** A leader line from the link to the card; null when the card is on its link, or a node is in the way. */
   tie: readonly [Point, Point] | null;
 }
 
-/** The distance between the places that are tried, and from the card to its neighbours. */
+/** The spacing of candidate positions, and the margin around the card. */
 const GRID = 6;
 const CLEAR = 4;
-/** So much of the wire stays visible at the sender, and at the receiver, where the arrowhead is. */
+/** The length of link to keep visible at the sender, and at the receiver, where the arrowhead is. */
 const TAIL = 10;
 const HEAD = 26;
-/** Costs, in pixels of distance from the middle of the wire: of a covered square pixel, and of a hidden arrowhead. */
+/**
+ * Cost weights, relative to one pixel of distance from the link's middle: `end` and `other` per covered square pixel,
+ * `tip` for a hidden arrowhead, and `tie` per pixel of leader line.
+ */
 const COST = { end: 1_000, other: 0.12, tip: 400, tie: 2 };
 
 export function centreOf({ x, y, width, height }: Box): Point {
@@ -61,7 +64,7 @@ function crosses([from, to]: readonly [Point, Point], boxes: readonly Box[]): bo
   });
 }
 
-/** The places along one side of the room. */
+/** The candidate coordinates along one axis. */
 function steps(room: number, card: number): number[] {
   const free = Math.max(0, room - card);
   const edge = Math.min(CLEAR, free / 2);
@@ -69,7 +72,7 @@ function steps(room: number, card: number): number[] {
   return Array.from({ length: count + 1 }, (_, i) => Math.round(edge + ((free - 2 * edge) * i) / count));
 }
 
-/** The place inside the room that is nearest to the middle of the wire and covers least. */
+/** The position within `room` that is nearest to the middle of the link and covers least. */
 export function placeCard(
   { width, height }: Size,
   { room, wire, ends, others, keepsTips = true }: Surroundings,

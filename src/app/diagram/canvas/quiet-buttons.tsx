@@ -1,3 +1,4 @@
+/** The buttons for actions on the whole system: traffic spike, partition and heal. */
 import { HeartPulse, Scissors, TrendingUp } from 'lucide-react';
 import { Button } from '../../../ui/button';
 import { healEverything, trafficActions } from '../../state/actions/actions';
@@ -8,7 +9,7 @@ import { useLab } from '../../state/run/store';
 import { usePartitionTool } from './partition-tool';
 import styles from './quiet-buttons.module.css';
 
-/** The actions for the whole system. */
+/** Without a diagram to draw on, *Partition* opens a dialog instead. */
 export function QuietButtons() {
   const { armed, pictures } = usePartitionTool();
   const first = useLab((state) => sourceIds(state)[0]);

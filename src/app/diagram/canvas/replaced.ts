@@ -1,4 +1,5 @@
+/** Tells the message layer which links are replaced by the arrows of a traced request. */
 import { create } from 'zustand';
 
-/** The links in whose place the arrows of the followed case are drawn, and whether one of these shows a loss. */
+/** Maps the index of each replaced link to whether one of its arrows shows a lost message. */
 export const useReplaced = create<{ links: ReadonlyMap<number, boolean> }>(() => ({ links: new Map() }));

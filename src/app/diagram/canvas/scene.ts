@@ -1,4 +1,4 @@
-/** The data of the canvas layer: the tracks of all links, in the order of the frame. */
+/** Turns a layout into what the message layer draws: a cable for each linked pair of nodes, a track for each link. */
 import type { RunDescription } from '../../../protocol/messages';
 import type { Picture } from '../layout/types';
 import { trackOf, type Box, type Curve, type Track } from './geometry';
@@ -10,7 +10,7 @@ export interface Cable {
   b: string;
   /** Curves that follow one another from `a` to `b`. */
   curves: readonly Curve[];
-  /** Indices of the ways there and back; −1 when there is none. */
+  /** The indices of the links from `a` to `b` and from `b` to `a`; −1 when there is none. */
   there: number;
   back: number;
   /** Both of its ends have many links. */
@@ -25,20 +25,19 @@ export interface Scene {
   bundles: Bundle[];
   /** The places where cards lie over the canvas. */
   covered?: readonly Box[];
-  /** The links of opened cards. Pieces stand beside them, so their dots are small. */
+  /** The links of expanded cards. Labelled items are drawn beside them, so their message dots are smaller. */
   labelled?: ReadonlySet<number>;
   /** The track of the messages of each link, by index, starting at the sender. */
   tracks: (Track | null)[];
 }
 
-/** Messages of the two ways keep so far from the middle of the cable. */
+/** The offset of each direction's messages from the middle of the cable. */
 export const LANE = 4;
 /** A link is part of a mesh when one of its ends has this many links, and the other has more. */
 const MESH_LINKS = 3;
 
 /**
- * The scene of a topology.
- * @param ways the curves of each link from its sender on; null for one that is not drawn
+ * @param ways the curves of each link, starting at its sender; null for a link that is not drawn
  * @param groups the group of each node whose links end at its group
  */
 export function makeScene(
@@ -72,7 +71,7 @@ export function makeScene(
   return { cables: all, bundles, tracks };
 }
 
-/** The scene of a placed picture. */
+/** The scene of a computed layout. */
 export function sceneOf(
   links: RunDescription['links'],
   { ways, cards, frames, lines, isSparse }: Picture,
@@ -92,7 +91,7 @@ export function sceneOf(
   return { ...scene, cables, bundles: cables.map((cable) => [cable]) };
 }
 
-/** The curve on which the marks of a link stand: the middle one. */
+/** The middle curve of a cable, which carries its label and fault marks. */
 export function middleOf({ curves }: Cable): Curve {
   const [first] = curves;
   if (!first) throw new Error('A cable has at least one curve.');

@@ -1,4 +1,4 @@
-/** The visible topology, for export as a picture. */
+/** A registry of the topology diagram that is on screen, for image export. */
 import type { Pen } from '../../../ui/pen';
 import type { Picture } from '../layout/types';
 import type { Box } from './geometry';

@@ -1,8 +1,9 @@
+/** Decides whether the action bar comes with the selected node's main values. */
 import { isSource } from '../../state/run/nodes';
 import { hasProtocol } from '../../state/run/steps';
 import type { LabState } from '../../state/run/store';
 
-/** Tells whether a server of a protocol is selected, whose main values stand with its actions. */
+/** True when the run has a protocol and the selected node is a server, not a traffic source. */
 export function showsState(state: LabState): boolean {
   return hasProtocol(state) && state.selection?.kind === 'node' && !isSource(state, state.selection.id);
 }

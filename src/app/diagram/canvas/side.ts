@@ -21,7 +21,7 @@ export function framesOf(side: Side): FrameBus {
   return side === 'own' ? controller.frames : controller.pinnedRun.frames;
 }
 
-/** The readings of a card: those of its node, or of its group together. */
+/** The summary for a card: that of its node, or the aggregate of its group. */
 export function useCardSummary(id: string, members: readonly string[]): SummaryView | undefined {
   const pick = ({ summaries }: { summaries: Readonly<Record<string, SummaryView>> }) =>
     members.flatMap((member) => summaries[member] ?? []);
@@ -31,7 +31,7 @@ export function useCardSummary(id: string, members: readonly string[]): SummaryV
   return useMemo(() => cardSummary(id, summaries), [id, summaries]);
 }
 
-/** Ids of the nodes with this life in the run of this canvas, in one text. */
+/** Ids of the nodes in this lifecycle state, joined by spaces so that the result compares by value. */
 function useIds(life: SummaryView['life']): string {
   const opened = useLab((state) => state.opened);
   const own = useLab((state) => state.summaries);
@@ -43,7 +43,7 @@ function useIds(life: SummaryView['life']): string {
     .join(' ');
 }
 
-/** Ids of the nodes that are not there. */
+/** Ids of the nodes that are not part of the system at the moment. */
 export const useAbsent = (): string => useIds('absent');
 
 /** Ids of the nodes that are down. */

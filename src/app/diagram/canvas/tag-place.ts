@@ -1,14 +1,14 @@
-/** The place of the tag that names a step's trouble: on an edge of its card, clear of wires and other cards. */
+/** Positions the tag that names a lesson step's fault: on an edge of its card, clear of links and other cards. */
 import { widthOf } from '../../../ui/text-width';
 import type { Picture } from '../layout/types';
 import { curvePoint, touch, type Box, type Curve } from './geometry';
 
 const HEIGHT = 17;
 const PADDING = 9;
-/** The tag reaches so far into its card, where the card has its margin. */
+/** How far the tag overlaps its card's margin. */
 const INSIDE = 5;
 const CORNER = 14;
-/** Dots travel beside a wire. */
+/** The clearance around a link, since message dots travel beside it. */
 const WIRE = 8;
 const PIECES = 16;
 
@@ -20,7 +20,7 @@ function boxesAlong(curve: Curve): Box[] {
   });
 }
 
-/** @returns its box from the corner of the card; null when every place would cover something or be cut off */
+/** @returns the tag's box relative to the card; null when every position would cover something or be clipped */
 export function placeTag(
   { cards, lines, headings = [], width: room, height }: Omit<Picture, 'frames' | 'ways' | 'pans'>,
   id: string,

@@ -1,3 +1,4 @@
+/** A notice that messages are aggregated into bundles or flows. */
 import { useLab } from '../../state/run/store';
 import styles from './canvas.module.css';
 
@@ -6,7 +7,7 @@ const DETAIL_WORDS = {
   flow: 'Too fast for single messages: the links show their flow.',
 } as const;
 
-/** Says how messages are drawn, when it is not one by one. */
+/** Shown only during playback, and only when messages are not drawn individually. */
 export function Upcoming() {
   const detail = useLab((state) => (state.life === 'running' ? state.detail : 'single'));
   return (

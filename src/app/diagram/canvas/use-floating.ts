@@ -1,20 +1,20 @@
-/** Places a card that floats over the page, among what the page shows at the moment. */
+/** Positions a floating card over the page, avoiding DOM elements as they are currently laid out. */
 import { useLayoutEffect, useState, type RefObject } from 'react';
 import type { Box, Point } from './geometry';
 import { centreOf, placeCard, type Placed } from './place-card';
 
-/** Pan, zoom, scrolling and other layouts move things without a word. */
+/** The position is polled, because pan, zoom, scrolling and layout changes give no common notification. */
 const EVERY_MS = 120;
 const NODES = '.react-flow__node, [data-node]';
 
 export interface About {
-  /** Ids of the nodes that must stay free. */
+  /** Ids of the nodes that must stay uncovered. */
   nodes: readonly string[];
-  /** The point that the card belongs to; by default it is between the nodes. */
+  /** The card's anchor point; by default it is midway between the nodes. */
   at?: Point | null;
   /** The card may cover that point. */
   liesOn?: boolean;
-  /** A selector of what else must stay free. */
+  /** A CSS selector for other elements that must stay uncovered. */
   keeps: string;
   /** The card stays within the view of its nodes, and avoids the other ones. Otherwise it has the whole window. */
   isInView?: boolean;
@@ -25,14 +25,14 @@ export function boxOf(element: Element): Box {
   return { x, y, width, height };
 }
 
-/** The element of a node in a picture, or else in a list. */
+/** The DOM element of a node, preferring the one in the ring view. */
 function elementOf(id: string): Element | null {
   const own = `:is(${NODES})[data-id="${CSS.escape(id)}"]`;
   return document.querySelector(`[aria-label="Ring"] ${own}`) ?? document.querySelector(own);
 }
 
 function measure(card: HTMLElement, { nodes, at, liesOn, keeps, isInView }: About) {
-  // On the stage the picture is enlarged, and the card with it.
+  // The stage page scales the diagram up, so the card is scaled with it.
   const scale = Number(document.querySelector('[data-scale]')?.getAttribute('data-scale') ?? 1);
   card.style.setProperty('--scale', String(Math.max(1, scale)));
   const elements = nodes.flatMap((id) => elementOf(id) ?? []);
@@ -54,7 +54,10 @@ function measure(card: HTMLElement, { nodes, at, liesOn, keeps, isInView }: Abou
   };
 }
 
-/** The place of the card in the window; null until it is measured. @param ask tells anew what the card is about */
+/**
+ * The card's position in the window; null until it is measured.
+ * @param getAnchor called before each measurement
+ */
 export function useFloating(card: RefObject<HTMLElement | null>, ask: () => About): Placed | null {
   const [placed, setPlaced] = useState<Placed | null>(null);
   useLayoutEffect(() => {

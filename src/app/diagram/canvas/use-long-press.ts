@@ -1,3 +1,4 @@
+/** Long-press detection for touch screens. */
 import { useMemo, useRef, type PointerEvent } from 'react';
 import type { Point } from './geometry';
 

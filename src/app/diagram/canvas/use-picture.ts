@@ -1,4 +1,4 @@
-/** The picture of the system for the room that the canvas has, with what the user has moved. */
+/** Computes the diagram's layout for the canvas size, and applies and stores the user's drags. */
 import { useCallback, useMemo, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { Size } from '../../../ui/use-size';
@@ -11,7 +11,7 @@ import type { Box, Point } from './geometry';
 import { storedPlaces, storePlaces } from './layout';
 import { useAbsent } from './side';
 
-/** In narrower rooms lanes are rows, as on a phone. */
+/** Below this width the layout runs top to bottom, as on a phone. */
 const NARROW = 560;
 const NARROW_HEIGHT = 320;
 /** Kept free between the cards and what covers the corner. */
@@ -31,7 +31,7 @@ function roomFor(size: Size, corner: Size | null, lane?: readonly string[]): Roo
     return matchMedia(WIDE_SCREEN).matches
       ? { ...size, isPhone: false, lane }
       : { ...roomFor(size, corner), lane };
-  // A narrow canvas is as high as its picture, so its own height must not decide about that.
+  // A narrow canvas takes its height from the layout, so the layout must not depend on that height.
   if (size.width < NARROW) return { width: size.width, height: NARROW_HEIGHT, isPhone: true };
   if (!corner) return { ...size, isPhone: false };
   return { ...size, isPhone: false, corner: { width: corner.width + CLEAR, height: corner.height + CLEAR } };
@@ -42,9 +42,7 @@ function selectedNodes(selection: Selection | null): string[] {
   return selection?.kind === 'link' ? [selection.from, selection.to] : [];
 }
 
-/**
- * @param corner what the picture leaves free at its lower left
- */
+/** @param corner the area that the layout leaves free at its lower left */
 export function usePicture(
   labId: string,
   size: Size | null,
@@ -62,7 +60,7 @@ export function usePicture(
     return pictureNodes(lab, opened?.nodes ?? [], wish);
   }, [lab, opened, absent, places, cards, opening, openedCards]);
   const lane = lab?.opening?.isColumn && cards === lab.opening.cards ? cards : undefined;
-  // The groups of the selected node or link are open.
+  // A collapsed group expands while one of its nodes or links is selected.
   const open = useLab(
     useShallow(({ selection }) => {
       const ids = selectedNodes(selection);
@@ -78,7 +76,7 @@ export function usePicture(
         : NOTHING,
     [lab, nodes, opened, size, corner, lane, opening, open],
   );
-  /** A card goes where its new neighbours say: the picture is made anew, and the order is kept. */
+  /** A drop only changes the card's order among its neighbours. The layout is then computed again. */
   const drop = useCallback(
     (id: string, point: Point) => {
       setDragged(null);
@@ -91,7 +89,7 @@ export function usePicture(
   return { picture, dragged, drag: setDragged, drop };
 }
 
-/** The card of each node that is drawn. Members of a folded team share one. */
+/** The card of each visible node. The members of a collapsed group share one. */
 export function boxesOf({ cards }: Picture): Map<string, Box> {
   return new Map(cards.flatMap((card) => card.nodes.map((id): [string, Box] => [id, card])));
 }

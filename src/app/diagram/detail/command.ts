@@ -1,3 +1,4 @@
+/** The command that expands or collapses the card of the selected node. */
 import type { Command } from '../../state/actions/action';
 import { shortcutOf } from '../../state/actions/keys';
 import type { LabState } from '../../state/run/store';

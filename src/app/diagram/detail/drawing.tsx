@@ -1,3 +1,4 @@
+/** Renders marks, the drawing primitives of widgets, as SVG elements. */
 import type { Leg, Mark, Shape } from '../widgets/marks';
 import { USUAL_SIZE } from '../../../ui/text-width';
 import styles from './detail.module.css';
@@ -11,7 +12,7 @@ function pathOf({ legs, isClosed }: Shape): string {
   return legs.map(step).join('') + (isClosed ? 'Z' : '');
 }
 
-/** Marks as elements of an SVG. */
+/** Groups keep their keys, so that CSS can animate them to new positions. */
 export function Drawing({ marks }: { marks: readonly Mark[] }) {
   let place = 0;
   return marks.map((mark) => {

@@ -1,4 +1,4 @@
-/** The details of the opened cards, asked for as long as the run moves. */
+/** Polls the worker for the details of the expanded cards while the run advances. */
 import { useEffect } from 'react';
 import { create } from 'zustand';
 import type { DetailsRequest, DetailsView } from '../../../protocol/messages';
@@ -8,12 +8,12 @@ import { useLab } from '../../state/run/store';
 import { useWorkerQuery } from '../../state/run/use-worker-query';
 import { useWhy } from '../../state/why/store';
 
-/** The time for which marks glide to their new places is a little longer. */
+/** The polling interval. Marks animate to their new positions over a slightly longer time. */
 const EVERY_MS = 140;
 
 export const useDetails = create<{ details: DetailsView | null }>(() => ({ details: null }));
 
-/** The last answer stays while the run is made anew, so that no card is empty in between. */
+/** The last response is kept while the run is rebuilt, so that no card is empty in between. */
 export function useFeed(cards: DetailsRequest['cards']): void {
   const names = useLab(({ lab }) => lab?.names);
   const labId = useLab((state) => state.labId);

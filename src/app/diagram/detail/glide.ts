@@ -1,4 +1,4 @@
-/** The marks between two drawings. Pure. */
+/** Interpolates between two drawings, to animate the marks of a widget. Pure. */
 import type { Group, Mark } from '../widgets/marks';
 
 function groupsOf(marks: readonly Mark[]): Map<Group['key'], Group> {
@@ -6,8 +6,8 @@ function groupsOf(marks: readonly Mark[]): Map<Group['key'], Group> {
 }
 
 /**
- * The new marks, with each group on its way from the place that it had before.
- * @param share of the way, from 0 to 1
+ * The new marks, with each group part of the way from its previous position.
+ * @param share the progress, from 0 to 1
  * @returns `after` itself when nothing moves
  */
 export function glided(before: readonly Mark[], after: readonly Mark[], share: number): readonly Mark[] {

@@ -1,3 +1,4 @@
+/** Hit testing on the marks of an expanded card, to find the request that the user clicked. */
 import type { Point } from '../canvas/geometry';
 import type { Mark } from '../widgets/marks';
 
@@ -7,7 +8,7 @@ function covers(mark: Mark, { x, y }: Point): boolean {
   return x >= Math.min(...xs) && x <= Math.max(...xs) && y >= Math.min(...ys) && y <= Math.max(...ys);
 }
 
-/** The request that has a shape at this point. @param request that of the group around the marks */
+/** The request that has a shape at this point. @param request that of the enclosing group */
 export function requestAt(marks: readonly Mark[], point: Point, request?: number): number | undefined {
   for (const mark of marks) {
     const found =

@@ -24,17 +24,17 @@ import styles from './detail.module.css';
 
 export interface OpenedCardProps extends Size {
   id: string;
-  /** The nodes that the card stands for. */
+  /** The nodes that the card represents. */
   members: readonly string[];
   glyph: Glyph;
   fault: string;
-  /** It changes with the condition of the node. */
+  /** Changes with the node's health, and so makes the memoised component render again. */
   condition: string;
 }
 
 const NOTHING: DetailsView = { nowUs: 0, cards: {}, wires: [], arrows: [] };
 
-/** The first click anywhere on a card shows its actions. After that, one on the row of a request asks *Why?* about it. */
+/** The first click on a card selects it. After that, a click on a request's row starts its *Why?* replay. */
 function askAboutRow(
   event: MouseEvent<SVGSVGElement>,
   marks: readonly Mark[],
@@ -49,7 +49,7 @@ function askAboutRow(
   void replayRequest(request);
 }
 
-/** What is in an opened card. It is drawn when the details change, and not with every reading of the summary. */
+/** The content of an expanded card. It renders when the details change, not on every update of the summary. */
 export const OpenedDetail = memo(function OpenedDetail({ id, members, glyph, ...card }: OpenedCardProps) {
   const details = useDetails((state) => state.details) ?? NOTHING;
   const isRunning = useLab(({ life }) => life === 'running');
@@ -108,13 +108,13 @@ export interface WiresProps {
   room: Picture;
 }
 
-/** Asks for the details of the opened cards, and draws what goes over their wires. */
+/** Polls for the details of the expanded cards, and draws the items and arrows on their links. */
 export function Wires({ cards, scene, room }: WiresProps) {
   useFeed(cards);
   const { wires, arrows } = useDetails(({ details }) => details) ?? NOTHING;
   const links = useLab(({ opened }) => opened?.links);
   const nodes = useLab(({ opened }) => opened?.nodes);
-  // In a fast run the links tell their rates in this place.
+  // At high speed the links show their rates here instead.
   const isFlow = useLab(({ detail }) => detail === 'flow');
   const hasLetter = useLab(({ step }) => Boolean(step?.next?.letter));
   const followed = isFlow || hasLetter ? [] : arrows;
@@ -126,7 +126,7 @@ export function Wires({ cards, scene, room }: WiresProps) {
     };
   }, [replaced]);
   if (!links || isFlow) return null;
-  // The next letter lies on the wires too, and needs their room.
+  // The next-message card is on the links too, and needs the space.
   const shown = wires.filter(({ isOnIt }) => !(isOnIt && hasLetter));
   return (
     <ViewportPortal>

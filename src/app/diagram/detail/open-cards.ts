@@ -1,20 +1,20 @@
-/** Which cards are opened: those that the lab names, until the user opens or closes one. */
+/** Which cards are expanded ("opened"): those that the lab lists, until the user expands or collapses one. */
 import { createContext } from 'react';
 import { create } from 'zustand';
 import type { NodeDescription } from '../../../protocol/messages';
 import type { OpenedCard, Opening } from '../../../scenario/types';
 import { NONE, useLab } from '../../state/run/store';
 
-/** Opening one more closes the oldest. A group counts as one. */
+/** Expanding one more card collapses the oldest. A group counts as one. */
 const MOST = 2;
 
-/** The choices of this visit, by lab and picture. */
+/** The user's choices in this page session, by lab and view. */
 const useChosen = create<Partial<Record<string, readonly OpenedCard[]>>>(() => ({}));
 
-/** The picture of the canvas on screen, for the key that opens a card, and for a film. Null without a canvas. */
+/** The view that the canvas shows, for the expand shortcut and for video export. Null without a canvas. */
 export const useShownPicture = create<{ shown: { opening: Opening | null } | null }>(() => ({ shown: null }));
 
-/** The cards of this canvas can be opened. */
+/** Whether the cards of this canvas can be expanded. */
 export const CanOpen = createContext(false);
 
 const nameOf = (labId: string, opening: Opening | null): string => `${labId} ${JSON.stringify(opening)}`;
@@ -28,7 +28,7 @@ export function openedCards(opening: Opening | null): readonly OpenedCard[] {
   return useChosen.getState()[nameOf(useLab.getState().labId, opening)] ?? opening?.opened ?? NONE;
 }
 
-/** The opened cards after the user has opened or closed that of a node. A card that the lab names opens as it says. */
+/** The expanded cards after the user toggles that of a node. A card that the lab lists keeps the lab's options. */
 export function toggled(
   now: readonly OpenedCard[],
   { id, group }: NodeDescription,
@@ -39,7 +39,7 @@ export function toggled(
   return [...now, named.find(isIt) ?? { id }].slice(-Math.max(MOST, named.length));
 }
 
-/** Opens or closes the card of a node, if its kind has a detail. */
+/** Expands or collapses the card of a node, if its kind has a detail view. */
 export function toggleCard(id: string): void {
   const { labId, opened } = useLab.getState();
   const { shown } = useShownPicture.getState();

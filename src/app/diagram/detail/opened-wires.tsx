@@ -1,3 +1,4 @@
+/** Mounts the layer that draws on the links of expanded cards. */
 import type { OpenedCard } from '../../../scenario/types';
 import type { Scene } from '../canvas/scene';
 import { openedNodes } from '../layout/first';
@@ -11,7 +12,7 @@ interface OpenedWiresProps {
   opened: readonly OpenedCard[];
 }
 
-/** Loads the code of details, and asks for them, only while a card is opened. */
+/** Loads the code for details, and polls for them, only while a card is expanded. */
 export function OpenedWires({ picture, scene, opened }: OpenedWiresProps) {
   const nodes = useLab((state) => state.opened?.nodes ?? NONE);
   const cards = openedNodes(nodes, opened).filter(({ id }) => picture.cards.some((card) => card.id === id));

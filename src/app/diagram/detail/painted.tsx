@@ -1,3 +1,4 @@
+/** Paints the marks of an expanded card on a 2D canvas during playback. */
 import { useStore } from '@xyflow/react';
 import { useEffect, useRef } from 'react';
 import { readTokens } from '../../../ui/colours';
@@ -9,12 +10,12 @@ import { drawMarks, type Tokens } from '../widgets/paint';
 import { glided } from './glide';
 import styles from './detail.module.css';
 
-/** A little longer than the time from one drawing to the next, so that marks never stand between two. */
+/** Slightly longer than the interval between drawings, so that marks never stop between two. */
 const GLIDE_MS = 160;
 
 let known = { theme: '', values: new Map<string, string>() };
 
-/** Reading a token makes the browser compute styles, so each is read once for a theme. */
+/** Reading a theme token makes the browser compute styles, so each is cached per theme. */
 const tokens: Tokens = (name) => {
   const { theme = '' } = document.documentElement.dataset;
   if (known.theme !== theme) known = { theme, values: new Map() };
@@ -23,7 +24,7 @@ const tokens: Tokens = (name) => {
   return value;
 };
 
-/** Marks on a canvas, for a run that moves. Gliding elements of an SVG would cost a layout in every frame. */
+/** Used instead of SVG during playback, because animating SVG elements would cost a browser layout in every frame. */
 export function Painted({ marks, width, height }: Size & { marks: readonly Mark[] }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const shown = useRef(marks);

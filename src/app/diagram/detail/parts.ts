@@ -1,4 +1,4 @@
-/** The code of opened cards, loaded when a picture has one. */
+/** Lazy-loaded components for expanded cards. */
 import { lazyComponent } from '../../state/loading/lazy-component';
 
 export const Wires = lazyComponent('The inside of the cards', async () => (await import('./index')).Wires, {

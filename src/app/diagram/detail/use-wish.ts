@@ -1,15 +1,16 @@
+/** Collects the layout options of a canvas: which cards it shows, and which of them are expanded. */
 import { useEffect } from 'react';
 import type { Opening } from '../../../scenario/types';
 import type { Wish } from '../layout/first';
 import { NONE } from '../../state/run/store';
 import { useOpenedCards, useShownPicture } from './open-cards';
 
-/** What a canvas shows. @param opens left out where cards stay closed */
+/** Also registers the view in `useShownView`. @param opens omitted where cards cannot be expanded */
 export function useWish(
   cards: Wish['cards'],
   opens?: { opening: Opening | null },
 ): Pick<Wish, 'cards' | 'opening' | 'opened'> {
-  // A selected node that the first picture lacks brings the whole topology.
+  // Selecting a node that the lab's initial view lacks switches to the whole topology.
   const opening = opens?.opening && (opens.opening.cards ?? null) === cards ? opens.opening : null;
   const [opened, canOpen] = [useOpenedCards(opening), opens !== undefined];
   useEffect(() => {

@@ -31,7 +31,7 @@ export function PlainTree({ value, depth = 3 }: { value: Plain; depth?: number }
   );
 }
 
-/** A text of a user's code, letter for letter. */
+/** Text from user code, verbatim. */
 export function PlainText({ title, text }: { title: string; text: string }) {
   return (
     <pre className={styles.text} role="group" aria-label={title} tabIndex={0}>

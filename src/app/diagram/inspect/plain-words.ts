@@ -1,4 +1,4 @@
-/** The fields of plain data in words. Pure. */
+/** Formats the field names and values of plain data, such as a node's state, for display. Pure. */
 import type { NodeDetails, Plain } from '../../../protocol/messages';
 import { formatMoment, formatNumber } from '../../../ui/format';
 
@@ -31,7 +31,7 @@ export function leaf(name: string, value: Plain): string {
   return typeof value === 'number' ? formatNumber(value) : String(value);
 }
 
-/** The main values of a node, each in one short row. Of a list they name the first item. */
+/** The main values of a node, one short row each. A collection shows only its first item. */
 export function mainRows(main: NodeDetails['main']): [name: string, value: string][] {
   return main.map(([name, value]) => [wordsOf(name), shortText(name, value)]);
 }

@@ -1,4 +1,4 @@
-/** Moves what stands in the lanes so that links run as straight as they can. */
+/** Positions the slots within each lane (a column or row of the layout) so that links are as straight as possible. */
 import { membersAt, type Route, type Slot } from './slots';
 import { spread } from './spread';
 import type { Body } from './things';
@@ -6,8 +6,9 @@ import type { Body } from './things';
 export interface Lane {
   slots: readonly Slot[];
   bodies: readonly Body[];
-  /** Between neighbours, along the lane like all lengths here. */
+  /** The gaps between neighbouring slots. Like all lengths here, they are measured along the lane. */
   gaps: readonly number[];
+  /** The lane runs from the coordinate `low` to `high`. */
   low: number;
   high: number;
   isRow: boolean;
@@ -20,10 +21,10 @@ const sum = (values: readonly number[]): number => values.reduce((total, value) 
 const lengthsOf = ({ bodies, isRow }: Lane): number[] =>
   bodies.map(({ width, height }) => (isRow ? width : height));
 
-/** The part of a lane that is taken. */
+/** The fraction of a lane that is occupied. */
 const fullness = (lane: Lane): number => (sum(lengthsOf(lane)) + sum(lane.gaps)) / (lane.high - lane.low);
 
-/** The distance of the middles of some cards of a slot from its own middle. */
+/** The offset of the mean centre of some of a slot's cards from the slot's own centre. */
 function offsetIn({ slots, bodies, isRow }: Lane, slot: Slot, ids: readonly string[]): number {
   const body = bodies[slots.indexOf(slot)];
   const parts = body?.parts.filter(({ id }) => ids.includes(id)) ?? [];
@@ -32,7 +33,7 @@ function offsetIn({ slots, bodies, isRow }: Lane, slot: Slot, ids: readonly stri
   return sum(middles) / middles.length - (isRow ? body.width : body.height) / 2;
 }
 
-/** Moves the slots of a lane as near to their wishes as the others let them. */
+/** Moves the slots of a lane as close to their preferred centres as they can get without overlapping. */
 function settle(lane: Lane, wishes: readonly number[], middles: Map<Slot, number>): void {
   const lengths = lengthsOf(lane);
   const half = (i: number): number => (lengths[i] ?? 0) / 2;
@@ -41,7 +42,7 @@ function settle(lane: Lane, wishes: readonly number[], middles: Map<Slot, number
   for (const [i, slot] of lane.slots.entries()) middles.set(slot, found[i] ?? 0);
 }
 
-/** Another slot to which one is linked, and how far apart their middles are when the line between them is straight. */
+/** A linked slot in another lane, and the offset between the two centres at which the link is straight. */
 interface Neighbour {
   slot: Slot;
   offset: number;
@@ -75,12 +76,12 @@ function neighboursOf(lanes: readonly Lane[], routes: readonly Route[]): Map<Slo
   return near;
 }
 
-/** A card that stands alone in its lane is moved a little for the sake of a straight line. */
+/** A card that is alone in its lane moves by less than this to make a link straight. */
 const NEARLY_STRAIGHT = 14;
 
 /**
- * The middle of each slot along its lane: the fullest lane is spread round the middle of the picture, and each slot of
- * another stands at the middle of what it is linked to.
+ * The centre of each slot along its lane. The fullest lane is centred in the diagram, and every other slot moves
+ * towards the mean position of its neighbours (the barycentre heuristic).
  */
 export function alignLanes(
   lanes: readonly Lane[],

@@ -1,4 +1,4 @@
-/** The input and the result of one attempt to place a picture. */
+/** The input and the result of one layout attempt, shared by the column and row layouts. */
 import type { Box } from '../canvas/geometry';
 import type { Groups } from './groups';
 import type { Lanes } from './lanes';
@@ -18,22 +18,22 @@ export interface Attempt {
   step: LayoutStep;
 }
 
-/** A slot with its body, and its box in the picture. */
+/** A slot's content, and its box in the diagram. */
 export interface Stood extends Box {
   body: Body;
 }
 
 export interface Arrangement {
   stood: ReadonlyMap<Slot, Stood>;
-  /** The beginning and the end of each lane, across it. */
+  /** Where each lane begins and ends: its left and right edge for a column, its top and bottom for a row. */
   edges: readonly (readonly [begin: number, end: number])[];
   width: number;
   height: number;
 }
 
-/** The input of one attempt. The places are found only when they are wanted. */
+/** The result of measuring an attempt. Positions are computed only for the attempt that is chosen. */
 export interface Fit {
-  /** By how much it is too large for the room; 0 when it fits. */
+  /** By how many pixels the attempt overflows the available space; 0 when it fits. */
   excess: number;
   place: () => Arrangement;
 }
@@ -45,8 +45,9 @@ export function cardBody({ id }: PictureNode, detail: Detail, width: number, hei
 const TURN = 2 * Math.PI;
 
 /**
- * Angles clockwise from the top at which the members of a ring stand in the data, seen from the middle of all, present
- * or not: so nobody changes seats when one joins. Where it matters who stands on which side, they turn with the lanes.
+ * The angle of each ring member in the scenario, clockwise from the top. Angles are measured from the centre of all
+ * members, present or not, so that none moves when another joins. A ring whose members have different outside links
+ * rotates with the lanes.
  */
 export function ringAngles({ nodes, room, lanes, groups }: Attempt, { key, members }: Slot): number[] {
   const places = nodes.filter(({ group }) => group === key).map(({ at }) => at);

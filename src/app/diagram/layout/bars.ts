@@ -1,11 +1,11 @@
-/** The place of the action bar of a selected card. */
+/** Finds room for the action bar next to a card. */
 import { touch, type Box } from '../canvas/geometry';
 import type { Room } from './types';
 
-/** Widths: of the whole bar, and of the least place from which it may stick out. */
+/** `widths`: that of the whole bar, and the minimum reserved width, which the bar may overflow. */
 export const BAR = { widths: [288, 176] as const, height: 36, gap: 5 };
 
-/** Below the card or above it, and over no other card nor the quiet buttons; null when there is no room. */
+/** Below or above the card, clear of other cards and of the system buttons; null when there is no room. */
 export function barFor(card: Box, others: readonly Box[], room: Room): Box | null {
   if (room.isPhone) return null;
   const corner = room.corner ?? { width: 0, height: 0 };
@@ -17,7 +17,7 @@ export function barFor(card: Box, others: readonly Box[], room: Room): Box | nul
     const starts = [card.x + (card.width - width) / 2, card.x, card.x + card.width - width].map(inRoom);
     for (const y of heights.filter((top) => top >= 0 && top + BAR.height <= room.height)) {
       for (const x of starts) {
-        // As much space is left to the next card as to its own.
+        // Leave the same gap to the next card as to the bar's own.
         const space = { x, y: y - BAR.gap, width, height: BAR.height + 2 * BAR.gap };
         if (!taken.some((other) => touch(space, other))) return { x, y, width, height: BAR.height };
       }

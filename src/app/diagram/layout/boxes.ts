@@ -1,3 +1,4 @@
+/** Helpers for rectangles, and for choosing among candidate positions. */
 import type { Box, Point } from '../canvas/geometry';
 
 export const grown = ({ x, y, width, height }: Box, by: number): Box => ({
@@ -23,7 +24,7 @@ export function joined(a: Box, b: Box): Box {
   };
 }
 
-/** The cheapest of some things, and of equal ones the first. */
+/** The candidate with the lowest finite cost; the first one on a tie. */
 export function cheapest<T extends { cost: number }>(all: readonly T[]): T | undefined {
   return all.reduce<T | undefined>(
     (best, one) => (one.cost < (best?.cost ?? Infinity) ? one : best),

@@ -1,4 +1,4 @@
-/** Lanes as columns: the first card begins at the left edge of the room, the last ends at the right one. */
+/** The left-to-right layout, in which lanes are columns that span the available width. */
 import { alignLanes } from './align';
 import { cardBody, ringAngles, type Arrangement, type Attempt, type Fit, type Stood } from './arrange';
 import { BAR } from './bars';
@@ -12,29 +12,29 @@ interface Column {
   slots: readonly Slot[];
   bodies: readonly Body[];
   gaps: readonly number[];
-  /** Least width, and the width it takes where links stay long. */
+  /** The minimum width, and the preferred width, which is used if links stay long enough. */
   width: number;
   wish: number;
   /** Single cards are never wider, however wide a group beside them is. */
   widestCard: number;
-  /** Height with the least gaps. */
+  /** The height with minimum gaps. */
   needs: number;
   low: number;
   high: number;
 }
 
 const GAPS = { withBar: BAR.height + 2 * BAR.gap, linked: 28, least: 8, most: 72 };
-/** A selected card has an outline. */
+/** Room for the outline of a selected card. */
 const INSET = 12;
-/** Height of a place where links pass. */
+/** The height of an empty slot through which links pass. */
 const PASSING = 12;
-/** Messages are seen well on links of this length. */
+/** Messages are easy to see on links of this length. */
 const LONG_LINK = 88;
-/** Kept for each other lane and its links when a ring may spread. */
+/** The width reserved for each other lane and its links when a ring is sized. */
 const BESIDE_RING = 364;
-/** Kept for a line that swings out to the left of the only lane. */
+/** The width reserved for a link that curves out to the left of the only lane. */
 const BESIDE_ARC = 34;
-/** More sources than this look out of place between cards of one line. */
+/** More tall source cards than this look out of place among one-line cards. */
 const MOST_HIGH_BESIDE_LINES = 2;
 const LEAST_LINK = { full: 80, other: 44 };
 
@@ -71,7 +71,7 @@ function leastGaps({ slots: { routes }, step }: Attempt, column: readonly Slot[]
   });
 }
 
-/** Sources keep the height of both their large numbers while the column has room. */
+/** Measures a column. Traffic sources stay tall enough for two large metrics while there is room. */
 function columnOf(attempt: Attempt, slots: readonly Slot[], lane: number, low: number, high: number): Column {
   const { lanes } = attempt.slots;
   const gaps = leastGaps(attempt, slots);
@@ -84,7 +84,7 @@ function columnOf(attempt: Attempt, slots: readonly Slot[], lane: number, low: n
   };
   const sources = slots.filter(({ fold, members: [node] }) => !fold && node?.isSource).length;
   const mayBeHigh = sources > 0 && (attempt.step.detail !== 'line' || sources <= MOST_HIGH_BESIDE_LINES);
-  // They are lowered before the gaps are.
+  // Sources shrink before the gaps do.
   const taken = sum(gaps.map((gap) => Math.max(0, GAPS.withBar - gap)));
   let best = measure(mayBeHigh ? SOURCE_HEIGHTS[0] : 0);
   for (const height of mayBeHigh ? [...SOURCE_HEIGHTS.slice(1), 0] : [])
@@ -106,7 +106,7 @@ function columnOf(attempt: Attempt, slots: readonly Slot[], lane: number, low: n
   };
 }
 
-/** There is one lane only, and a line leads round one of its cards. */
+/** Whether there is a single lane with a link that must curve around one of its cards. */
 function hasArc({ slots: { lanes, routes } }: Attempt): boolean {
   const [lane = [], ...others] = lanes;
   const spanOf = ({ slots }: Route): number => {
@@ -116,7 +116,7 @@ function hasArc({ slots: { lanes, routes } }: Attempt): boolean {
   return others.length === 0 && routes.some((route) => spanOf(route) > 1);
 }
 
-/** The widths of columns, as wide as links stay long, and where they begin. */
+/** The left and right edge of each column. Columns grow towards their preferred width while links stay long. */
 function across(attempt: Attempt, columns: readonly Column[]): { edges: [number, number][]; width: number } {
   const { room, step } = attempt;
   const left = hasArc(attempt) ? BESIDE_ARC : 0;
@@ -140,7 +140,7 @@ function across(attempt: Attempt, columns: readonly Column[]): { edges: [number,
   return { edges, width: left + sum(widths) + links * link };
 }
 
-/** Free height goes into the gaps. */
+/** Distributes spare height among the gaps. */
 function widened({ gaps, slots, needs, low, high }: Column): number[] {
   const more = Math.max(0, high - low - needs) / Math.max(1, gaps.length);
   return gaps.map((gap, i) => {

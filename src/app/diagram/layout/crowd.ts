@@ -1,4 +1,7 @@
-/** Many nodes that all talk to each other, as a grid. Messages fly straight, and only neighbours are joined by lines. */
+/**
+ * A grid layout for many fully connected nodes. Messages travel in straight lines, and only the links between adjacent
+ * cells are drawn.
+ */
 import { barFor } from './bars';
 import { borderTowards, middleOf, straight } from './curves';
 import type { Part } from './things';
@@ -8,7 +11,7 @@ const INSET = 10;
 const CELL = { width: 96, height: 42, gap: 4 };
 const SIDE = { tile: 124, opened: 186, height: 84, gap: 8 };
 
-/** Other nodes and opened cards stand at the side. */
+/** Places the nodes `ids` in the grid. Other nodes and expanded cards go beside it, or above it on a phone. */
 export function placeCrowd(
   ids: readonly string[],
   nodes: readonly PictureNode[],

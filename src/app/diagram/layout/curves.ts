@@ -1,9 +1,9 @@
-/** Curves from which lines are put together. */
+/** Builds and transforms the Bézier curves that links are made of. */
 import { curvePoint, type Box, type Curve, type Point } from '../canvas/geometry';
 
-/** A curve is looked at in places about this far apart, so that it cuts no corner of a card unseen. */
+/** Collision tests sample a curve about this often, in pixels, so that they do not miss the corner of a card. */
 const STEP = 5;
-/** Kept free round a card, as a curve is looked at in places only. */
+/** A margin around cards that makes up for the sampling. */
 const MARGIN = 3;
 
 export const middleOf = ({ x, y, width, height }: Box): Point => ({ x: x + width / 2, y: y + height / 2 });
@@ -16,19 +16,19 @@ export function straight(from: Point, to: Point): Curve {
   return { from, controlA: at(1 / 3), controlB: at(2 / 3), to };
 }
 
-/** Leaves and arrives level, as between two columns. */
+/** An S-curve that leaves and arrives horizontally, as between two columns. */
 export function level(from: Point, to: Point): Curve {
   const x = (from.x + to.x) / 2;
   return { from, controlA: { x, y: from.y }, controlB: { x, y: to.y }, to };
 }
 
-/** Leaves to the right, and comes back from there. */
+/** A curve that swings out to the right by `reach` and comes back. */
 export function aside(from: Point, to: Point, reach: number): Curve {
   const x = Math.max(from.x, to.x) + reach;
   return { from, controlA: { x, y: from.y }, controlB: { x, y: to.y }, to };
 }
 
-/** Pulled towards a point. */
+/** A quadratic curve with the control point `towards`. */
 export function bent(from: Point, to: Point, towards: Point): Curve {
   const pulled = (end: Point): Point => ({
     x: end.x + ((towards.x - end.x) * 2) / 3,
@@ -47,7 +47,7 @@ export const reversed = (curves: readonly Curve[]): Curve[] =>
     }))
     .reverse();
 
-/** Rows for columns, and back. */
+/** Swaps x and y, to convert between the column and row layouts. */
 export const turned = ({ from, controlA, controlB, to }: Curve): Curve => {
   const turn = ({ x, y }: Point): Point => ({ x: y, y: x });
   return { from: turn(from), controlA: turn(controlA), controlB: turn(controlB), to: turn(to) };

@@ -1,4 +1,4 @@
-/** Finds the place of a dragged card among the others. Only the order of places counts. */
+/** Converts the position at which a card was dropped to scenario coordinates. Only their order affects the layout. */
 import type { Point } from '../canvas/geometry';
 import type { Card, PictureNode } from './types';
 
@@ -8,8 +8,8 @@ const REACH = 0.75;
 type Axis = 0 | 1;
 
 /**
- * A place in the coordinates of the lab's data: in the lane of the nearest card, between those above and below it; or
- * beside all lanes.
+ * A position in scenario coordinates: in the lane of a nearby card, between the cards above and below; or, with no lane
+ * near, between or beside the lanes.
  */
 export function orderOfDrop(
   id: string,

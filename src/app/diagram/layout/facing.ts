@@ -1,4 +1,4 @@
-/** A few cards that all talk to each other, in rows that face each other. The lines run in the room between them. */
+/** A layout for a few fully connected nodes: rows of cards that face each other, with the links between the rows. */
 import type { Curve } from '../canvas/geometry';
 import { barFor } from './bars';
 import { bent, isClear, middleOf, reversed, straight } from './curves';
@@ -11,7 +11,10 @@ const CLOSED = { width: 124, height: 76 };
 const OPENED = { width: 290, least: 88, most: 112, phone: 86 };
 const GAP = 36;
 
-/** Neighbours in a row are joined by an arc, which has room for a letter. On a phone, far cards are joined by the aisle. */
+/**
+ * The path of a link. Neighbours in a row are joined by an arc, which leaves room for a message card. On a phone,
+ * distant cards are joined through the aisle between the two columns.
+ */
 function wayOf(ring: RingPlan, from: string, to: string, isPhone: boolean): Curve[] {
   const [a, b, centre] = [ring.cards.get(from), ring.cards.get(to), middleOf(ring.ellipse)];
   if (!a || !b) return [];
@@ -64,7 +67,7 @@ export function placeFacing(
       const { width, height } = isOpened ? { width: wide, height: high } : CLOSED;
       const share = row.length === most && most > 1 ? i / (most - 1) : (i + 0.5) / row.length;
       const x = share * (room.width - wide) + (wide - width) / 2;
-      // A small card stands back, so that lines pass it.
+      // A small card is aligned with the outer edge of its row, so that links can pass it.
       const y =
         top + r * (high + between) + (high - height) * (rows.length > 1 ? r / (rows.length - 1) : 0.5);
       return { id, level: isOpened ? 'opened' : 'tile', nodes: [id], x, y, width, height };

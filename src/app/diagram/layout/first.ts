@@ -11,17 +11,18 @@ import type { Picture, PictureNode, Room } from './types';
 const forPrograms = alsoForPrograms(() => import('./for-programs'));
 
 export interface Wish {
-  /** Ids of the nodes and groups that the picture is limited to; null for all. */
+  /** Ids of the nodes and groups to show; null for all. */
   cards: readonly string[] | null;
-  /** The first picture of the lab, where this is it. */
+  /** The lab's initial view, if that is what is being laid out. */
   opening: Opening | null;
+  /** The expanded cards. */
   opened: readonly OpenedCard[];
   absent: readonly string[];
-  /** The places that the user has given to cards. */
+  /** The positions to which the user has dragged cards. */
   moved?: Readonly<Partial<Record<string, { x: number; y: number }>>>;
 }
 
-/** The nodes whose cards are opened, each with its entry. */
+/** The expanded cards, with each group entry resolved to one entry for each member. */
 export function openedNodes(
   nodes: Readonly<RunDescription['nodes']>,
   opened: readonly OpenedCard[],
@@ -63,7 +64,7 @@ export function pictureNodes(lab: Lab | null, nodes: RunDescription['nodes'], wi
   });
 }
 
-/** The groups that are one card until the user selects a member. */
+/** The groups that are collapsed to one card until the user selects a member. */
 export function foldedIn(lab: Lab | null, opening: Opening | null): string[] {
   return [...(lab?.folded ?? []), ...(opening?.folded ?? []), ...openedAsOne(opening)];
 }
@@ -72,10 +73,10 @@ function openedAsOne(opening: Opening | null): string[] {
   return (opening?.opened ?? []).flatMap(({ id, asOne }) => (asOne ? [id] : []));
 }
 
-/** A larger group that unfolds has closed cards. */
+/** When a group with more members than this expands, their cards are not expanded. */
 const MOST_OPENED = 6;
 
-/** @param open those of the folded groups that show their members */
+/** @param open the collapsible groups that currently show their members */
 export function placeWished(
   lab: Lab | null,
   nodes: readonly PictureNode[],
@@ -96,7 +97,7 @@ export function placeWished(
   );
   const isUnused = (from: string, to: string): boolean =>
     opening?.unused?.some((ends) => ends.includes(from) && ends.includes(to)) ?? false;
-  // A link keeps its index, and has no way when its ends are not in the picture.
+  // An unused link keeps its index, but gets ends that match no card and so has no path.
   const drawn = links.map((link) => (isUnused(link.from, link.to) ? { ...link, from: '', to: '' } : link));
   const isCrowd = (group = ''): boolean =>
     open.includes(group) && nodes.filter((one) => one.group === group && one.present).length > MOST_OPENED;

@@ -1,7 +1,7 @@
-/** Groups that a lab wants as one card. Such a group is placed as one node, so it has all levels of detail. */
+/** Collapses groups to one card each. A collapsed group is laid out as one node, so it has every level of detail. */
 import type { Picture, PictureLink, PictureNode } from './types';
 
-/** @param place gives places to the nodes that are left; the links keep their order */
+/** @param place lays out the remaining nodes, and keeps the order of the links */
 export function placeFolded(
   nodes: readonly PictureNode[],
   links: readonly PictureLink[],

@@ -1,14 +1,14 @@
-/** Groups that may be drawn as one thing, by how their members are linked. */
+/** Classifies node groups by how their members are linked, to decide which can be drawn as one unit. */
 import type { PictureLink, PictureNode } from './types';
 
 export interface Groups {
-  /** Everybody is linked to everybody. */
+  /** Fully connected groups of three or more, which are drawn as a ring. */
   rings: ReadonlySet<string>;
-  /** Rings whose members are linked to different others, so that it matters on which side each stands. */
+  /** Rings whose members have different outside neighbours, so that it matters which side each is on. */
   sidedRings: ReadonlySet<string>;
-  /** All members are linked to the same others, so that one line can stand for all. */
+  /** Groups whose members all have the same outside neighbours, so that one line can represent all their links. */
   teams: ReadonlySet<string>;
-  /** Folded groups that the user has opened. */
+  /** Collapsible groups that the user has expanded. */
   open: ReadonlySet<string>;
 }
 

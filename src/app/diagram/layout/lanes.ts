@@ -1,23 +1,23 @@
 /**
- * In which lane a node stands, and in which order: found once for a lab, whoever is present and however large the room,
- * so that no card changes lanes when another joins or a tool opens.
+ * Assigns each node to a lane (a layer of the graph layout) and orders it there. The result depends neither on which
+ * nodes are present nor on the available space, so no card changes lanes when a node joins or a panel opens.
  */
 import type { Groups } from './groups';
 import type { PictureLink, PictureNode } from './types';
 
 export interface Spot {
   lane: number;
-  /** Place within the lane. */
+  /** The sort key within the lane. */
   order: number;
 }
 
 export interface Lanes {
   spots: ReadonlyMap<string, Spot>;
-  /** Lanes come from the height at which nodes stand in the data. */
+  /** The lanes were derived from the scenario's y coordinates instead of x. */
   isTurned: boolean;
 }
 
-/** A node, or a ring, which is never torn apart. */
+/** What is assigned to a lane: a node, or a whole ring, which is never split. */
 interface Unit {
   key: string;
   group: string;
@@ -31,15 +31,15 @@ interface Proposal {
   order: 'x' | 'y';
 }
 
-/** Nodes nearer than this to the first of a lane stand in that lane. */
+/** Nodes closer than this to the first node of a lane join that lane. */
 const LANE_WIDTH = 100;
 /** More cards than this make a lane crowded. */
 const ROOMY = 5;
 /** More lanes than this make the links short. */
 const FEW_LANES = 4;
-/** Nodes of the same height are read from left to right, and those above one another from the top. */
+/** The weight of the other coordinate, which breaks ties from left to right or from top to bottom. */
 const TIE = 1e-6;
-/** Members of a team beyond this do not count as a crowd, as they can be folded. */
+/** At most this many members of a group count towards crowding, since a group can be collapsed. */
 const TEAM_COUNTS = 4;
 
 const mean = (values: readonly number[]): number =>
@@ -65,7 +65,7 @@ function unitsOf(nodes: readonly PictureNode[], rings: ReadonlySet<string>): Map
   return units;
 }
 
-/** Lanes as the data draw them. */
+/** Proposes lanes from the scenario's coordinates along one axis. */
 function byPlace(units: readonly Unit[], axis: 'x' | 'y'): Proposal {
   const starts: number[] = [];
   for (const at of units.map((unit) => unit[axis]).sort((a, b) => a - b))
@@ -74,13 +74,16 @@ function byPlace(units: readonly Unit[], axis: 'x' | 'y'): Proposal {
   const last = starts.length - 1;
   const areSources = (lane: number): boolean =>
     units.filter((unit) => laneOf(unit) === lane).every(({ isSource }) => isSource);
-  // Above or below is a matter of looks in the data; left or right is meant.
+  // A scenario's left-to-right order is deliberate, but its vertical order may be flipped to put the sources first.
   const isBackwards = axis === 'y' && areSources(last) && !areSources(0);
   const lanes = new Map(units.map((unit) => [unit, isBackwards ? last - laneOf(unit) : laneOf(unit)]));
   return { lanes, order: axis === 'x' ? 'y' : 'x' };
 }
 
-/** Each one lane behind whoever asks it, and who is asked by nobody just before the first it asks. */
+/**
+ * Proposes lanes by longest-path layering: each node comes after its callers, and a node without callers just before
+ * its nearest callee. Null when the calls form a cycle.
+ */
 function byAsking(units: readonly Unit[], edges: readonly (readonly [Unit, Unit])[]): Proposal | null {
   const lanes = new Map(units.map((unit) => [unit, 0]));
   const laneOf = (unit: Unit): number => lanes.get(unit) ?? 0;
@@ -102,7 +105,7 @@ function byAsking(units: readonly Unit[], edges: readonly (readonly [Unit, Unit]
   return { lanes, order: 'y' };
 }
 
-/** The cost of a proposal: long links, links within a lane, teams torn apart, and lanes too many or too full. */
+/** Penalises long links, links within a lane, groups split across lanes, and too many or too full lanes. */
 function costOf(
   { lanes, order }: Proposal,
   edges: readonly (readonly [Unit, Unit])[],
@@ -115,7 +118,7 @@ function costOf(
     const far = Math.abs(laneOf(a) - laneOf(b));
     const isBetween = (unit: Unit): boolean =>
       laneOf(unit) === laneOf(a) && (unit[order] - a[order]) * (unit[order] - b[order]) < 0;
-    // Twins in lanes of their own look as if one stood behind the other.
+    // Linked peers in different lanes would look like tiers, one behind the other.
     if (a.group === b.group && teams.has(a.group) && far > 0) links.set(a.group, 2);
     links.set(
       `${a.group} ${b.group} ${far}`,
@@ -136,7 +139,7 @@ function costOf(
   return sum([...links.values()]) + sum(torn) + crowd;
 }
 
-/** The lane with the fewest cards, the last of several: for who is linked to nobody. */
+/** The lane with the fewest cards, the last one on a tie. Nodes without links go there. */
 function emptiestOf(taken: readonly number[]): number {
   const countOf = (lane: number): number => taken.filter((other) => other === lane).length;
   return [...new Set(taken)].sort((a, b) => countOf(a) - countOf(b) || b - a)[0] ?? 0;

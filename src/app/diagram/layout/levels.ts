@@ -1,17 +1,19 @@
-/** Rows at the same heights in neighbouring cards, so that one server has one lane through the picture. */
+/**
+ * Evenly spaced rows that neighbouring cards share, so that a server's card lines up with its row in an expanded card.
+ */
 
-/** The room above and below the widgets of a high opened card. */
+/** The space above and below the widgets of a tall expanded card. */
 export const CARD_EDGES = { above: 42, below: 12 };
-/** The lanes leave so much free at both ends of a card. */
+/** The margin at the top and the bottom of a card. */
 const MARGIN = 44;
 
-/** The middle of the first lane, from the top of a card of this height, and the distance to the next. */
+/** The centre of the first row, from the top of a card of this height, and the distance between rows. */
 export function levelsOf(count: number, height: number): { first: number; pitch: number } {
   const pitch = (height - 2 * MARGIN) / Math.max(1, count);
   return { first: MARGIN + pitch / 2, pitch };
 }
 
-/** The same within the widgets of a card; null where the lanes would be too close for their words. */
+/** The same relative to a card's widget area; null when the rows would be too close for their labels. */
 export function levelsWithin(count: number, height: number): ReturnType<typeof levelsOf> | null {
   const { first, pitch } = levelsOf(count, CARD_EDGES.above + height + CARD_EDGES.below);
   return pitch >= 76 ? { first: first - CARD_EDGES.above, pitch } : null;

@@ -1,6 +1,6 @@
 /**
- * Lines between cards, and the ways that messages take on them. All is reckoned as if lanes were columns; on a phone
- * boxes are turned beforehand, and curves back afterwards.
+ * Routes the lines between cards, and the paths that messages take on them. Everything is computed as if lanes were
+ * columns; for a phone, boxes are transposed first and the curves are transposed back.
  */
 import type { Box, Curve, Point } from '../canvas/geometry';
 import type { Arrangement } from './arrange';
@@ -9,7 +9,7 @@ import { betweenMembers, toMember, type RingPlan } from './ring-lines';
 import { type Route, type Slot, type Slots } from './slots';
 import type { Line, PictureLink } from './types';
 
-/** The point at which a line leaves the lane of its end. The curves lead there from the end. */
+/** The point at which a line leaves its card's lane, and the curves from the card to that point. */
 interface Port {
   at: Point;
   curves: readonly Curve[];
@@ -25,7 +25,7 @@ interface Drawing {
   width: number;
 }
 
-/** A line, and the ways of all links that run over it. */
+/** A line, and the paths of all links that it represents. */
 interface Drawn {
   line: Line;
   ways: { from: string; to: string; curves: readonly Curve[] }[];
@@ -38,21 +38,21 @@ type Members = readonly [first: string | null, last: string | null];
 
 const SWING = { column: 40, row: 20 };
 
-/** No line meets a card nearer to its corner. */
+/** The minimum distance from a line's end to the corner of a card. */
 const CORNER = 22;
 
 const NOWHERE: Box = { x: 0, y: 0, width: 0, height: 0 };
 
 const boxOf = ({ boxes }: Drawing, slot: Slot): Box => boxes.get(slot) ?? NOWHERE;
 
-/** The height at which a line meets a slot. At an opened card it is that of a smaller neighbour, so the line is straight. */
+/** The y at which a line meets a slot. An expanded card takes that of a smaller neighbour, so the line is straight. */
 function heightAt(drawing: Drawing, slot: Slot, next?: Slot): number {
   const box = boxOf(drawing, slot);
   const other = next && boxOf(drawing, next);
   if (!slot.members[0]?.opened || !other || other.height >= box.height) return middleOf(box).y;
   const { y } = middleOf(other);
   const nearest = Math.max(box.y + CORNER, Math.min(box.y + box.height - CORNER, y));
-  // The lines of a closed card fan out, so that pieces have room between them.
+  // The lines of a collapsed card fan out, so that the items drawn on them have room.
   return nearest === y || next.members[0]?.opened ? nearest : middleOf(box).y;
 }
 
@@ -78,7 +78,7 @@ function portOf(drawing: Drawing, slot: Slot, side: Side, member: string | null,
   return { at: port.at, curves: [...reversed(way), ...port.curves] };
 }
 
-/** From lane to lane, level where it passes one. */
+/** The curves from lane to lane. They are horizontal where they cross an intermediate lane. */
 function between(drawing: Drawing, from: Point, passed: readonly Slot[], to: Point): Curve[] {
   const curves: Curve[] = [];
   let at = from;
@@ -91,7 +91,7 @@ function between(drawing: Drawing, from: Point, passed: readonly Slot[], to: Poi
   return [...curves, level(at, to)];
 }
 
-/** Between two things of the same lane: straight to the next one, else round the cards between. */
+/** The curves between two slots of one lane: straight if they are adjacent, otherwise around the cards between. */
 function withinLane(drawing: Drawing, a: Slot, b: Slot, members: Members): Curve[] {
   const lane = drawing.slots.lanes[a.lane] ?? [];
   const [boxA, boxB] = [boxOf(drawing, a), boxOf(drawing, b)];
@@ -147,7 +147,7 @@ function withinRings({ rings }: Drawing, links: readonly PictureLink[]): Drawn[]
   });
 }
 
-/** @returns the lines, and by index of the links the way of each */
+/** @returns the lines, and the path of each link by its index */
 export function drawLines(
   { stood, edges, width }: Arrangement,
   slots: Slots,

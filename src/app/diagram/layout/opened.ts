@@ -1,4 +1,4 @@
-/** The picture when some cards are opened. These take all the room that the others, as small cards, leave. */
+/** The layout when some cards are expanded ("opened"). The other cards shrink, and the expanded ones share the rest. */
 import { alignLanes, type Lane } from './align';
 import type { Arrangement, Stood } from './arrange';
 import { levelsOf } from './levels';
@@ -9,11 +9,11 @@ import type { Level, PictureNode, Room } from './types';
 
 export interface OpenedFit {
   arrangement: Arrangement;
-  /** By how much it is too large for the room. */
+  /** By how many pixels the layout overflows the available space. */
   excess: number;
 }
 
-/** What the cards that are not opened say. */
+/** The level of detail of the cards that are not expanded. */
 export type Small = Extract<Level, 'tile' | 'name'>;
 
 const INSET = 12;
@@ -22,19 +22,19 @@ const ABOVE_LANES = 28;
 const HEIGHTS = { tile: 76, name: 40, line: 46 };
 /** A tile with name, state, number and unit keeps clear of its edges at this height. */
 const ROOMY_TILE = 92;
-/** `inChain`: the least width where three or more opened cards stand side by side. */
+/** Minimum sizes of an expanded card. `inChain` is the width where three or more are side by side. */
 const LEAST = { width: 220, inChain: 156, height: 38, besideName: 90 };
-/** The least and the wished length of links: at an opened card they carry pieces. */
+/** The minimum and preferred length of links. Those of an expanded card are longer, because they carry items. */
 const LINKS = { opened: [56, 148], chain: [44, 148], other: [32, 64], none: [6, 20] } as const;
 const ARC = { width: 40, from: 1000 };
 const PHONE = { share: 400, least: 104, most: 220, gap: 30, apart: 48, tiles: 6 };
-/** On a phone, more opened cards than this are lower and closer. */
+/** On a phone, with more expanded cards than `cards`, they are shorter and closer together. */
 const MANY = { cards: 4, height: 68, gap: 14 };
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 const openedIn = ({ members }: Slot): PictureNode['opened'] => members[0]?.opened;
 
-/** Many closed cards in a column are lines, and not tiles. */
+/** From this many collapsed cards in a column on, they are one-line cards instead of tiles. */
 const LIST = { from: 6, width: 176 };
 const isList = (slots: readonly Slot[], small: Small): boolean =>
   small === 'tile' && slots.filter(({ members }) => members.length > 0).length >= LIST.from;
@@ -51,7 +51,7 @@ function bodyOf({ members: [node] }: Slot, level: Level, width: number, height: 
   };
 }
 
-/** Divides a width by shares. What would be too narrow gets the least width, at the cost of the others. */
+/** Divides a width in proportion to `shares`. A part below its minimum gets that minimum, at the others' expense. */
 function sharedOut(width: number, shares: readonly number[], least: readonly number[]): number[] {
   const parts = shares.map((share) => share && (width * share) / sum(shares));
   const narrow = parts.findIndex((part, i) => shares[i] && part < (least[i] ?? 0));
@@ -77,7 +77,7 @@ function across({ lanes, routes }: Slots, room: Room, small: Small): { widths: n
     const isJoined = routes.some(({ slots }) =>
       [lanes[i], lane].every((side) => slots.some((slot) => side?.includes(slot))),
     );
-    // Closed cards that reach an opened one through hidden nodes have only its arrows, which need the same room.
+    // Cards that reach an expanded one through hidden nodes have no link to it, but its arrows need the same room.
     const asking = isJoined || shares[i] ? (lanes[i] ?? []) : lane;
     const apart = Math.max(0, ...asking.map((slot) => openedIn(slot)?.apart ?? 0));
     if (apart > 0) return [atOpened[0], apart] as const;
@@ -86,7 +86,7 @@ function across({ lanes, routes }: Slots, room: Room, small: Small): { widths: n
   const free = room.width - sum(least) - sum(ranges.map(([short]) => short));
   const more = sum(ranges.map(([short, long]) => long - short));
   const narrowest = count > 2 ? LEAST.inChain : LEAST.width;
-  // Links grow only when the opened cards have about half of the picture.
+  // Links grow only once the expanded cards have about half of the width.
   const kept = Math.max(room.width * 0.56, LEAST.width * count);
   const spare = Math.max(0, Math.min(1, (free - kept) / Math.max(1, more), room.width / 1216));
   const opened = sharedOut(
@@ -134,14 +134,14 @@ function columnOf(
   return { slots, bodies, gaps: least.map((gap) => gap + wider), low: INSET, high, isRow: false };
 }
 
-/** A line that passes a card of the last lane gets room to its right, where it crosses no other. */
+/** The margin right of the last lane, for a line that must curve around one of its cards. */
 function besideLast({ lanes, routes }: Slots, room: Room): number {
   const last = lanes.at(-1) ?? [];
   const passes = last.some((slot, i) => last.slice(i + 2).some((other) => areLinked(routes, slot, other)));
   return passes && room.width >= ARC.from ? ARC.width : 0;
 }
 
-/** Moves closed cards to the lanes of the opened card at their right, where they have room. */
+/** Aligns collapsed cards with the rows of the expanded card to their right, if they fit. */
 function toLevels({ slots, bodies, high }: Lane, middles: Map<Slot, number>): void {
   const cards = slots.filter(({ members }) => members.length > 0);
   const { first, pitch } = levelsOf(cards.length, high - INSET);
@@ -150,7 +150,7 @@ function toLevels({ slots, bodies, high }: Lane, middles: Map<Slot, number>): vo
     middles.set(slot, INSET + (cards.includes(slot) ? first + cards.indexOf(slot) * pitch : ABOVE_LANES));
 }
 
-/** Lanes as columns. All of them end above the quiet buttons. */
+/** The layout with lanes as columns. All of them end above the system buttons. */
 export function openedColumns(slots: Slots, room: Room, small: Small): OpenedFit {
   const high = room.height - Math.max(INSET / 2, room.corner?.height ?? 0);
   const { widths, links } = across(slots, { ...room, width: room.width - besideLast(slots, room) }, small);
@@ -188,12 +188,12 @@ function rowOf(slots: readonly Slot[], room: Room, openedHeight: (share: number)
   return { slots, bodies, gaps, low: 0, high: room.width, isRow: true };
 }
 
-/** Lanes as rows, on a phone. An opened card is alone in its row. */
+/** The layout with lanes as rows, for a phone. An expanded card has a row to itself. */
 export function openedRows(slots: Slots, room: Room): OpenedFit {
   const shares = sum(slots.lanes.flat().map((slot) => openedIn(slot)?.high ?? 0));
   const closed = slots.lanes.filter((lane) => !lane.some(openedIn)).length;
   const isMany = slots.lanes.flat().filter(openedIn).length > MANY.cards;
-  // Between two cards that want room, the messages keep clear of the pill of a fault.
+  // Two cards that ask for extra distance get it, so that their messages keep clear of a fault's label.
   const isApart =
     slots.lanes.length === 2 && closed === 0 && slots.lanes.flat().some((slot) => openedIn(slot)?.apart);
   const gap = isMany ? MANY.gap : isApart ? PHONE.apart : PHONE.gap;

@@ -1,10 +1,12 @@
 /**
- * Gives each card of a system its place and its level of detail, at zoom 1, from who is present and the room there is.
- * Pure, and quick enough to be asked whenever one of these changes.
+ * The layered graph layout: gives each card its position and level of detail at zoom 1, from the nodes that are present
+ * and the available space. Pure, and fast enough to run whenever either changes.
  *
- * Everything is measured from the upper left corner of the room. `Opened.nodes` and `Opened.links` fit as they are, with
- * who is present now, and with `at` from the scenario or from where the user has put a card: only the order counts.
- * Frames are drawn first, then lines, then cards.
+ * Nodes are assigned to lanes (`lanes.ts`) and slots (`slots.ts`). Ever more compact cards are then tried until they
+ * fit (`steps.ts`), and the links are routed (`lines.ts`).
+ *
+ * Coordinates start at the top left corner of the available space. A node's `at` comes from the scenario or from a
+ * drag, and only its order counts. Frames are drawn first, then lines, then cards.
  */
 import type { Lab } from '../../../scenario/types';
 import type { Arrangement, Fit } from './arrange';
@@ -21,12 +23,12 @@ import { placeStacks } from './stacks';
 import { stepsFor, type LayoutStep } from './steps';
 import type { Card, Frame, Picture, PictureLink, PictureNode, Room } from './types';
 
-/** Rounding must not push a card out of the room. */
+/** The overflow in pixels that is tolerated as rounding error. */
 const FITS = 0.5;
 
 const NOTHING: Omit<Picture, 'ways'> = { cards: [], frames: [], lines: [], width: 0, height: 0, pans: false };
 
-/** @param open those of the folded groups that show their members */
+/** @param open the collapsible groups that currently show their members */
 export function placePicture(
   nodes: readonly PictureNode[],
   links: readonly PictureLink[],
@@ -52,7 +54,7 @@ function lanesOf(
   return given ? givenLanes(nodes, given) : findLanes(nodes, links, groups);
 }
 
-/** Beside opened cards the others are tiles. Where these do not fit, groups are one card each, and then names only. */
+/** Beside expanded cards the others are tiles. If they do not fit, groups collapse, and then cards show only names. */
 function placeOpened(
   nodes: readonly PictureNode[],
   links: readonly PictureLink[],
@@ -72,10 +74,13 @@ function placeOpened(
   return second.pans ? place(groups, 'name') : second;
 }
 
-/** A lower opened card says less than a closed one. */
+/** A shorter expanded card shows less than a collapsed one. */
 const SPARE_HEIGHT = 60;
 
-/** Spare cards are closed before anything pans or gets too low. They stay cards of their own where they can. */
+/**
+ * Collapses the optional (`isSpare`) expanded cards if the diagram would otherwise overflow or make cards too short.
+ * Where possible they remain separate cards instead of merging into their group.
+ */
 function placeSpare(
   nodes: readonly PictureNode[],
   links: readonly PictureLink[],
@@ -163,7 +168,7 @@ function cardsOf({ stood }: Arrangement, room: Room): Pick<Picture, 'cards' | 'f
   });
   const open = frames.filter(({ shape }) => shape === 'open');
   const cards = parts.map((part): Card => {
-    // The bar of a member stands at its opened group, so that it hides neither the name nor other members.
+    // A member's action bar goes beside its expanded group, so that it hides neither the name nor other members.
     const frame = open.find(({ nodes }) => nodes.includes(part.id));
     const others = [...parts.filter((one) => one !== part), ...open.filter((one) => one !== frame)];
     return { ...part, bar: barFor(frame ?? part, others, room) };

@@ -1,8 +1,8 @@
-/** Lines within a ring, and from its edge to its members. None passes over a card. */
+/** Routes lines within a ring of cards, and from the ring's edge to a member, avoiding the other cards. */
 import type { Box, Curve, Point } from '../canvas/geometry';
 import { bent, borderTowards, isClear, level, middleOf, straight, turned, turnedBox } from './curves';
 
-/** A ring as its lines see it. */
+/** The geometry of a ring that routing needs. */
 export interface RingPlan {
   ellipse: Box;
   /** Its cards by id. */
@@ -16,12 +16,12 @@ const CORNER = 8;
 const SEARCH_STEP = 4;
 /** Part of the height of an ellipse at which its sides are steep enough for a line to arrive. */
 const SIDES = 0.85;
-/** The pull of lines towards the middle of the ring, the least first. */
+/** How strongly candidate lines bend towards the ring's centre, in the order in which they are tried. */
 const PULLS = [0, 0.5, 1, 1.5, 2, 3];
 
 /**
- * The places on the ellipse, at its left or right, that a level line reaches without passing over a card: the nearest to
- * the height it wishes first.
+ * The points on the left or right of the ellipse that a horizontal line reaches without crossing a card, nearest to the
+ * preferred y first.
  */
 function* entriesOf(
   { ellipse, cards }: RingPlan,
@@ -48,7 +48,7 @@ function* entriesOf(
   }
 }
 
-/** The curve with the least pull that is clear; the last one when none is. */
+/** The first curve that crosses no card; the last one when all do. */
 function clearest(curves: readonly Curve[], others: readonly Box[]): Curve | undefined {
   return curves.find((curve) => isClear(curve, others)) ?? curves.at(-1);
 }
@@ -62,7 +62,10 @@ function others({ cards }: RingPlan, ids: readonly string[]): Box[] {
   return [...cards].filter(([id]) => !ids.includes(id)).map(([, box]) => box);
 }
 
-/** Ways from a place on the ellipse to the edge of a card. The line comes in level, so those that begin level are first. */
+/**
+ * Candidate paths from a point on the ellipse to a card's edge. Those that start horizontally come first, because the
+ * line arrives horizontally.
+ */
 function waysFrom(entry: Point, box: Box, centre: Point): Curve[][] {
   const middle = middleOf(box);
   const side = { x: entry.x < middle.x ? box.x : box.x + box.width, y: middle.y };
@@ -75,7 +78,7 @@ function waysFrom(entry: Point, box: Box, centre: Point): Curve[][] {
   return [
     [level(entry, side)],
     ...corners.map((corner) => [bent(entry, borderTowards(box, corner), corner)]),
-    // In a crowded ring only a sharp turn finds a way.
+    // In a crowded ring only a sharp turn gets through.
     ...[centre.x, middle.x].flatMap((x) => {
       const turn = { x, y: entry.y };
       const ends = [
@@ -88,7 +91,7 @@ function waysFrom(entry: Point, box: Box, centre: Point): Curve[][] {
   ];
 }
 
-/** From a side of the ring to a card that stands behind others; null when there is no way between them. */
+/** The path from a side of the ring to a card behind others; null when there is no gap between them. */
 export function toMember(ring: RingPlan, side: 'left' | 'right', box: Box): Curve[] | null {
   const passed = [...ring.cards.values()].filter((other) => other !== box);
   for (const clearance of CLEARANCES) {
@@ -102,7 +105,7 @@ export function toMember(ring: RingPlan, side: 'left' | 'right', box: Box): Curv
   return null;
 }
 
-/** Upright lines between cards that stand above one another. */
+/** Candidate vertical lines between two cards, one above the other. */
 function uprights(a: Box, b: Box): Curve[] {
   const [low, high] = [Math.max(a.x, b.x), Math.min(a.x + a.width, b.x + b.width)];
   const [isAbove, inset] = [a.y < b.y, 14];

@@ -1,8 +1,8 @@
-/** A fully linked group as a ring: its cards stand on an ellipse, in the order in which the data put them round. */
+/** Lays out a fully connected group as a ring: cards on an ellipse, in the same circular order as in the scenario. */
 import type { Box, Point } from '../canvas/geometry';
 
 export interface RingSpace {
-  /** The size of a ring for its looks. Its cards may need more, except on a phone. */
+  /** The preferred size of the ring. Its cards may need more, except on a phone. */
   width: number;
   height: number;
   isPhone: boolean;
@@ -19,14 +19,14 @@ export interface Ring {
 const TURN = 2 * Math.PI;
 const APART = { x: 20, y: 5 };
 const APART_ON_PHONE = { x: 6, y: 8 };
-/** Seats nearer than this count as one above the other: a radius that would part them is too large for any room. */
+/** The minimum separation of two seats along an axis. A radius that separated closer seats would fit no screen. */
 const SAME = 0.01;
-/** More than this high, a ring only looks empty. */
+/** The maximum vertical radius. A taller ring only looks empty. */
 const HIGHEST = 190;
-/** So wide that the action bar finds room between the cards of five. */
+/** The preferred horizontal radius: enough for the action bar between the cards of a ring of five. */
 const WIDEST = 245;
 
-/** For each member the angle of its seat: seats are even, members keep their order, and the whole is turned the least. */
+/** The angle ("seat") of each member. Seats are evenly spaced, keep the members' order, and move them least. */
 function seatsFor(angles: readonly number[], offsets: readonly number[]): number[] {
   const count = angles.length;
   const round = angles.map((angle, member) => ({ angle, member })).sort((a, b) => a.angle - b.angle);
@@ -46,7 +46,7 @@ function seatsFor(angles: readonly number[], offsets: readonly number[]): number
   return best.seats;
 }
 
-/** The largest upright radius with which both the cards and the ellipse stay within a height. */
+/** The largest vertical radius with which both the cards and the ellipse stay within a height. */
 function highestRadius(seats: readonly number[], cardHeight: number, height: number): number {
   const down = seats.map((seat) => -Math.cos(seat));
   const [top, bottom] = [-Math.min(...down), Math.max(...down)];
@@ -101,7 +101,7 @@ export function ringOf(
 ): Ring {
   const half = Math.PI / angles.length;
   const isNarrow = space.width < 2 * card.width + APART_ON_PHONE.x;
-  // Of three, one stands at the right, so that lines from the left reach it between the other two.
+  // In a ring of three, one card is at the right, so that lines from the left reach it between the other two.
   const offsets = angles.length === 3 ? [Math.PI / 2] : [0, half];
   // On a phone lines come from above, so the top is left free.
   const seats = seatsFor(angles, space.isPhone ? [isNarrow ? Math.PI / 2 : half] : offsets);

@@ -1,4 +1,4 @@
-/** Lanes as rows, for a phone: as many below one another as there are; the page scrolls. */
+/** The top-to-bottom layout for a phone, in which lanes are rows. Height is unlimited, since the page scrolls. */
 import { alignLanes } from './align';
 import { cardBody, ringAngles, type Arrangement, type Attempt, type Fit, type Stood } from './arrange';
 import { cardSize } from './sizes';
@@ -7,21 +7,21 @@ import { gridBody, openBody, ringBody, teamBody, type Body } from './things';
 
 const SOURCE_HEIGHT = 92;
 const WIDEST_TILE = { source: 170, other: 150 };
-/** The most between two tiles that are linked, so that messages are seen between them. */
+/** The maximum gap between two linked tiles, which makes their messages visible. */
 const LINKED_GAP = 36;
-/** Width of a place where links pass. */
+/** The width of an empty slot through which links pass. */
 const PASSING = 6;
 const PASSING_GAP = 2;
-/** Between rows: where one card follows another, where lines fan out, and at least. */
+/** Gaps between rows: from one card to one card, where lines fan out, and the minimum. */
 const GAPS = { one: 26, many: 42, least: 24 };
-/** A selected card has an outline, and marks stand on its corner. */
+/** Room for the outline of a selected card, and for the marks on its corner. */
 const INSET = 12;
 /** Spare height makes links up to this many times as long. */
 const MOST_STRETCH = 4;
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
-/** A card that is alone in its row gets a line, or the whole width for the two numbers of a source. */
+/** A card alone in its row is a one-line card, except a traffic source, which takes the full width for its metrics. */
 function bodyOf(attempt: Attempt, slot: Slot, beside: readonly Slot[]): Body {
   const { room } = attempt;
   const isAlone = beside.length === 1;
@@ -48,11 +48,11 @@ interface Row {
   slots: readonly Slot[];
   bodies: readonly Body[];
   gaps: readonly number[];
-  /** Width with the least tiles and gaps. */
+  /** The width with minimum tiles and gaps. */
   needs: number;
 }
 
-/** The free room of a row goes into the gaps that links cross, and into its tiles. */
+/** Measures a row. Spare width goes to the gaps that links cross, and to the tiles. */
 function rowOf(attempt: Attempt, slots: readonly Slot[]): Row {
   const bodies = slots.map((slot) => bodyOf(attempt, slot, slots));
   const isPassing = (slot: Slot | undefined): boolean => slot?.members.length === 0;

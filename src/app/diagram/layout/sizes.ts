@@ -2,12 +2,12 @@
 import { widthOf } from '../../../ui/text-width';
 import type { Level, PictureNode } from './types';
 
-/** The looks of cards outside folded teams. `slim` is a narrow plain card. */
+/** The size classes of cards outside collapsed groups. `slim` is a narrow `plain` card. */
 export type Detail = 'full' | 'plain' | 'slim' | 'line' | 'tile';
 
 export interface CardSize {
   width: number;
-  /** Taken where the links stay long. */
+  /** The preferred width, which is used if links stay long enough. */
   wish: number;
   height: number;
 }
@@ -20,12 +20,12 @@ export const LEVELS: Readonly<Record<Detail, Level>> = {
   tile: 'tile',
 };
 
-/** Heights of a source with both its large numbers, as its lane has room: the last has none for the bar below them. */
+/** Heights of a traffic source with two large metrics, tried in order. The last has no room for the bar below them. */
 export const SOURCE_HEIGHTS = [144, 132, 118] as const;
 
 const HEIGHTS: Readonly<Record<Detail, number>> = { full: 84, plain: 84, slim: 84, line: 48, tile: 74 };
 
-/** Room that a card needs beside its name, its least width, and its wish in an outer and in an inner lane. */
+/** The width needed besides the name, the minimum width, and the preferred width in an outer and an inner lane. */
 const WIDTHS: Readonly<
   Record<Detail, readonly [beside: number, least: number, outer: number, inner: number]>
 > = {
@@ -48,7 +48,7 @@ export function nameWidth(name: string): number {
   return Math.ceil(widthOf(name, { size: 15, isBold: true }));
 }
 
-/** @param sourceHeight taken by a source; 0 when it is as high as all others */
+/** @param sourceHeight the height of a traffic source; 0 to make it as tall as other cards */
 export function cardSize(
   { id, isSource }: PictureNode,
   detail: Detail,

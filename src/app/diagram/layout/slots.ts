@@ -1,4 +1,4 @@
-/** The lanes of all cards, and the lanes that a link passes on its way. */
+/** Divides lanes into slots: one for each card or group, and an empty one (a dummy node) where links cross a lane. */
 import type { Groups } from './groups';
 import type { Lanes } from './lanes';
 import { cardSize } from './sizes';
@@ -6,12 +6,13 @@ import type { LayoutStep } from './steps';
 import type { Fold } from './things';
 import type { PictureLink, PictureNode } from './types';
 
-/** A place in a lane: for a card, for a group drawn as one thing, or for links that pass. */
+/** A position in a lane: for a card, for a group drawn as one unit, or for links that pass through. */
 export interface Slot {
   /** Id of the node or the group. */
   key: string;
+  /** How the group is drawn; null for a single card or an empty slot. */
   fold: Fold | null;
-  /** Nobody where links pass. */
+  /** Empty for a slot through which links pass. */
   members: readonly PictureNode[];
   lane: number;
   /** Place in the lane, from 0 to 1. */
@@ -38,7 +39,7 @@ export interface Slots {
   routes: readonly Route[];
 }
 
-/** Tells whether a straight line runs from one to the other. */
+/** Whether a link joins two slots directly, without crossing another lane. */
 export function areLinked(routes: readonly Route[], a: Slot | undefined, b: Slot): boolean {
   return routes.some(
     ({ slots }) => slots.length === 2 && slots.some((slot) => slot === a) && slots.includes(b),
@@ -48,7 +49,7 @@ export function areLinked(routes: readonly Route[], a: Slot | undefined, b: Slot
 /** Between the tiles of a row. */
 export const TILE_GAP = 6;
 
-/** The links among more members than this hide each other, so the group is one card. */
+/** In a larger ring the links would hide each other, so the group is collapsed to one card. */
 const LARGEST_RING = 10;
 
 const mean = (values: readonly number[]): number =>
@@ -82,7 +83,7 @@ function collect(
   });
 }
 
-/** Rows that are too long are broken into rows of about the same length. An opened group or card gets its own row. */
+/** Wraps rows that are too long into rows of similar length. An expanded group or card gets its own row. */
 function breakRows(rows: readonly Slot[][], width: number): Slot[][] {
   const isOpen = ({ fold, members }: Slot): boolean => fold === 'open' || members[0]?.opened !== undefined;
   const apart = rows.flatMap((row) => [
@@ -102,7 +103,7 @@ function breakRows(rows: readonly Slot[][], width: number): Slot[][] {
   });
 }
 
-/** The slots between two. In each lane between them a link passes between two cards, beside others that do. */
+/** The empty slots that a link uses in the lanes between its ends. Links through the same gap share one slot. */
 function passedBy(first: Slot, last: Slot, lanes: Slot[][]): Slot[] {
   const passed: Slot[] = [];
   for (let lane = first.lane + 1; lane < last.lane; lane++) {

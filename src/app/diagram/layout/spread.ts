@@ -1,9 +1,9 @@
-/** Places along a lane: in order, apart, and as near as possible to what each wishes. */
+/** Spaces items along one axis without overlap. */
 
 /**
- * Middles nearest to the wished ones, in their order and at least `apart` from one another.
- * Neighbours that would clash are moved as one pool, by their mean (isotonic regression).
- * @param apart distances between the middles of neighbours, one fewer than wishes
+ * The centres nearest to the preferred ones that keep their order and the minimum distances. Neighbours that would
+ * overlap are pooled and moved to their mean (isotonic regression).
+ * @param apart the minimum distance between the centres of each pair of neighbours
  */
 export function spread(
   wishes: readonly number[],

@@ -1,4 +1,7 @@
-/** Systems side by side, each a column under its title, so that one level cut parts them all in the same way. */
+/**
+ * Lays out systems side by side for comparison, each a column under its title, so that one horizontal line partitions
+ * them all alike.
+ */
 import type { Stack } from '../../../scenario/types';
 import type { Box, Curve } from '../canvas/geometry';
 import { barFor } from './bars';
@@ -11,7 +14,7 @@ const WIDE = { heading: 34, source: 54, node: 44, between: 24, beside: 14 };
 const NARROW = { heading: 44, source: 62, node: 38, between: 10, beside: 8 };
 const WIDE_FROM = 200;
 const INSET = 8;
-/** Between rows. The gap in the middle, where the cut runs, is twice as high. */
+/** Gaps between rows. The middle gap, where the partition line runs, is twice as tall. */
 const GAPS = { least: 16, most: 52, phone: 18 };
 
 /** A straight line between the sides of two cards that face each other. */

@@ -1,15 +1,15 @@
-/** The steps by which cards say less, in their order, until the cards fit. */
+/** The sequence of ever more compact card styles that the layout tries until the cards fit. */
 import type { Groups } from './groups';
 import type { Detail } from './sizes';
 import type { PictureNode } from './types';
 
 export interface LayoutStep {
   detail: Detail;
-  /** That of sources, which keep both their large numbers when all others are tiles already. */
+  /** The detail of traffic sources, which keep both large metrics when other cards are already tiles. */
   sourceDetail: Detail;
-  /** Cards stand so far apart that the action bar fits between. */
+  /** The gaps between cards are large enough for the action bar. */
   hasBars: boolean;
-  /** Teams that are drawn as one thing. */
+  /** The groups that are drawn as one unit: as a grid of cells, or as a single card. */
   folds: ReadonlyMap<string, 'grid' | 'team'>;
   /** A row that is too long for a phone is broken into several. */
   breaksRows: boolean;
@@ -28,12 +28,12 @@ const [FULL, PLAIN, SLIM, LINE, TILE] = [
 const TILE_BESIDE_SOURCES: Look = { detail: 'tile', sourceDetail: 'slim' };
 
 const NONE: LayoutStep['folds'] = new Map();
-/** A grid of fewer saves nothing. */
+/** A grid with fewer members saves no space. */
 const LEAST_GRID = 4;
 
 /**
- * Meters first, then the word at the right, then one line or a tile, and only then the gaps. After that teams are
- * folded, the largest first, while all others stay as small as they had become.
+ * Cards first lose their meters, then width, then become one line or a tile, and only then do the gaps shrink. After
+ * that groups are collapsed, the largest first, while the other cards stay small.
  */
 export function stepsFor(present: readonly PictureNode[], groups: Groups, isPhone: boolean): LayoutStep[] {
   const sizes = new Map<string, number>();

@@ -1,15 +1,16 @@
-/** The things in the lanes: single cards, and groups drawn as one thing. */
+/** Builds the content ("body") of a slot: a single card, or a group drawn as one unit. */
 import type { Box } from '../canvas/geometry';
 import { ringOf, type RingSpace } from './ring';
 import { LEVELS, cardSize, nameWidth, type Detail } from './sizes';
 import type { Card, Level, PictureNode, Room } from './types';
 
+/** How a group is drawn: as a ring, a grid of cells, an expanded group under its name, or one card (`team`). */
 export type Fold = 'ring' | 'grid' | 'open' | 'team';
 
-/** A card within its thing. */
+/** A card whose action bar has not been placed yet. */
 export type Part = Omit<Card, 'bar'>;
 
-/** The body of a thing: its cards from its own upper left corner on. */
+/** The cards of a slot, positioned relative to its top left corner. */
 export interface Body {
   parts: readonly Part[];
   width: number;
@@ -66,7 +67,7 @@ export function gridBody(members: readonly PictureNode[], room: { width: number 
   return framed(members, room, smallCells(members));
 }
 
-/** The members of an opened group below its name. They show their state too, unless all cards are tiles. */
+/** The members of an expanded group below its name. They show their status too, unless all cards are tiles. */
 export function openBody(members: readonly PictureNode[], room: Room, detail: Detail): Body {
   const width = Math.max(...members.map((node) => cardSize(node, 'line', 0, false).width));
   const cells = { ...smallCells(members), heading: OPEN.heading };
@@ -75,7 +76,7 @@ export function openBody(members: readonly PictureNode[], room: Room, detail: De
   return framed(members, room, { ...cells, across, ...(detail !== 'tile' && { width, level: 'line' }) });
 }
 
-/** One card for all; the edges of two more look out behind it. */
+/** One card for the whole group, with room for the edges of two more stacked behind it. */
 export function teamBody(group: string, members: readonly PictureNode[], isPhone: boolean): Body {
   const width = Math.max(isPhone ? TEAM.phoneWidth : TEAM.width, nameWidth(group) + TEAM.beside);
   const nodes = members.map(({ id }) => id);
@@ -83,7 +84,7 @@ export function teamBody(group: string, members: readonly PictureNode[], isPhone
   return { parts: [part], width: width + TEAM.behind, height: TEAM.height + TEAM.behind };
 }
 
-/** @param angles clockwise from the top, at which the members would like to stand */
+/** @param angles the members' preferred angles, clockwise from the top */
 export function ringBody(
   members: readonly PictureNode[],
   angles: readonly number[],

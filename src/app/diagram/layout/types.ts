@@ -1,15 +1,15 @@
-/** The input and the parts of the picture of a system. All lengths are CSS pixels at zoom 1. */
+/** The input and output types of the diagram's layout. All lengths are CSS pixels at zoom 1. */
 import type { Box, Curve } from '../canvas/geometry';
 
 export interface PictureNode {
   id: string;
-  /** Members of one group may be drawn as one thing. A node that stands alone has none, or its own id. */
+  /** Members of one group may be drawn as one unit. An ungrouped node has no group, or its own id. */
   group?: string;
-  /** The place in the lab's data, or given by the user. Only the order counts. */
+  /** The position in the scenario, or from a drag. Only the order of positions counts. */
   at: readonly [x: number, y: number];
   isSource: boolean;
   present: boolean;
-  /** Its card is opened, with these shares of the width and of the height of its lane. */
+  /** Set when the card is expanded. `wide` and `high` are its shares of the space; see `OpenedCard` for all fields. */
   opened?: {
     wide: number;
     high: number;
@@ -20,12 +20,13 @@ export interface PictureNode {
   };
 }
 
-/** A way that messages take. The two ways between the same nodes are one line; first comes that of who asks. */
+/** A directed link. Both directions between two nodes are drawn as one line; the caller's direction is listed first. */
 export interface PictureLink {
   from: string;
   to: string;
 }
 
+/** The space available to the diagram, and constraints on its lanes (columns, or rows on a phone). */
 export interface Room {
   /** Ids of nodes or groups, when there is room for one lane only: the cards stand in it in this order. */
   lane?: readonly string[];
@@ -33,19 +34,24 @@ export interface Room {
   columns?: readonly (readonly string[])[];
   width: number;
   height: number;
-  /** Lanes are rows, the picture may be higher than the room, and no action bar stands at the cards. */
+  /** Lanes are rows, the diagram may be taller than `height`, and there is no action bar beside the cards. */
   isPhone: boolean;
-  /** Kept free at the lower left, for the quiet buttons. */
+  /** Kept free at the lower left, for the system buttons. */
   corner?: { width: number; height: number };
 }
 
 /**
- * The amount that a card says. `full`: name, state, number, meters. `plain`: meters only where they fit.
- * `line`: name and state beside the number.
- * `tile`: all below one another. `name`: name and state only. `grid`: a cell of a folded team, with name and
- * number. `team`: one card for the whole team, which names the worst of its members.
- * `opened`: the widgets of its detail.
- * A source has two numbers, which are large from 118 px of height on.
+ * A card's level of detail.
+ * - `full`: name, status, headline metric and meters.
+ * - `plain`: the same, with meters only where they fit.
+ * - `line`: name and status beside the metric.
+ * - `tile`: name, status and metric stacked.
+ * - `name`: name and status only.
+ * - `grid`: a cell in a group's grid, with name and metric.
+ * - `team`: one card for a whole group, which names the members that are down.
+ * - `opened`: expanded, with the widgets of the node's detail.
+ *
+ * A traffic source has two metrics, which are large on a card at least 118 px tall.
  */
 export type Level = 'full' | 'plain' | 'line' | 'tile' | 'name' | 'grid' | 'team' | 'opened';
 
@@ -54,17 +60,17 @@ export interface Card extends Box {
   id: string;
   level: Level;
   nodes: readonly string[];
-  /** The place of the action bar. Null when there is none at the card. */
+  /** The box for the action bar; null when there is no room at the card. */
   bar: Box | null;
 }
 
-/** A group that is drawn as one thing, with its cards inside. */
+/** The outline of a group that is drawn as one unit, with its cards inside. */
 export interface Frame extends Box {
   group: string;
   nodes: readonly string[];
   /**
-   * A ring is the ellipse in this box, through the middles of its cards; a grid is the box. `open` is the grid of a
-   * folded group that the user has opened, with its name on top.
+   * A ring is the ellipse in this box, through the centres of its cards; a grid is the box itself. `open` is the grid
+   * of a collapsible group that the user has expanded, with its name on top.
    */
   shape: 'ring' | 'grid' | 'open';
 }
@@ -75,6 +81,7 @@ export interface Line {
   curves: readonly Curve[];
 }
 
+/** A computed layout: everything needed to draw the diagram. */
 export interface Picture {
   cards: readonly Card[];
   frames: readonly Frame[];
@@ -82,14 +89,14 @@ export interface Picture {
   headings?: readonly (Box & { title: string; says: string })[];
   lines: readonly Line[];
   /**
-   * By index of the links given: the curves that its messages follow, one after the other. Null while one of its ends is
-   * absent, or both are in one folded team.
+   * The path of each link, by index: the consecutive curves that its messages follow. Null while one of its ends is
+   * absent, or both are in one collapsed group.
    */
   ways: readonly (readonly Curve[] | null)[];
   width: number;
   height: number;
-  /** Only the links in `lines` are drawn. The messages of the others fly without one. */
+  /** Only the links in `lines` are drawn. Messages on the others travel without a line. */
   isSparse?: true;
-  /** The cards do not fit the room even with all teams folded. */
+  /** The cards overflow the available space even with all groups collapsed, so the user must pan. */
   pans: boolean;
 }

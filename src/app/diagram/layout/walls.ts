@@ -1,4 +1,4 @@
-/** A partition as walls around the cards of its smaller side. Pure. */
+/** Computes the outlines ("walls") around the smaller side of a network partition, and the labels of faults. Pure. */
 import { parseSides } from '../../../kernel/input';
 import { US_PER_S } from '../../../kernel/time';
 import type { Clip } from '../../../protocol/messages';
@@ -8,19 +8,19 @@ import { grown, joined } from './boxes';
 
 export type Fault = Pick<Clip, 'input' | 'endsAtUs'>;
 
-/** A wall keeps the first of these distances from its cards that leaves as much room to the others. */
+/** Candidate margins of a wall. The first that leaves an equal margin to other cards is used. */
 const DISTANCES = [14, 10, 6, 3];
-/** The stage ends just above the picture, and buttons stand just below it. */
+/** Walls are clamped vertically: the drawing area ends just above the diagram, and buttons are just below it. */
 const EDGE = 2;
 
-/** None for a fault that is no partition. */
+/** The isolated node, or the smaller side of a partition. Empty for other faults. */
 export function cutOffBy({ action, target }: Fault['input']): string[] {
   if (action === 'isolate') return [target];
   const [a, b] = (action === 'partition' ? parseSides(target) : null) ?? [[], []];
   return b.length < a.length ? b : a;
 }
 
-/** ` from n2 and n5`, where some node is on neither side: the wall does not hold for that one. */
+/** A label suffix such as ` from n2 and n5`. It is needed when some node is on neither side, and so is not cut off. */
 export function againstWhom(input: Fault['input'], { cards }: Picture): string {
   const sided = input.action === 'partition' ? parseSides(input.target)?.flat() : undefined;
   const own = cards.flatMap(({ nodes }) => nodes).filter((id) => /^n\d+$/.test(id));
@@ -29,7 +29,7 @@ export function againstWhom(input: Fault['input'], { cards }: Picture): string {
   return ` from ${others.length > 2 ? `${others.length} nodes` : others.join(' and ')}`;
 }
 
-/** Cards share a wall where it takes in no other card. */
+/** The walls around these nodes. Cards share a wall where it encloses no other card. */
 export function wallsAround(ids: readonly string[], { cards, height }: Picture): Box[] {
   const others = cards.filter(({ nodes }) => !nodes.every((id) => ids.includes(id)));
   let boxes: Box[] = cards.filter((card) => !others.includes(card));

@@ -1,4 +1,4 @@
-/** Places the captions of a replay on the picture. Pure. */
+/** Positions the captions of a *Why?* replay on the diagram. Pure. */
 import type { Caption } from '../../../protocol/messages';
 import { touch, type Box, type Point } from '../canvas/geometry';
 import { centreOf, placeCard } from '../canvas/place-card';
@@ -6,7 +6,7 @@ import type { Size } from '../../../ui/use-size';
 
 export const CAPTION_PX = 264;
 
-/** The nodes that a caption names, and the one beside which it stands. */
+/** The node that a caption is anchored to, and those that its text names in braces. */
 export function namedBy({ says, node }: Caption): string[] {
   return [node, ...says.split(/[{}]/).filter((_, i) => i % 2 === 1)];
 }
@@ -14,7 +14,7 @@ export function namedBy({ says, node }: Caption): string[] {
 interface Picture {
   room: Size;
   boxes: ReadonlyMap<string, Box>;
-  /** What must stay free besides the named cards, and what is better left free. */
+  /** Boxes that must stay uncovered besides the named cards, and the request's path, which preferably does. */
   kept: readonly Box[];
   trail: readonly Point[];
 }
@@ -26,7 +26,7 @@ export function placeCaptions(
   { room, boxes, kept, trail }: Picture,
 ): Box[] | null {
   const lit = [...new Set(captions.flatMap(namedBy).flatMap((id) => boxes.get(id) ?? []))];
-  // The label of the request stands on the upper edge of a card.
+  // Leave room for the request's label on the top edge of a card.
   const ends = [...lit.map((box) => ({ ...box, y: box.y - 14, height: box.height + 14 })), ...kept];
   const dots = trail.map(({ x, y }) => ({ x: x - 24, y: y - 24, width: 48, height: 48 }));
   const placed: Box[] = [];

@@ -1,3 +1,4 @@
+/** The overlay of a *Why?* replay: numbered captions, and the request moving along its links. */
 import { useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { Leg, Replay } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
@@ -19,7 +20,7 @@ interface Way extends Leg {
   points: Point[];
 }
 
-/** Dims the picture, lights what the captions name, and shows the request with its trail. */
+/** Dims the diagram, highlights the nodes that the captions name, and shows the request with its trail. */
 export function Overlay({
   replay,
   scene,
@@ -105,7 +106,7 @@ export function Overlay({
   );
 }
 
-/** The request at the time of the replay: on a wire, or on the upper edge of the card that has it. */
+/** The request at the replay's current time: on a link, or on the top edge of the node that holds it. */
 function Request({ replay, ways, boxes }: { replay: Replay; ways: Way[]; boxes: ReadonlyMap<string, Box> }) {
   const { atUs, index } = usePlayer();
   const { captions, request } = replay;
@@ -118,7 +119,7 @@ function Request({ replay, ways, boxes }: { replay: Replay; ways: Way[]; boxes: 
   const card = boxes.get((isOver ? captions[index]?.node : way?.to) ?? captions[0]?.node ?? '');
   const at = isOnWire ? travelled(way).at(-1) : card && { x: card.x + card.width / 2, y: card.y - 3 };
   const lost = begun.flatMap(({ isLost, toUs, points }) => (isLost && toUs <= atUs ? points.slice(-1) : []));
-  // A wire that is travelled again keeps its dots.
+  // A link that is travelled again keeps the trail of the first time.
   const trail = new Map(begun.toReversed().map((one) => [one.link, travelled(one)]));
   return (
     <>

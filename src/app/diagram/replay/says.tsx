@@ -1,6 +1,7 @@
+/** The text of a replay caption. */
 import styles from './replay.module.css';
 
-/** A caption with its number. The names of nodes are bold. */
+/** A caption with its number. Node names, which `says` has in braces, are bold. */
 export function Says({ says, index }: { says: string; index: number }) {
   return (
     <>

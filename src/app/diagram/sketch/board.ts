@@ -1,21 +1,25 @@
-/** Finds room for ways and words: around the cards, and so that each label lies on its own way only. Pure. */
+/**
+ * Routes the arrows and places the labels of a failure sketch: around the cards, and with each label on its own arrow
+ * only. It scores candidates and takes the cheapest. Pure.
+ */
 import { curvePoint, touch, type Box, type Curve, type Point } from '../canvas/geometry';
 import type { Size } from '../../../ui/use-size';
 import { around } from '../widgets/marks';
 import { bent, middleOf, straight } from '../layout/curves';
 import { cheapest, contains, grown, holds } from '../layout/boxes';
 
-/** Points a few pixels apart. */
+/** A path, as points a few pixels apart. */
 export type Way = readonly Point[];
 
 const STEP = 4;
 const BENDS = [0, 50, -50, 100, -100, 150, -150, 210, -210, 280, -280, 360, -360];
-/** From the middle of a way to its ends. */
+/** Candidate label positions as fractions of a path, from its middle outwards. */
 const SHARES = Array.from({ length: 17 }, (_, i) => 0.5 + 0.04 * Math.ceil(i / 2) * (i % 2 === 0 ? 1 : -1));
-/** Two ways that are nearer look like one. */
+/** Two paths closer than this look like one. */
 const NEAR = 14;
-/** So many points of a way should be seen beside its label. */
+/** The number of a path's points that should stay visible beside its label. */
 const SEEN = 30;
+/** The height of a label. */
 export const PILL = 24;
 
 function along(curve: Curve, a: Box, b: Box): Way {
@@ -37,9 +41,10 @@ function bowed(a: Box, b: Box, bend: number): Curve {
   return bent(p, q, { x: (p.x + q.x) / 2 - (q.y - p.y) * share, y: (p.y + q.y) / 2 + (q.x - p.x) * share });
 }
 
-/** A way that looks for no room. Those of the two directions lie side by side. */
+/** A path that ignores obstacles. It bends slightly, so that the two directions lie side by side. */
 export const directWay = (a: Box, b: Box): Way => along(bowed(a, b, 9), a, b);
 
+/** Tracks the space that labels and paths already occupy, so that later ones avoid them. */
 export class Board {
   private readonly labels: Box[] = [];
   private readonly points: Point[] = [];
@@ -58,7 +63,7 @@ export class Board {
     this.points.push(...way.filter((_, i) => i % 2 === 0));
   }
 
-  /** The best way between two cards, with the place of its label. `endOf` tells where a way is broken off. */
+  /** The best path between two cards, with its label's box. `endOf` gives the point at which a message stops short. */
   route(a: Box, b: Box, label: Size | null, endOf: (way: Way) => Point | undefined) {
     const others = this.cards.filter((card) => card !== a && card !== b).map((card) => grown(card, 5));
     const foreign = this.walls.filter((wall) => !touch(wall, a) && !touch(wall, b));
@@ -79,7 +84,7 @@ export class Board {
     );
   }
 
-  /** Arcs; ways between the halves of the cards; and for a narrow picture one through its aisle. */
+  /** Candidate paths: arcs, paths between the cards' halves, and for a narrow diagram one through its central aisle. */
   private waysBetween(a: Box, b: Box): Way[] {
     const [p, q] = [middleOf(a), middleOf(b)];
     const shifted = [-0.4, 0.4].flatMap((by) => {
@@ -101,10 +106,10 @@ export class Board {
     ];
   }
 
-  /** A label leaves the ends of its way free, and stands before a break if it can. */
+  /** The best box for a label. It leaves the path's ends free, and preferably comes before the point `end`. */
   onWay(way: Way, { width, height }: Size, end?: Point) {
     const reach = end ? way.indexOf(end) : way.length;
-    // On a short, level way the label would leave nothing of its arrow.
+    // On a short horizontal path the label would hide the whole arrow.
     const shortOf = (box: Box): number =>
       4 * Math.max(0, SEEN - way.filter((point) => !holds(box, point)).length);
     const tips = [end, way.at(-1)].flatMap((point) => (point ? around(point, 22) : []));
@@ -132,7 +137,7 @@ export class Board {
     return cheapest(places);
   }
 
-  /** Takes a place at the edge of one of these boxes, or else on it. */
+  /** Finds and reserves the best free position next to one of these boxes. */
   beside(boxes: readonly Box[], { width, height }: Size): Box | undefined {
     const places = boxes.flatMap((box) => {
       const [right, bottom, middle] = [box.x + box.width, box.y + box.height, middleOf(box)];

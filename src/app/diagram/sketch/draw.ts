@@ -1,4 +1,7 @@
-/** Draws the sketch of a failure, and the walls of partitions. Pure. */
+/**
+ * Draws a failure sketch (the few messages and node tags that explain why user code failed), and partitions as walls.
+ * Pure.
+ */
 import type { Arrow, Sketch } from '../../../nodes/own-code/view';
 import type { Box, Point } from '../canvas/geometry';
 import {
@@ -22,13 +25,13 @@ import { cheapest, holds } from '../layout/boxes';
 import { againstWhom, cutOffBy, faultWords, wallsAround, type Fault } from '../layout/walls';
 
 const WORDS: Type = { isBold: true, align: 'middle' };
-/** A narrower picture has no room for the messages that went well. */
+/** A narrower diagram has no room for the messages that were correct. */
 const NARROW = 500;
 const NOTE = 18;
-/** Among more arrows only the first has its label, and none looks for room. */
+/** With more arrows than this only the first is labelled, and in a grid layout they ignore obstacles. */
 const FEW = 12;
 
-/** What has happened up to an event. */
+/** The part of a sketch that has happened by an event. */
 export function upTo(sketch: Sketch, event: number): Sketch {
   const isPast = ({ since }: { since: number }): boolean => since <= event;
   return { ...sketch, arrows: sketch.arrows.filter(isPast), tags: sketch.tags.filter(isPast) };
@@ -37,7 +40,7 @@ export function upTo(sketch: Sketch, event: number): Sketch {
 const inkOf = ({ isWrong }: { isWrong?: boolean }): Ink => (isWrong ? 'bad' : 'acc');
 const legsOf = (way: Way): Leg[] => way.map(({ x, y }) => [x, y]);
 
-/** A lost message gets as far as the wall. */
+/** Where an undelivered message stops: at the partition wall that dropped it, or else three quarters of the way. */
 function endOf({ fate }: Arrow, way: Way, walls: readonly Box[]): Point | undefined {
   const last = way.at(-1);
   if (!fate || !last) return undefined;
@@ -74,7 +77,7 @@ function pill(words: string, at: Point, fill: Ink, size = 13): Mark[] {
   return [box(around(at, widthOf(words, type) + 18, size + 11), PILL, { fill }), text(words, at, type)];
 }
 
-/** Words that no line strikes through. */
+/** Text on an opaque background, so that no line runs through it. */
 function plain(words: string, at: Point, ink: Ink): Mark[] {
   return [
     box(around(at, widthOf(words, WORDS) + 4, NOTE), 4, { fill: 'ground' }),
@@ -166,7 +169,7 @@ export function drawSketch(picture: Picture, sketch: Sketch | null, faults: read
       cost: cost + (early ? 50 : 0) + 5_000 * [...names, ...tagged].filter((one) => one.length === 0).length,
     };
   };
-  // The arrow that comes first gets the best room, so each of a few has its turn.
+  // The first arrow gets the best route, so with few arrows each is tried first.
   const turns =
     arrows.length > FEW / 3 ? [] : arrows.map((_, i) => [...arrows.slice(i), ...arrows.slice(0, i)]);
   const best = cheapest([
@@ -177,7 +180,7 @@ export function drawSketch(picture: Picture, sketch: Sketch | null, faults: read
   return { walls, marks: [...lines, ...(best?.marks ?? [])] };
 }
 
-/** The same for screen readers. */
+/** The text alternative of a sketch, for screen readers. */
 export function saySketch({ arrows, tags }: Sketch, faults: readonly Fault[]): string {
   return [
     'What led to the failure',

@@ -17,7 +17,7 @@ import { drawSketch, saySketch, upTo } from './draw';
 import { quieted } from './quiet';
 import { cutOffBy } from '../layout/walls';
 
-/** The sketch of the failure, while the run stands at one of its moments. */
+/** The failure sketch, while the run is paused at one of its events. */
 function useSketch(): Sketch | null {
   const hasActed = useHistory(({ past }) => past.length > 0);
   const checked = useExercise(({ watched }) => (hasActed ? null : watched?.failure?.sketch));
@@ -26,14 +26,14 @@ function useSketch(): Sketch | null {
   );
   const sketch = checked ?? (found?.picture as CodeVerdict['picture'] | undefined)?.sketch;
   const event = useLab(({ life, position: { events }, step }) => {
-    // The letter of the next step needs its link.
+    // The next-message card needs its link, which the sketch would hide.
     const hasLetter = step?.size === 'protocol' && step.next?.letter && events !== sketch?.events[0];
     return life !== 'running' && !hasLetter && sketch?.events.includes(events) ? events : null;
   });
   return useMemo(() => (sketch && event !== null ? upTo(sketch, event) : null), [sketch, event]);
 }
 
-/** Draws partitions as walls. At a failure the links give way to the few messages that explain it. */
+/** While a sketch is shown, its simplified layout replaces `placed` through `useOverlay`. */
 export function SketchLayer({ placed, corner }: { placed: Picture; corner: Box | null }) {
   const [x, y, zoom] = useStore(({ transform }) => transform);
   const sketch = useSketch();

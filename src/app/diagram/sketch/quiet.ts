@@ -1,4 +1,6 @@
-/** The picture below a sketch: no links, closed cards with only their name, and a crowd as a ring. Pure. */
+/**
+ * Simplifies the layout under a failure sketch: no links, only names on collapsed cards, and a grid as a ring. Pure.
+ */
 import type { Sketch } from '../../../nodes/own-code/view';
 import type { Point } from '../canvas/geometry';
 import { around } from '../widgets/marks';
@@ -18,7 +20,7 @@ const named = (card: Card, at: Point, { width, height }: typeof SMALL): Card => 
   bar: null,
 });
 
-/** Places on an ellipse, from its left end on, with equal room for small cards. The first has three times as much. */
+/** Points on an ellipse, starting at its left, evenly spaced for small cards. The first gets three times the space. */
 function ring(count: number, middle: Point): Point[] {
   const [across, down] = [middle.x - SMALL.width / 2, middle.y - SMALL.height / 2 - INSET];
   let length = 0;
@@ -34,7 +36,7 @@ function ring(count: number, middle: Point): Point[] {
   );
 }
 
-/** @param height of the part of the picture that nothing covers */
+/** @param height of the part of the diagram that nothing covers */
 export function quieted(
   picture: Picture,
   { hub }: Sketch,

@@ -1,4 +1,4 @@
-/** Draws a closed card with the words that the page gives it. Pure. */
+/** Draws a collapsed node card for a static image, with the same text as on the page. Pure. */
 import type { Glyph, SummaryView } from '../../../protocol/messages';
 import { errorRateOf } from '../../../scenario/signals';
 import { formatRate, formatRatio } from '../../../scenario/signal-format';
@@ -16,7 +16,7 @@ import { GLYPH_SIZE, glyphMarks } from './glyphs';
 interface Closed extends Pick<Card, 'id' | 'level' | 'width' | 'height'> {
   summary: SummaryView;
   glyph: Glyph;
-  /** The user's fault on the node that its summary does not show, in words; empty for none. */
+  /** The label of an injected fault that the summary does not show; empty for none. */
   fault: string;
   nowUs: number;
 }
@@ -25,7 +25,7 @@ const NAME: Type = { size: 15, ink: 'ink', isBold: true };
 const SMALL: Type = { size: 12 };
 const PAD = 13;
 const GAP = 8;
-/** A lower card has its number beside its name. */
+/** A shorter card has its metric beside its name. */
 const LOW = 64;
 
 interface Figure {
@@ -34,7 +34,7 @@ interface Figure {
   ink: Ink;
 }
 
-/** The numbers of a card. One with room for only one shows the first. */
+/** The metrics of a card, most important first. */
 export function figuresOf({ summary, nowUs }: Pick<Closed, 'summary' | 'nowUs'>): Figure[] {
   const { life, sinceUs, signals, headline } = summary;
   if (life === 'down') {
@@ -50,14 +50,14 @@ export function figuresOf({ summary, nowUs }: Pick<Closed, 'summary' | 'nowUs'>)
   return [{ value: formatRatio(errorRateOf(signals)), unit: 'errors', ink: 'bad' }, throughput];
 }
 
-/** The wordings of the unit of a card's only number, the longest first. That of clients names their other signal. */
+/** Candidate unit labels for a card's only metric, longest first. For clients the long one adds their other metric. */
 function unitsOf({ summary: { signals, life } }: Closed, figure?: Figure): string[] {
   if (!figure || !signals || life !== 'up') return [figure?.unit ?? ''];
   const other = signals.errors > 0 ? throughputWords(signals) : errorWords(signals);
   return [`${figure.unit}, ${other}`, figure.unit];
 }
 
-/** The name, with its glyph where that has room. @param align of both together */
+/** The name, with its icon if there is room. @param align of both together */
 function nameMarks(
   { id, glyph, summary }: Closed,
   at: Point,
@@ -75,7 +75,7 @@ function nameMarks(
   return [...marks, text(id, { x: x + GLYPH_SIZE + 6, y: at.y }, NAME)];
 }
 
-/** A number in the largest of some sizes that fits. */
+/** A number in the largest font size that fits. */
 function numberMarks(
   { value, ink }: Figure,
   at: Point,
@@ -88,7 +88,7 @@ function numberMarks(
     .slice(0, 1);
 }
 
-/** All below one another. A unit is never left out, because a number says nothing without it. */
+/** Name, status and metric stacked. A number is never drawn without its unit. */
 function stacked(card: Closed): Mark[] {
   const { width, height, level } = card;
   const [at, room] = [{ x: width / 2, y: 0 }, width - 6];
@@ -125,7 +125,7 @@ function stacked(card: Closed): Mark[] {
   ];
 }
 
-/** Name and state at the left, the number and its unit at the right. */
+/** Name and status at the left, the metric and its unit at the right. */
 function inLine(card: Closed): Mark[] {
   const { id, width, height } = card;
   const pad = card.level === 'grid' ? GAP : PAD;
@@ -151,7 +151,7 @@ function inLine(card: Closed): Mark[] {
   return [...name, ...state, ...number, ...(number.length > 0 ? unit : [])];
 }
 
-/** Name and state above, and below them as many numbers as fit. */
+/** Name and status above, and below them as many metrics as fit. */
 function inRows(card: Closed): Mark[] {
   const { id, width, height } = card;
   const [wordings, type] = stateWords(card.summary, card.fault);
@@ -179,7 +179,7 @@ function inRows(card: Closed): Mark[] {
   return marks;
 }
 
-/** @returns marks from the corner of the card, without its body */
+/** @returns marks relative to the card's corner, without its background and border */
 export function drawClosed(card: Closed): Mark[] {
   if (card.level === 'tile' || card.level === 'name') return stacked(card);
   return card.height < LOW ? inLine(card) : inRows(card);

@@ -1,6 +1,7 @@
 /**
- * The picture for a phone: the cards of the wide picture in one column, with all of its arrows. An article scrolls, so
- * a card is as high as its words need. What passes a card runs beside the column: arrows at the left, links at the right.
+ * The static diagram for a phone: the cards of the wide layout in one column, with all of its arrows. An article
+ * scrolls, so each card is as tall as its content needs. Lines that skip a card run in lanes beside the column: arrows
+ * at the left, links at the right.
  */
 import type { Curve, Point } from '../canvas/geometry';
 import type { Mark } from '../widgets/marks';
@@ -11,9 +12,11 @@ import { drawCard, drawTopology, type Seen } from './topology';
 import { uprights, type Passing } from './uprights';
 
 const HEIGHTS = [68, 84, 104, 128, 156, 184, 216, 256, 300, 340, 380];
-/** A list would fill any height. */
+/** A list would fill any height, so its height is capped. */
 const MOST_OF_LIST = 300;
-/** The opened cards together are at least so high, unless they are low in the wide picture too. */
+/**
+ * The minimum total height of the expanded cards. No card needs more than `ofWide` of its height in the wide layout.
+ */
 const LEAST = { together: 420, ofWide: 0.55 };
 const FIXED = { screen: 104, line: 50, tile: 94 };
 const GAP = { linked: 38, unlinked: 12, beside: 6 };
@@ -30,7 +33,7 @@ const isFar = (rows: Rows, { from, to }: Ends): boolean =>
   Math.abs(rowOf(rows, from) - rowOf(rows, to)) !== 1;
 const areStacked = (a: Card, b: Card): boolean => a.x < b.x + b.width && b.x < a.x + a.width;
 
-/** Closed cards of one lane share a row, where all their arrows and links can be straight. */
+/** Collapsed cards from one column of the wide layout share a row, if all their arrows and links can be straight. */
 function rowsOf(cards: readonly Card[], arrows: readonly Ends[], links: readonly Ends[]): Rows {
   const rows: Card[][] = [];
   for (const card of cards.toSorted((a, b) => (areStacked(a, b) ? a.y - b.y : a.x - b.x))) {
@@ -51,8 +54,9 @@ function rowsOf(cards: readonly Card[], arrows: readonly Ends[], links: readonly
 }
 
 /**
- * The token bucket of the lower of two senders comes first in its card, so that sender must stand at the left.
- * @returns the row of such senders, also while the buckets are switched off; else −1
+ * Finds a row of two senders that must be reversed. The card below them shows the second sender's token bucket first,
+ * so that sender must be at the left.
+ * @returns the index of that row, even while the buckets are disabled; otherwise −1
  */
 function swappedRow({ details }: Seen, rows: Rows): number {
   return rows.findIndex(
@@ -64,7 +68,9 @@ function swappedRow({ details }: Seen, rows: Rows): number {
   );
 }
 
-/** The cards that have a lane. All far links of one card share it. */
+/**
+ * The cards that get a lane beside the column, chosen greedily. All row-skipping links of such a card share its lane.
+ */
 function hubsOf(far: readonly Ends[]): string[] {
   const ids = far.flatMap(({ from, to }) => [from, to]);
   const hub = cheapest(ids.map((id) => ({ id, cost: -ids.filter((one) => one === id).length })))?.id;
@@ -85,7 +91,7 @@ function heightOf(seen: Seen, card: Card, least: number): number {
   return cheapest(tries)?.height ?? card.height;
 }
 
-/** The cards with their sizes and their places across. */
+/** The cards with their sizes and x positions. */
 function sized(seen: Seen, rows: Rows, left: number, whole: number): Rows {
   const opened = rows.flat().filter(({ level }) => level === 'opened');
   return rows.map((row) =>
@@ -124,7 +130,7 @@ function around(a: Card, b: Card, lane: number): Curve[] {
   ];
 }
 
-/** @param isAside arrows have the middle of the gap */
+/** The vertical link between adjacent rows. @param isAside move it to the right, because arrows use the middle */
 function between(a: Card, b: Card, isAside: boolean): Curve[] {
   const { x, width } = a.width < b.width ? a : b;
   const at = (own: Card, other: Card): Point => ({
@@ -134,7 +140,7 @@ function between(a: Card, b: Card, isAside: boolean): Curve[] {
   return [straight(at(a, b), at(b, a))];
 }
 
-/** The arrows and links by the ids of their cards. A link that arrows stand for is null. */
+/** The arrows and links, with card ids as their ends. A link that arrows replace is null. */
 function endsIn({ details, opened }: Seen, { cards, ways }: Picture) {
   const idOf = (id: string): string | undefined =>
     cards.find((one) => one.id === id || one.nodes.includes(id))?.id;
@@ -175,7 +181,7 @@ export function drawColumn(seen: Seen, wide: Picture, width: number): Part {
       const lane = isFar(rows, arrow) ? { laneX: senders.indexOf(arrow.from) * LANE.pitch } : {};
       return gapOf(arrow) === i ? [{ ...arrow, ...lane, isDown: rowOf(rows, arrow.to) > i }] : [];
     });
-    // The requests that have passed the buckets keep the side of their sender.
+    // Requests that have passed the token buckets stay on their sender's side.
     if (swapped >= 0 && i === swapped + 1) own.sort((a, b) => Math.round(b.at ?? 0) - Math.round(a.at ?? 0));
     const isLinked = drawn.some((ends) => !isFar(rows, ends) && gapOf(ends) === i);
     const spans = row.length > 1 ? row : below;

@@ -1,4 +1,4 @@
-/** The condition of a node as marks: the body of its card, and the colour of its state. */
+/** Draws a node's health for a static image: the background and border of its card, and its status text. */
 import type { SummaryView, Tone } from '../../../protocol/messages';
 import { manyOverdue, stateOf } from '../canvas/card-words';
 import type { Box, Point } from '../canvas/geometry';
@@ -11,7 +11,7 @@ export const WALL: Paint = { stroke: 'you', thick: 3 };
 export const SPLIT = 'network is split';
 const DOWN: Paint = { stroke: 'you', dash: [6, 5] };
 
-/** Slanted lines in a box with round corners. */
+/** Diagonal hatching in a rounded box. */
 function hatch({ x, y, width, height }: Box, radius: number): Mark[] {
   const isIn = (px: number, py: number): boolean => {
     const [dx, dy] = [Math.abs(px - width / 2) - width / 2, Math.abs(py - height / 2) - height / 2];
@@ -34,7 +34,7 @@ function borderOf(summary: SummaryView): Paint {
   return summary.leads ? { stroke: 'acc', thick: 2 } : {};
 }
 
-/** @param usual the paint of a node to which nothing has happened */
+/** The background and border of a card. @param usual the paint of a healthy node */
 export function bodyMarks(place: Box, radius: number, summary: SummaryView, usual: Paint): Mark[] {
   if (summary.life === 'down')
     return [box(place, radius, { fill: 'panel', ...DOWN }), ...hatch(place, radius)];
@@ -44,7 +44,7 @@ export function bodyMarks(place: Box, radius: number, summary: SummaryView, usua
 
 const TONES: Readonly<Partial<Record<Tone, Ink>>> = { warn: 'warn', bad: 'bad', chosen: 'you' };
 
-/** The wordings of the state of a node from the longest to the shortest, and their type. */
+/** Candidate status labels from the longest to the shortest, and their text style. */
 export function stateWords(summary: SummaryView, fault = ''): [wordings: string[], type: Type] {
   const [words, tone] = stateOf(summary, fault);
   const ink = summary.life === 'down' ? 'you' : (TONES[tone] ?? (summary.leads ? 'ink' : undefined));
@@ -52,7 +52,7 @@ export function stateWords(summary: SummaryView, fault = ''): [wordings: string[
   return [[words, words.replace(/ · .*/, ''), ...shortest], { size: 12, ink, isBold: ink !== undefined }];
 }
 
-/** The name of a node above its column, and below it its state. */
+/** The name of a node above its column, with its status below. */
 export function headMarks(summary: SummaryView, { x, y }: Point, room: number): Mark[] {
   const [wordings, type] = stateWords(summary);
   return [

@@ -1,4 +1,4 @@
-/** The glyphs of kinds as marks. They follow the icons of `ui/glyph.tsx`, which only React can draw. */
+/** The icons of node kinds as marks. They mirror those of `ui/glyph.tsx`, which only React can draw. */
 import type { Glyph } from '../../../protocol/messages';
 import type { Point } from '../canvas/geometry';
 import { box, disc, line, ORIGIN, outline, type Ink, type Mark, type Paint } from '../widgets/marks';

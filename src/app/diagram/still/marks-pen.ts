@@ -1,12 +1,12 @@
-/** A pen that keeps what is drawn as marks. Its colours are the names of tokens. */
+/** A canvas-like `Pen` that records drawing calls as marks. Its colours are the names of theme tokens. */
 import type { Pen } from '../../../ui/pen';
 import { widthOf } from '../../../ui/text-width';
 import { box, text, type Ink, type Leg, type Mark, type Paint, type Type } from '../widgets/marks';
 
-/** Marks have no opacity of lines, so a fainter line gets the colour of borders. */
+/** Marks have no stroke opacity, so a line below this opacity is drawn in the border colour. */
 const FAINT = 0.6;
 
-/** An arc as curves of at most a quarter circle. The first leg is its start. */
+/** An arc as Bézier segments of at most a quarter circle. The first leg is its start point. */
 export function arcLegs(x: number, y: number, radius: number, from: number, to: number): Leg[] {
   const count = Math.max(1, Math.ceil(Math.abs(to - from) / (Math.PI / 2) - 1e-9));
   const step = (to - from) / count;

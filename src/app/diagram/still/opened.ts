@@ -1,6 +1,6 @@
 /**
- * The detail view of an opened card. A narrow head leaves out its number or its setting, so these get small lines below
- * it. Pure.
+ * Draws an expanded card for a static image. A narrow header omits its metric or its setting, so these are added in
+ * small lines below it. Pure.
  */
 import { widthOf } from '../../../ui/text-width';
 import { drawDetail, headY, type CardAsk } from '../widgets/card';
@@ -10,7 +10,7 @@ import { boundsOf, costOf, flattened } from './part';
 
 const PAD = 14;
 const LINE = 16;
-/** A wider card may have its head at the left. */
+/** From this width on a card may have its header at the left, and gets no extra lines. */
 const NARROW = 420;
 
 const wordsIn = (marks: readonly Mark[]): string =>
@@ -18,7 +18,7 @@ const wordsIn = (marks: readonly Mark[]): string =>
     .flatMap((mark) => (mark.is === 'text' ? mark.text : []))
     .join(' ');
 
-/** The words of the head that its marks lack. */
+/** The header texts that were not drawn. */
 function missingIn(marks: readonly Mark[], { details, summary }: CardAsk): [string, Type][] {
   const { said, setting = '' } = details.cards[summary.id] ?? {};
   const drawn = wordsIn(marks.filter(({ is }) => is === 'text'));
@@ -42,7 +42,7 @@ function withWholeHead(usual: Mark[], ask: CardAsk): Mark[] {
     );
     const lower = { ...ask, height: height - lines.length * LINE };
     const marks = drawDetail(lower);
-    // A setting is not worth a word of a widget.
+    // Do not add the setting if that would change any text in a widget.
     const isLoss = some.some(([, type]) => !type.isBold) && wordsIn(marks) !== wordsIn(usual);
     if (isLoss || headY(lower) !== y || missingIn(marks, ask).length !== missing.length) return usual;
     return [
@@ -59,12 +59,13 @@ function withWholeHead(usual: Mark[], ask: CardAsk): Mark[] {
   const beside = fitsBeside
     ? [...usual, text(first[0], { x: width - PAD, y: y + 1 }, { ...first[1], align: 'end' })]
     : usual;
-  // The lines must not cost the widgets more than they tell.
+  // Add lines only if they show more than they take from the widgets.
   return [beside, withLines([first]), withLines(missing)].reduce((best, marks) =>
     costOf({ marks }, 0) < costOf({ marks: best }, 0) - 2 ? marks : best,
   );
 }
 
+/** @returns the card's marks, and in `lacks` the number of widgets that did not fit */
 export function drawOpened(ask: CardAsk): { marks: Mark[]; lacks: number } {
   const usual = drawDetail(ask);
   const { widgets = [] } = ask.details.cards[ask.summary.id] ?? {};

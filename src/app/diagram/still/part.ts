@@ -1,4 +1,6 @@
-/** The parts of a still picture: what they are drawn from, and how they are put together. Pure. */
+/**
+ * Types and helpers for static images ("stills") of a run: their input, and how marks are measured and combined. Pure.
+ */
 import type {
   Clip,
   NodeSnapshot,
@@ -13,31 +15,31 @@ import type { Box, Point } from '../canvas/geometry';
 import { line, ORIGIN, text, type Type, type Group, type Leg, type Mark, type Paint } from '../widgets/marks';
 import { boxOf, broken } from '../widgets/type';
 
-/** A run at one moment. */
+/** A snapshot of a run, from which a still is drawn. */
 export interface Sight {
   position: Traffic['position'];
   opened: RunDescription;
   summaries: readonly SummaryView[];
-  /** The inputs of the run, also those that are over. */
+  /** The inputs of the run, including those that have ended. */
   clips: Clip[];
-  /** The data `V` of a `view.ts`, from all nodes that give it. */
+  /** The view data `V`, as declared in a module's `view.ts`, from all nodes that provide it. */
   pictures: <V extends NodeView>(name: V['name'], ask: V['ask']) => readonly NodeSnapshot<V>[];
-  /** The same from an invariant; null when none gives it. */
+  /** The same from an invariant; null when none provides it. */
   invariantView: <V extends NodeView>(name: V['name']) => V['picture'] | null;
 }
 
 export interface Part {
   marks: readonly Mark[];
-  /** The part in sentences, the most important first. */
+  /** A text alternative, with the most important sentence first. */
   says: readonly string[];
   /** The number of widgets that had no room. */
   lacks?: number;
 }
 
-/** Draws a view in the first picture of a lab; null when it has nothing to show. */
+/** Draws a visualisation that is part of a lab's initial view; null when it has nothing to show. */
 export type ViewStill = (sight: Sight, width: number) => Part | null;
 
-/** The sides of the partition that is open; none without one. */
+/** The sides of the active partition; empty when there is none. */
 export function splitOf({ clips, position }: Sight): string[][] {
   const clip = activeClips({ clips, position }).find(({ input }) => input.action === 'partition');
   return clip?.input.target.split('|').map((side) => side.split(',').map((id) => id.trim())) ?? [];
@@ -45,7 +47,7 @@ export function splitOf({ clips, position }: Sight): string[][] {
 
 type Flat = Exclude<Mark, Group>;
 
-/** The marks without their groups, moved to a place. The words of a turned group move with it, and stay upright. */
+/** Flattens groups into absolute marks, offset by `at`. Text in a rotated group moves with it but stays upright. */
 export function flattened(marks: readonly Mark[], at: Point = ORIGIN, turn = 0): Flat[] {
   const [cos, sin] = [Math.cos((turn * Math.PI) / 180), Math.sin((turn * Math.PI) / 180)];
   const place = (x: number, y: number): [number, number] => [
@@ -67,7 +69,7 @@ export function flattened(marks: readonly Mark[], at: Point = ORIGIN, turn = 0):
   });
 }
 
-/** A shape for a small file: in tenths of a pixel, and without the legs that lead nowhere. */
+/** Shrinks a mark for a smaller file: rounds to tenths of a pixel, and drops segments of zero length. */
 export function shortened(mark: Flat): Flat {
   const round = (value: number): number => Math.round(value * 10) / 10;
   if (mark.is === 'text') return { ...mark, x: round(mark.x), y: round(mark.y) };
@@ -105,30 +107,30 @@ export function boundsOf(marks: readonly Mark[]): Box {
     : { x: left, y: top, width: right - left, height: bottom - top };
 }
 
-/** A drawing may be so many pixels higher for each bold letter that it shows more. */
+/** The exchange rate in `drawingCost`: one more bold letter justifies this many pixels of height. */
 const PX_A_LETTER = 7;
-/** A whole widget is worth so many letters. */
+/** The cost of an omitted widget, in bold letters. */
 const WIDGET = 100;
 
-/** In bold letters. A count of things that are left out is a loss. */
+/** A mark's information value, in bold letters. A "+ 3" label for omitted items counts against it. */
 function worthOf(mark: Flat): number {
   if (mark.is === 'shape') return 0.3;
   if (mark.is === 'dots') return 1.5 * Math.sqrt(mark.places.length);
   return /^\+ \d/.test(mark.text) ? -4 : mark.text.length * (mark.isBold ? 1 : 0.6);
 }
 
-/** The lower, the better a drawing uses its height. */
+/** Scores a drawing by its height against how much it shows. Lower is better. */
 export function costOf({ marks, lacks = 0 }: Omit<Part, 'says'>, height: number): number {
   return flattened(marks).reduce((cost, mark) => cost - worthOf(mark), height / PX_A_LETTER + lacks * WIDGET);
 }
 
-/** A sign around the origin, and its meaning. */
+/** A legend entry: a symbol centred on the origin, and its meaning. */
 export interface Key {
   sign: readonly Mark[];
   says: string;
 }
 
-/** A key in lines below a corner. @returns its marks, and their lower edge */
+/** Draws a legend, wrapped to the width `room`. @returns its marks, and their bottom edge */
 export function keyMarks(keys: readonly Key[], corner: Point, room: number): [Mark[], bottom: number] {
   const [type, pitch, indent] = [{ size: 12 }, 18, 20];
   let [x, y] = [0, corner.y - pitch / 2];
@@ -153,7 +155,7 @@ export function through(places: readonly number[], paint: Paint): Mark {
   );
 }
 
-/** A bold sentence in lines below a corner. @returns its marks, and their lower edge */
+/** Draws a bold sentence, wrapped to the width `room`. @returns its marks, and their bottom edge */
 export function sentenceMarks(
   words: string,
   { x, y }: Point,

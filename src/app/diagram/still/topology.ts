@@ -87,7 +87,7 @@ export function drawCard(seen: Seen, card: Card): Part {
     ? bodyMarks(card, 28, summary, { fill: 'ground', stroke: 'link', thick: 3 })
     : bodyMarks(card, 14, summary, { fill: 'panel', stroke: 'link', thick: 1 });
   const [[head = ''] = [], ...widgets] = sayDetail(ask);
-  // A phone has no head, and the entries of a list say more than a sentence that only announces them.
+  // A card drawn as a phone has no header. A list's entries are more useful than the sentence that introduces them.
   const [sentence = '', ...entries] = widgets[0] ?? [];
   const parts = sentence.endsWith(' these.') ? entries.slice(0, 3) : sentence.split(/(?<=\.) /);
   const text = [...new Set(parts.map((part) => part.replace(/\.$/, '')))].join('; ');
@@ -114,7 +114,9 @@ function frameMarks({ frames, headings = [] }: Picture): Mark[] {
   ];
 }
 
-/** A straight wall where one parts the sides, and else a wall around the smaller side. */
+/**
+ * Draws each partition as a straight line if one separates the sides, and otherwise as a wall around the smaller side.
+ */
 function wallMarks(seen: Seen, picture: Picture): Mark[] {
   const boxes = new Map(picture.cards.flatMap((card) => card.nodes.map((id): [string, Box] => [id, card])));
   return activeClips(seen).flatMap(({ input }) => {
@@ -135,7 +137,7 @@ function wallMarks(seen: Seen, picture: Picture): Mark[] {
   });
 }
 
-/** Cards that show damage, a fault or a fix are described first. */
+/** 1 for a card that shows errors, a fault or a fix, which is described first; otherwise 0. */
 function isTelling({ marks }: Part): number {
   return Number(marks.some((mark) => mark.is === 'text' && ['bad', 'you', 'ok'].includes(mark.ink ?? '')));
 }
@@ -144,7 +146,7 @@ function wordsIn(marks: readonly Mark[]): Box[] {
   return flattened(marks).flatMap((mark) => (mark.is === 'text' ? boxOf(mark) : []));
 }
 
-/** A reader cannot point at a diamond to learn what it means. */
+/** A legend for the diamond symbols, since a static image has no tooltips. */
 function diamondKeys({ details }: Seen, marks: readonly Mark[]): Mark[] {
   const rows = widgetsOf(details).flatMap((one) =>
     one.is === 'attempts' && 'rows' in one ? [...one.rows] : [],
@@ -174,7 +176,7 @@ export function drawTopology(seen: Seen, picture: Picture, own: readonly Mark[] 
   const arrows = wordsIn([...own, ...drawArrows(seen.details.arrows, picture.cards)]);
   const covered = [...(scene.covered ?? []), ...arrows];
   const wires = [...own, ...drawWires(seen.details, links, { ...scene, covered }, picture)];
-  // No link, wall or label may strike through the words of the followed case.
+  // No link, wall or label may run through the labels of the traced request.
   const words = wordsIn(wires);
   const isClear = (mark: Mark): boolean =>
     mark.is !== 'text' || !words.some((one) => touch(grown(one, 5), boxOf(mark)));

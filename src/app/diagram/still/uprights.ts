@@ -1,4 +1,4 @@
-/** The arrows in the gap between two cards of a column, side by side, each with its words at its right. Pure. */
+/** Draws the vertical arrows between two cards of the phone layout, side by side, each labelled at its right. Pure. */
 import type { Arrow } from '../../../protocol/messages';
 import { widthOf } from '../../../ui/text-width';
 import { arrowMarks } from '../widgets/arrows';
@@ -11,7 +11,7 @@ import { through } from './part';
 /** `from` and `to` are ids of cards. */
 export interface Passing extends Arrow {
   isDown: boolean;
-  /** Its sender is further away, so it comes along a lane at the left of the cards. */
+  /** Set when the sender is not adjacent: the x of the lane left of the cards along which the arrow comes. */
   laneX?: number;
 }
 
@@ -19,12 +19,12 @@ const INSET = 16;
 /** The distance of words from their arrow, and from the next one. */
 const BESIDE = { own: 13, next: 12 };
 const LINE = 14;
-/** The distance between the level parts of arrows that come from a lane. */
+/** The spacing between the horizontal segments of arrows that come from a lane. */
 const TURN = 7;
 
 const strokeOf = (arrow: Arrow): Ink => (arrow.look === 'dim' ? 'ink3' : inkOf(arrow));
 
-/** The label, the note and a far sender, each with its wordings from the longest on. */
+/** The label, the note and a distant sender's name, each with its candidate texts, longest first. */
 function wordingsOf(arrow: Passing): [string[], Type][] {
   const { note = '', fate, from, laneX } = arrow;
   const alarm = fate === 'lost' ? 'you' : inkOf(arrow) === 'bad' ? 'bad' : undefined;
@@ -43,7 +43,7 @@ function linesOf(arrow: Passing, room: number): [string, Type][] {
   });
 }
 
-/** Each arrow gets the width that its words need, and an equal part of the rest. Where that is too much, the widest give way. */
+/** Each arrow gets the width that its text needs, plus an equal part of the rest. On overflow the widest shrink. */
 function widthsOf(arrows: readonly Passing[], whole: number): number[] {
   const needs = arrows.map(
     (arrow) =>
@@ -57,7 +57,7 @@ function widthsOf(arrows: readonly Passing[], whole: number): number[] {
   return needs.map((one) => Math.min(one, most) + (whole - sumUpTo(most)) / needs.length);
 }
 
-/** The places of the arrows, and the width up to the next one. Arrows that point at things in a card keep their places. */
+/** The x of each arrow, and the width up to the next. Arrows that point at items in a card keep their positions. */
 function placesOf(arrows: readonly Passing[], left: number, width: number): { x: number; room: number }[] {
   const end = left + width + BESIDE.next;
   const isPlaced = arrows.every(({ across, laneX }) => across !== undefined && laneX === undefined);
@@ -68,7 +68,7 @@ function placesOf(arrows: readonly Passing[], left: number, width: number): { x:
   return xs.map((x) => ({ x, room: Math.min(end, ...xs.filter((one) => one > x)) - x }));
 }
 
-/** From the side of the sender to where the arrow turns to its receiver. */
+/** The line from a distant sender's side to where the arrow turns towards its receiver. */
 function tailMarks(arrow: Passing, x: number, y: number, cards: readonly Card[]): Mark[] {
   const { laneX, isDown, isHeavy } = arrow;
   const sender = cards.find(({ id }) => id === arrow.from);
@@ -80,7 +80,7 @@ function tailMarks(arrow: Passing, x: number, y: number, cards: readonly Card[])
 
 /** @returns the height that the gap needs, and a function that draws into it */
 export function uprights(all: readonly Passing[], left: number, width: number) {
-  // Those from a lane stand first, so that they cross no other.
+  // Arrows from a lane come first, so that they cross no others.
   const far = all.filter(({ laneX }) => laneX !== undefined);
   const arrows = [...far, ...all.filter((arrow) => !far.includes(arrow))];
   const places = placesOf(arrows, left, width);

@@ -1,23 +1,25 @@
-/** Selects a message, so that its bar opens. */
+/** Selects a message in flight, which opens its action bar. */
 import { create } from 'zustand';
 import { MESSAGE_STRIDE } from '../../../../protocol/messages';
 import { controller } from '../../../state/run/controller';
 import { notify, select, useLab } from '../../../state/run/store';
 import type { Point } from '../geometry';
 
-/** A message by the index of its link, and its number there. */
+/** Identifies a message by the index of its link and its sequence number on that link. */
 export interface MessageRef {
   link: number;
   number: number;
 }
 
-/** The message whose bar is open while it is selected, and the point of the window at which it was clicked. */
+/** The selected message, and the window position at which it was clicked. */
 export const useChosen = create<{ message: MessageRef | null; at: Point | null }>(() => ({
   message: null,
   at: null,
 }));
 
-/** Pauses the run. If the message has arrived since the frame on screen, the run goes back to that frame. */
+/**
+ * Pauses the run and selects a message. If it has been delivered since the frame on screen, seeks back to that frame.
+ */
 export async function chooseMessage({ link, number }: MessageRef, at: Point | null = null): Promise<void> {
   const seen = controller.playing ? controller.frames.latest?.position : undefined;
   controller.pause();
@@ -28,7 +30,7 @@ export async function chooseMessage({ link, number }: MessageRef, at: Point | nu
   select(message);
 }
 
-/** Goes through the messages in flight in the order of their arrival, beginning with the letter. */
+/** Cycles through the messages in flight in order of arrival, starting with the one that the next step delivers. */
 export function chooseNextMessage(): void {
   const { selection, step } = useLab.getState();
   const rows = controller.frames.latest?.messages ?? [];

@@ -1,6 +1,6 @@
 /**
- * Overlays for a single message on the diagram: the next one while the user steps through events (drawn as a letter on
- * its link), and the action bar of the selected one.
+ * Overlays for a single message on the diagram: a card (the "letter") for the next message while the user steps through
+ * events, and the action bar of the selected message.
  */
 import { useLab } from '../../../state/run/store';
 import { ReplayOnPicture } from '../../replay/index';
@@ -9,7 +9,7 @@ import { MessageBar, OnWire } from './parts';
 import type { LetterProps } from './props';
 
 /**
- * While one steps, the next message as a letter on its wire; during *Why?*, its captions. Both lie over the whole of
+ * Shows the next message on its link while the user steps, or else the captions of a *Why?* replay. Both overlays fill
  * their positioned parent.
  */
 export function NextLetter(props: LetterProps) {

@@ -1,3 +1,4 @@
+/** The popover of a selected message: its fields, and the actions on it. */
 import { ChevronRight, Copy, Hourglass, MailCheck, MailX, X } from 'lucide-react';
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
@@ -21,7 +22,7 @@ import { useMessage } from './use-message';
 const ICONS = [MailX, Hourglass, Copy, MailCheck];
 const LETTER = '[data-letter]';
 
-/** The bar of a message. It closes when the message has arrived, or when the run plays on. */
+/** Closes when the message has been delivered, or when playback resumes. */
 export function MessageBar({ message, at }: { message: MessageRef; at: Point | null }) {
   const details = useMessage(message);
   const isOver = useLab(({ life }) => life === 'running' || (life === 'paused' && details === null));

@@ -1,3 +1,4 @@
+/** Shows the next message to be delivered as a card on its link, while the user steps through events. */
 import { useMemo, useRef } from 'react';
 import type { MessageLabel } from '../../../../protocol/messages';
 import { useSize } from '../../../../ui/use-size';
@@ -12,7 +13,7 @@ const SHARES = Array.from({ length: 41 }, (_, i) => i / 40);
 const UNMOVED = [0, 0, 1] as const;
 const NO_BOXES: readonly Box[] = [];
 
-/** The letter, its wire and their places. Pan and zoom move the letter, and it keeps its size. */
+/** The card and its highlighted link. Pan and zoom move the card but do not scale it. */
 export function OnWire({ letter, ...picture }: LetterProps & { letter: MessageLabel }) {
   const { scene, boxes, avoid = NO_BOXES, transform = UNMOVED } = picture;
   const layer = useRef<HTMLDivElement>(null);

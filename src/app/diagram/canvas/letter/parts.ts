@@ -1,4 +1,4 @@
-/** The code of letters, which is loaded when it is first needed. */
+/** Lazy-loaded components for single messages. */
 import { lazyComponent } from '../../../state/loading/lazy-component';
 
 export const OnWire = lazyComponent('The letter', async () => (await import('./on-wire')).OnWire, {
@@ -13,7 +13,7 @@ export const MessageBar = lazyComponent(
   },
 );
 
-/** Loads the letter and the bar of a message before they are needed. */
+/** Loads the message card and the message bar ahead of their first use. */
 export function preloadLetters(): Promise<unknown> {
   return Promise.all([OnWire.preload(), MessageBar.preload()]);
 }

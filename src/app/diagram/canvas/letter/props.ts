@@ -1,11 +1,12 @@
+/** The props shared by overlays that place cards on the diagram: the next message, and replay captions. */
 import type { Box } from '../geometry';
 import type { Scene } from '../scene';
 
 export interface LetterProps {
   scene: Pick<Scene, 'tracks'>;
-  /** The place of each node that is drawn. */
+  /** The box of each visible node. */
   boxes: ReadonlyMap<string, Box>;
-  /** What else the letter should not cover. */
+  /** Other areas that the overlay should not cover. */
   avoid?: readonly Box[];
   transform?: readonly [x: number, y: number, zoom: number];
 }

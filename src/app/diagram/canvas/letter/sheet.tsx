@@ -1,3 +1,4 @@
+/** The content of a message card: the message's name, sender, receiver and fields. */
 import type { MessageLabel } from '../../../../protocol/messages';
 import styles from './letter.module.css';
 

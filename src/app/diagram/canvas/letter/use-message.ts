@@ -1,3 +1,4 @@
+/** Fetches the details of a message from the worker, again whenever the run's position or input log changes. */
 import { useEffect, useState } from 'react';
 import type { MessageDetails } from '../../../../protocol/messages';
 import { controller } from '../../../state/run/controller';

@@ -1,4 +1,4 @@
-/** Draws pictures as SVG, many on one sheet, so that a person can judge them. */
+/** Draws many layouts on one SVG sheet, for visual review. */
 import { curvePath } from '../../canvas/geometry';
 import type { Card, Picture, PictureNode, Room } from '../types';
 
@@ -15,7 +15,7 @@ const HEADING = 40;
 const text = (x: number, y: number, size: number, words: string, end = 'start'): string =>
   `<text x="${x.toFixed(1)}" y="${y.toFixed(1)}" font-size="${size}" text-anchor="${end}">${words}</text>`;
 
-/** The numbers are invented, their sizes are those of the page. */
+/** The numbers are placeholders, in the font sizes of the page. */
 function drawCard(card: Card, isSource: boolean): string {
   const { x, y, width, height, level, id } = card;
   const box = `<rect x="${x.toFixed(1)}" y="${y.toFixed(1)}" width="${width.toFixed(1)}" height="${height}" rx="10" fill="#fff" stroke="${isSource ? '#0b6aa8' : '#b9b3a4'}"/>`;
@@ -67,7 +67,7 @@ function drawPicture({ title, nodes, room, picture }: Drawn): string {
   return `${text(0, -12, 20, says)}${parts.join('')}`;
 }
 
-/** All pictures on one sheet, so many in a row. */
+/** @param across the number of layouts in a row */
 export function drawSheet(drawn: readonly Drawn[], across: number): string {
   const pitch = Math.max(...drawn.map(({ room }) => room.width)) + 2 * MARGIN;
   const heightOf = ({ room, picture }: Drawn): number => Math.max(room.height, picture.height);

@@ -1,10 +1,10 @@
-/** The flaws that a picture must never have, in words. */
+/** Checks a layout for defects, such as overlapping cards or lines through cards, and describes each. */
 import { curvePoint, type Box, type Curve } from '../../canvas/geometry';
 import { nameWidth } from '../sizes';
 import type { Card, Picture, Room } from '../types';
 
 const SAMPLES = 40;
-/** Rounding, and the border of a card. */
+/** The tolerance for rounding and for a card's border. */
 const TOUCH = 1;
 
 const overlap = (a: Box, b: Box): boolean =>
@@ -27,7 +27,7 @@ function runsOver(curves: readonly Curve[], { x, y, width, height }: Box): boole
   );
 }
 
-/** Width that a card needs for its name in 15 px and its number in 24 px, at the least; 28 px on high cards. */
+/** The minimum width of a card, for its name in 15 px and its number in 24 px (28 px on tall cards). */
 const NEEDS: Readonly<Record<Card['level'], (name: number) => number>> = {
   full: (name) => Math.max(name + 36 + 90, 230),
   plain: (name) => Math.max(name + 36 + 12, 120),
