@@ -1,4 +1,4 @@
-/** The possible drawings of an arrow and its label, each with the cost of its own faults. */
+/** Generates the candidate routes and label positions for each arrow. Each has a cost that penalises poor placement. */
 import {
   boxAround,
   curveBetween,
@@ -14,7 +14,7 @@ import {
 import type { LabelForm } from './labels';
 import type { Part } from './parts';
 
-/** One possible drawing of a part. */
+/** One way to draw an arrow and its label. */
 export interface Candidate {
   part: Part;
   route: Route;
@@ -22,11 +22,11 @@ export interface Candidate {
   label: Box;
   /** The side of the label that is nearer to the arrow. The rows of the label are aligned to it. */
   align: 'start' | 'end';
-  /** The cost of this drawing alone, without the other parts. */
+  /** The cost of this candidate alone, ignoring the other arrows. */
   cost: number;
 }
 
-/** The fixed parts of the drawing when arrows are placed. */
+/** The drawing area and its state cards, which stay fixed while arrows are placed. */
 export interface Stage {
   width: number;
   height: number;
@@ -35,7 +35,7 @@ export interface Stage {
   obstacles: readonly Box[];
 }
 
-/** The cost when two things overlap that must not. */
+/** The cost of a forbidden overlap. */
 export const CLASH = 10_000;
 /** The minimum distance of a label from cards and other labels. */
 export const GAP_PX = 3;
@@ -56,7 +56,10 @@ const SINGLE_BOWS = [0, 20, -20, 46, -46, 84, -84] as const;
 const SHIFT_PX = 8;
 const SIDES: readonly Side[] = ['top', 'right', 'bottom', 'left'];
 
-/** All possible drawings of a part, ordered by their own cost. */
+/**
+ * All candidates for an arrow, cheapest first.
+ * @param paired another arrow runs in the opposite direction between the same states
+ */
 export function candidatesOf(
   part: Part,
   forms: readonly LabelForm[],
@@ -100,7 +103,7 @@ function routesOf(part: Part, stage: Stage, paired: boolean): WeighedRoute[] {
   );
 }
 
-/** The cost of a curve. A straight line costs nothing, and the cost rises faster than the curvature. */
+/** The cost of bowing a curve by this many pixels. A straight line is free, and the cost grows quadratically. */
 function bowCost(bow: number): number {
   return COST.bowPx * Math.abs(bow) + COST.bowSquared * bow * bow;
 }

@@ -1,3 +1,4 @@
+/** The text alternative to the diagram of a state machine. */
 import type { ChartEdge, StateChart } from '../../../protocol/messages';
 import { edgeKey } from './parts';
 import { stateWord, sayEdge } from './last-change';

@@ -1,3 +1,4 @@
+/** Renders a laid-out state machine as SVG, and highlights its current state and last transition. */
 import type { StateChart } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
 import styles from './chart.module.css';
@@ -7,7 +8,7 @@ import { stateWord, sayEdge, type Lit } from './last-change';
 import { TITLE_PX, type ChartLayout, type DrawnPart } from './layout';
 import { edgeKey } from './parts';
 
-/** A transition that flashes once. A new number starts a new flash. */
+/** A transition that flashes once. A new event number restarts the animation. */
 export interface Flash {
   event: number;
   from: string;
@@ -24,7 +25,7 @@ interface ChartProps {
   label: string;
 }
 
-/** Draws a machine as cards and arrows. Another component describes it in words for screen readers. */
+/** Draws states as cards and transitions as arrows. `ChartInWords` is its text alternative. */
 export function Chart({ chart, layout, now, lit, flash, label }: ChartProps) {
   const { view, cards, parts, start } = layout;
   return (
@@ -98,7 +99,7 @@ function Card({
   );
 }
 
-/** The role of a part in the last change. */
+/** Whether an arrow was taken, or its guard rejected the last event; null for neither. */
 function toneOf({ edges }: DrawnPart, { taken, refused }: Lit): 'taken' | 'refused' | null {
   const keys = edges.map(edgeKey);
   if (taken && keys.includes(edgeKey(taken))) return 'taken';
@@ -132,7 +133,7 @@ function Head({ route: { tip, angle } }: { route: Route }) {
   );
 }
 
-/** For an arrow from anywhere, shows the real source while this transition is the last one. */
+/** After a transition along a "from any state" arrow, draws the route from the actual source state. */
 function Ways({ part, lit }: { part: DrawnPart; lit: Lit }) {
   const isTaken = toneOf(part, lit) === 'taken';
   const way = isTaken ? part.ways.find(({ from }) => from === lit.taken?.from) : undefined;
@@ -179,7 +180,7 @@ function Row({ row, x, y, lit }: { row: LabelRow; x: number; y: number; lit: Lit
   );
 }
 
-/** The mark for a guard that refused: a circle with a bar. */
+/** The SVG path of the icon for a guard that rejected the event: a circle with a bar. */
 const NO = 'M-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0M-2.8-2.8 2.8 2.8';
 
 /** Highlights the last transition for a moment. */

@@ -52,7 +52,7 @@ export function chooseMachine(
   );
 }
 
-/** The machine with the latest change of state within a number of events. */
+/** The machine that made the last transition within the first `events` events. */
 export function lastMoved(
   all: readonly MachineOfNode[],
   marks: readonly Mark[],

@@ -115,7 +115,7 @@ export function curveBetween(from: Box, to: Box, shift: number, bow: number): Ro
   return routeOf(`M${at(p0)}Q${at(p1)} ${at(p2)}`, (t) => blend(p0, p1, p2, t, t));
 }
 
-/** The point at which a curve leaves a box that contains one of its ends. */
+/** Finds by bisection the parameter `t` at which a curve leaves the box that contains one of its ends. */
 function leaving(end: 0 | 1, isIn: (t: number) => boolean): number {
   let [inside, out] = [end as number, 0.5];
   for (let i = 0; i < 12; i++) {

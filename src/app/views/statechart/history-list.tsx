@@ -1,3 +1,4 @@
+/** The list of a state machine's transitions. */
 import { memo } from 'react';
 import type { StateChart } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
@@ -11,8 +12,8 @@ import styles from './statechart.module.css';
 const MOST_ROWS = 60;
 
 /**
- * The changes of state of the machine, newest first. A click on a row goes to its time. The last change before the
- * playhead is highlighted.
+ * Newest first. A click on a row seeks to it. `standing` is the index of the last transition before the playhead, which
+ * is highlighted.
  */
 export const History = memo(function History({
   node,
@@ -25,7 +26,7 @@ export const History = memo(function History({
   chart: StateChart;
   changes: readonly PastChange[];
   standing: number;
-  /** The machine has changed its state, perhaps only through routine changes. */
+  /** The machine has made a transition, though perhaps only routine ones, which are not recorded. */
   moved: boolean;
 }) {
   const rows = rowsAround(changes, standing, MOST_ROWS);

@@ -1,14 +1,14 @@
-/** The changes of state of one machine, read from the marks of the run. */
+/** The transitions of one state machine, read from the run's marks (its record of notable events). */
 import type { Mark, StateChange, StateChart } from '../../../protocol/messages';
 
-/** A change of state, before or after the playhead. */
+/** A recorded transition. After a rewind it may lie ahead of the playhead. */
 export interface PastChange {
   /** The number of the event that caused it. */
   event: number;
   change: StateChange;
 }
 
-/** The owner of the history. */
+/** Identifies the machine whose history is wanted. */
 interface Owner {
   node: string;
   /** The machine's id. */
@@ -31,7 +31,7 @@ export function historyOf(marks: readonly Mark[], { node, machine, chart }: Owne
   });
 }
 
-/** The index of the last change within a number of events; -1 when there is none. */
+/** The index of the last transition within the first `events` events; -1 when there is none. */
 export function standingAt(changes: readonly PastChange[], events: number): number {
   return changes.findLastIndex(({ event }) => event <= events);
 }

@@ -1,4 +1,4 @@
-/** The labels of arrows, in several forms with different widths. */
+/** Builds the label of an arrow in several forms of different widths, from which the layout picks one that fits. */
 import type { Part } from './parts';
 import { edgeKey } from './parts';
 
@@ -10,13 +10,13 @@ export interface LabelRow {
   text: string;
   /** The keys of the edges that the row names; none for a heading. */
   keys: readonly string[];
-  /** The label names the source of the arrow, not its event. */
+  /** The row names the source of the arrow ("from any state"), not an event. */
   caption: boolean;
   /** The distance of the text from the left edge of the label. */
   indentPx: number;
-  /** The position for the mark of a guard that refused; null without a guard. */
+  /** The x offset of the icon that shows a rejecting guard; null without a guard. */
   markPx: number | null;
-  /** The width of the row with its mark. */
+  /** The width of the row, including the icon. */
   w: number;
 }
 
@@ -31,11 +31,11 @@ export interface LabelForm {
 
 export const LABEL_PX = 12;
 export const ROW_PX = 15;
-/** The width of the mark of a guard. */
+/** The width of the icon that shows a rejecting guard. */
 export const MARK_PX = 13;
 export const PAD_PX = 3;
 
-/** Longer words take two rows. The corner of a wider label would be all that is near a slanting arrow. */
+/** Wider text wraps to two rows. Otherwise only a corner of the label would be near a slanting arrow. */
 const WIDE_PX = 124;
 const NARROW_PX = 90;
 const INDENT_PX = 8;
@@ -43,7 +43,7 @@ const INDENT_PX = 8;
 const FROM_ANYWHERE = 'from any state';
 const GUARD_LEFT_OUT = ' […]';
 
-/** All forms of a part's label, the longest first. */
+/** All forms of an arrow's label, the widest first. */
 export function labelForms(part: Part, measure: Measure): LabelForm[] {
   const width: Width = (text) => Math.ceil(measure(text, LABEL_PX));
   const isWorded = part.edges.every(({ says }) => says !== undefined);
@@ -76,7 +76,7 @@ function rowOf(
   return { text, keys, caption: false, indentPx, markPx, w };
 }
 
-/** Edges with the same words share their rows. */
+/** Rows from the edges' descriptions (`says`). Edges with the same description share their rows. */
 function inWords({ edges }: Part, width: Width, mostPx: number): LabelRow[] {
   const texts = [...new Set(edges.map(({ says = '' }) => says))];
   return texts.flatMap((text) => {
@@ -131,7 +131,7 @@ function shortened(part: Part, width: Width): LabelRow[] {
   });
 }
 
-/** The text of a row with a mark. The mark replaces the dots. */
+/** The text of a row while it shows the rejection icon, which replaces the ellipsis. */
 export function textBesideMark(text: string): string {
   return text.endsWith(GUARD_LEFT_OUT) ? text.slice(0, -GUARD_LEFT_OUT.length) : text;
 }

@@ -1,9 +1,10 @@
+/** The text that describes the last event of a state machine. */
 import { Ban } from 'lucide-react';
 import type { StateChange, StateChart } from '../../../protocol/messages';
 import { mostRefusals, sayChange, sayRefusals } from './last-change';
 import styles from './statechart.module.css';
 
-/** The last event of the machine, and the guards of the `shown` part of its chart that refused. */
+/** Describes the last event, and lists the guards that rejected it. `shown` is the part of `chart` that is drawn. */
 export function LastChange({
   chart,
   shown,
@@ -17,7 +18,7 @@ export function LastChange({
   return (
     <section className={styles.last} aria-label="Last event">
       <p>{sayChange(chart, last)}</p>
-      {/* The height is sufficient for the maximum number of refusals, so that the content below does not move. */}
+      {/* Reserve height for the most rejections possible, so that the content below does not move. */}
       <ul className={styles.refusals} style={{ minHeight: `${1.5 * mostRefusals(shown)}em` }}>
         {refusals.map((text) => (
           <li key={text}>

@@ -1,4 +1,4 @@
-/** The last event of a machine: its effect on the drawing, and its words. Pure. */
+/** Finds the edges that a machine's last event highlights, and describes that event and edges in words. Pure. */
 import type { ChartEdge, StateChange, StateChart } from '../../../protocol/messages';
 import { formatMoment } from '../../../ui/format';
 import { edgeKey } from './parts';
@@ -7,13 +7,15 @@ import { edgeKey } from './parts';
 export interface Lit {
   /** The edge of the last change of state; null when there was none. */
   taken: ChartEdge | null;
-  /** The keys of the edges whose guards refused. */
+  /** The keys of the edges whose guards rejected the event. */
   refused: ReadonlySet<string>;
 }
 
 const NOTHING: Lit = { taken: null, refused: new Set() };
 
-/** The edge of the last change of state, and the refused edges of the last event, which may have happened later. */
+/**
+ * Highlights the edge of the last transition, and the edges whose guards rejected the last event, which may be later.
+ */
 export function litBy(chart: StateChart, moved: StateChange | null, last: StateChange | null): Lit {
   const taken = moved && takenEdge(chart, moved);
   if (!last) return { ...NOTHING, taken };
@@ -25,8 +27,8 @@ export function litBy(chart: StateChart, moved: StateChange | null, last: StateC
 }
 
 /**
- * The edge of a change. If guards refused and the state stayed the same, there is no edge, unless the state has an edge
- * to itself without a guard.
+ * The edge that a transition followed. If all guards rejected the event and the state stayed the same, there is none,
+ * unless the state has an unguarded self-loop.
  */
 export function takenEdge({ edges }: StateChart, { from, event, guard, to }: ChartEdge): ChartEdge | null {
   return (
@@ -42,7 +44,7 @@ export function stateWord(chart: StateChart, id: string): string {
   return lowerFirst(title);
 }
 
-/** The text with a small first letter, unless it begins with an abbreviation. */
+/** Lower-cases the first letter, unless the text begins with an abbreviation. */
 export function lowerFirst(text: string): string {
   return /^[A-Z](?![A-Z])/.test(text) ? text.charAt(0).toLowerCase() + text.slice(1) : text;
 }
@@ -61,7 +63,7 @@ export function sayChange(chart: StateChart, last: StateChange | null): string {
   return `still ${stateWord(chart, to)} at ${moment}: ${refused ? `${event}, but no guard agreed` : cause}`;
 }
 
-/** The guards that refused the last event, each in words. */
+/** A description of each guard that rejected the last event. */
 export function sayRefusals(chart: StateChart, last: StateChange | null): string[] {
   if (!last) return [];
   const texts = last.refused.flatMap((refused) => {
@@ -73,7 +75,7 @@ export function sayRefusals(chart: StateChart, last: StateChange | null): string
   return [...new Set(texts)];
 }
 
-/** The maximum number of guards for one event, which is also the maximum number of refusals. */
+/** The maximum number of guards on one event in one state, and therefore of rejections. */
 export function mostRefusals({ edges }: StateChart): number {
   const asked = new Map<string, Set<string>>();
   for (const { from, event, guard } of edges) {

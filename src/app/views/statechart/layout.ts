@@ -16,7 +16,7 @@ export interface DrawnPart extends Part {
   label: Box;
   align: Candidate['align'];
   form: LabelForm;
-  /** For an arrow from anywhere: the route from each state, which is shown after this transition. */
+  /** For a "from any state" arrow: the route from each source state, which is drawn after that transition. */
   ways: readonly { from: string; route: Route }[];
 }
 
@@ -50,18 +50,18 @@ const HIGHEST = 1_600;
 const START = { inset: 6, w: 14, h: 21 } as const;
 /** The heights to try, as multiples of the preferred height. */
 const STRETCHES = [1, 1.2, 1.45, 1.75] as const;
-/** The drawing is higher than this, or than the preferred height, only if parts would overlap otherwise. */
+/** The drawing exceeds this height, or the preferred one, only to avoid overlaps. */
 const TALLEST = 660;
 /** The cost of double the height, for each arrow. */
 const STRETCH_COST = 20;
-/** A drawing keeps its guards if its cost per arrow is below this. */
+/** Labels keep their guards if the cost per arrow is at most this. */
 const GOOD = 30;
 /** If the cost per arrow is below this, no other height is tried. */
 const FINE = 5;
 /** If the cost per arrow is above this, the guards are left out at once. */
 const HOPELESS = 80;
 
-/** Draws a machine. */
+/** Tries several heights, first with guards in the labels and then without, and returns the cheapest layout. */
 export function layoutChart(chart: StateChart, room: Room, measure: Measure): ChartLayout {
   const chartParts = partsOf(chart);
   const places = placeStates(chartParts);
@@ -114,7 +114,7 @@ function bestHeight(
   return best;
 }
 
-/** Tells whether two parts overlap that must not. */
+/** Whether the layout has a forbidden overlap. */
 function clashes({ candidates, cost }: Attempt): boolean {
   return cost * candidates.length >= CLASH;
 }

@@ -1,3 +1,4 @@
+/** The body of the state machine view: the diagram of one machine, its last event, and its history of transitions. */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { MachineView, StateChart, NodeDetails } from '../../../protocol/messages';
 import { useSize } from '../../../ui/use-size';
@@ -20,10 +21,10 @@ import { useMeasure } from './use-measure';
 const BESIDE_FROM = 720;
 const WORDS_W = 264;
 const PAD = 12;
-/** The height of the words below the chart that should be visible without scrolling. */
+/** The height of the text below the chart that should be visible without scrolling. */
 const WORDS_H = 120;
 
-/** One machine: its chart, its last event, and all its changes of state. */
+/** Shows the machine `found`. The options of `all` machines decide which optional states are drawn. */
 export function MachineBody({
   found,
   all,
@@ -82,7 +83,10 @@ export function MachineBody({
   );
 }
 
-/** The options that any node has used in this run. Routine changes leave no mark, so those that were seen are kept. */
+/**
+ * The optional features of the machine that this run has used. Routine transitions are not recorded as marks, so the
+ * features seen live are remembered here.
+ */
 function useUsedOptions(chart: StateChart, live: MachineView | null): string[] {
   const marks = useLab((state) => state.marks);
   const opened = useLab((state) => state.opened);
@@ -107,13 +111,13 @@ function standsNow(chart: StateChart, live: MachineView | null): string {
   return live ? `It is ${stateWord(chart, live.mode)}.` : 'It is not running.';
 }
 
-/** The reason why a node does not have this machine now. */
+/** Explains why the node is not running this machine now. */
 function absence({ id, summary }: NodeDetails): string {
   if (summary.life === 'down') return `${id} is down. Its machine starts again after a restart.`;
   return `${id} does not have this machine at the moment.`;
 }
 
-/** The time since the last change of state, in words. It is updated with each change of the playhead in the store. */
+/** How long the machine has been in its current state, as text. It updates whenever the playhead moves. */
 function useSinceWords(sinceUs: number): string {
   const us = useLab((state) => state.position.us);
   const forUs = us - sinceUs;
@@ -154,8 +158,8 @@ function useSettled(room: Room | null): Room | null {
 }
 
 /**
- * The drawing of a machine for the available space. Every answer contains a new copy of the machine. If it is equal
- * to the old one, the old one is kept.
+ * Lays out a machine for the available space. Every response of the worker contains a new copy of the chart, so it is
+ * memoised by its JSON to avoid repeating the layout.
  */
 function useLayout(latest: StateChart, room: Room | null): { chart: StateChart; layout: ChartLayout | null } {
   const measure = useMeasure();
@@ -170,7 +174,7 @@ function useLayout(latest: StateChart, room: Room | null): { chart: StateChart; 
   return { chart, layout };
 }
 
-/** The latest change, if it happened while the run was playing and the view was open. */
+/** The transition to flash: the latest one, if it happened while the run was playing and the view was open. */
 function useFlash(newest: PastChange | undefined, machine: string): Flash | null {
   const running = useLab((state) => state.life === 'running');
   const event = newest?.event ?? 0;

@@ -1,4 +1,4 @@
-/** Finds the machines of all nodes. Each node is asked once, and the result is stored. */
+/** Lists the state machines of all nodes by inspecting each node in the worker, and caches the list. */
 import { useEffect } from 'react';
 import { create } from 'zustand';
 import type { RunDescription } from '../../../protocol/messages';
@@ -7,7 +7,7 @@ import { NONE, useLab, type LabState } from '../../state/run/store';
 import type { MachineOfNode } from './choose';
 
 interface Survey {
-  /** The run that was searched, and the conditions at that time; null before the first search. */
+  /** The run that was inspected; null before the first inspection. `cacheKey` is its `cacheKeyOf` at that time. */
   of: RunDescription | null;
   when: string;
   found: readonly MachineOfNode[];
@@ -16,8 +16,8 @@ interface Survey {
 const useSurvey = create<Survey>(() => ({ of: null, when: '', found: [] }));
 
 /**
- * The conditions that may add or remove machines: settings in force, such as a breaker switched on, and the number of
- * nodes that are up. While they stay the same, the found machines stay valid.
+ * A key that changes when machines may have appeared or disappeared. It counts the setting changes so far, such as
+ * enabling a circuit breaker, and the nodes that are up.
  */
 function whenOf({ log, position, summaries }: LabState): string {
   const inputs = log?.branches.find(({ id }) => id === log.current)?.inputs ?? NONE;

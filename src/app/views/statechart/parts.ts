@@ -1,4 +1,4 @@
-/** Combines the many edges of a machine into few arrows with the same meaning. */
+/** Groups the edges of a state machine into the arrows that are drawn. One arrow can stand for several edges. */
 import type { ChartEdge, StateChart } from '../../../protocol/messages';
 
 /**

@@ -1,27 +1,27 @@
 /**
- * Chooses a drawing for each arrow so that labels, cards and arrows do not overlap. Each part in turn takes the
- * drawing with the lowest total cost, until no part changes. The result is not random.
+ * Chooses a candidate for each arrow so that labels, cards and arrows do not overlap. It is a deterministic local
+ * search: each arrow in turn takes its cheapest candidate given the others, until none changes.
  */
 import { candidatesOf, CLASH, GAP_PX, type Candidate, type Stage } from './candidates';
 import { centreOf, crossingsOf, distance, pointsInside, sharedArea, type Route } from './geometry';
 import type { LabelForm } from './labels';
 import type { Part } from './parts';
 
-/** One drawing for each part, in any order. */
+/** One candidate for each arrow, in any order. */
 interface Choice {
   candidates: readonly Candidate[];
-  /** The mean cost per part. If the sum is at least `CLASH`, some parts overlap. */
+  /** The mean cost per arrow. If the sum is at least `OVERLAP_COST`, something overlaps. */
   cost: number;
 }
 
 /** The maximum number of rounds. Usually there are far fewer. */
 const ROUNDS = 12;
-/** If the cost per part is below this, no other choice is tried. */
+/** With a cost per arrow up to this, the second order is not tried. */
 const FINE = 4;
 
 /**
- * Chooses a drawing for each part. The part that is chosen first gets the best position, so two orders are tried:
- * short arrows first, because they have the fewest possibilities, and the order of the machine.
+ * Chooses a candidate for each arrow. The arrow that is placed first gets the best position, so two orders are tried:
+ * short arrows first, because they have the fewest possibilities, and the order of the machine's definition.
  */
 export function settle(
   parts: readonly Part[],
@@ -43,7 +43,7 @@ export function settle(
   return second.cost < first.cost ? second : first;
 }
 
-/** The length of a part. Arrows at a single card count as the longest. */
+/** The length of an arrow. Arrows at a single card count as the longest. */
 function lengthOf({ kind, from, to }: Part, { cards }: Stage): number {
   const [a, b] = [cards.get(from), cards.get(to)];
   return kind === 'bundle' && a && b ? distance(centreOf(a), centreOf(b)) : Infinity;
@@ -72,12 +72,12 @@ function settleFrom(options: Options, table: Table): Choice {
   return { candidates: chosen, cost: costOf(chosen, table) / Math.max(1, options.length) };
 }
 
-/** The number of candidates of a part that are tried while another part moves out of their way. */
+/** How many of an arrow's cheapest candidates `untangle` tries. */
 const TRIED = 60;
 
 /**
- * Tries to improve a choice: it moves a part to a position where only one other part is in the way, and then moves
- * that part too.
+ * Tries to escape a local minimum: moves an arrow to a position that only one other arrow blocks, and then moves that
+ * one too.
  * @returns a better choice, or null
  */
 function untangle(options: Options, chosen: readonly Candidate[], table: Table): Candidate[] | null {
@@ -100,15 +100,15 @@ function untangle(options: Options, chosen: readonly Candidate[], table: Table):
   return null;
 }
 
-/** The parts whose labels would overlap the label of this drawing. */
+/** The indices of the arrows whose labels would overlap this candidate's label. */
 function blockersOf({ label }: Candidate, chosen: readonly Candidate[], own: number): number[] {
   return chosen.flatMap((other, k) => (k !== own && sharedArea(label, other.label, GAP_PX) > 0 ? [k] : []));
 }
 
 /**
- * The drawing with the lowest cost together with the other parts. The drawings are sorted by their own cost, so most
- * of them need not be checked.
- * @param present the current drawing, which the result must improve
+ * The cheapest candidate, given the other arrows. Candidates are sorted by their own cost, so the search can stop
+ * early.
+ * @param current the current candidate, which the result must improve on
  */
 function bestOf(
   candidates: readonly Candidate[],
@@ -156,7 +156,7 @@ function costBeside(a: Candidate, b: Candidate, table: Table): number {
   );
 }
 
-/** The cost of two routes beside each other. It is stored because it is needed often. */
+/** Caches the cost of each pair of routes, which the search needs many times. */
 type Table = Map<Route, Map<Route, number>>;
 
 function routesBeside(a: Route, b: Route, table: Table): number {

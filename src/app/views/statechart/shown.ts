@@ -1,13 +1,13 @@
-/** Leaves out the states and edges of options that are off, and that the run has not used. Pure. */
+/** Hides the states and edges of optional features (*options*) that are off and that the run has not used. Pure. */
 import type { ChartEdge, StateChange, StateChart } from '../../../protocol/messages';
 import { takenEdge } from './last-change';
 
-/** A node that starts leaves the initial state at once. The mark of the start stands for that edge. */
+/** Whether a node takes this edge as soon as it starts. The initial-state marker is drawn in its place. */
 function isStart({ initial, start }: StateChart, { from, event }: ChartEdge): boolean {
   return from === initial && event.startsWith(start ?? '\0');
 }
 
-/** The options that these changes have used, and that a node in this state uses. */
+/** The options that these transitions, or being in the state `mode`, require. */
 export function usedOptions(
   chart: StateChart,
   changes: readonly StateChange[],
@@ -21,7 +21,10 @@ export function usedOptions(
   return [...new Set(used.flatMap(({ needs = [] }) => needs))];
 }
 
-/** The chart with these options. @param first the first change of the node, which tells where it has started */
+/**
+ * The chart reduced to the given options.
+ * @param first the node's first transition, which shows the state in which it started
+ */
 export function shownChart(chart: StateChart, options: readonly string[], first?: StateChange): StateChart {
   const isOn = ({ needs = [] }: Pick<ChartEdge, 'needs'>): boolean =>
     needs.every((one) => options.includes(one));

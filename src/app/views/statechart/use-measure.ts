@@ -1,3 +1,4 @@
+/** Cached text measurement for the layout of a state machine. */
 import { useEffect, useState } from 'react';
 import { widthOf } from '../../../ui/text-width';
 import type { Measure } from './labels';

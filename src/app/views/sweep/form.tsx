@@ -1,3 +1,4 @@
+/** The form that configures, starts and stops a parameter sweep. */
 import { useEffect, useId, useState } from 'react';
 import { counted } from '../../../scenario/wording';
 import type { Axis } from '../../../scenario/axis';

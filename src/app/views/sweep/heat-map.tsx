@@ -1,3 +1,4 @@
+/** The heat map for a sweep over two knobs. */
 import { counted } from '../../../scenario/wording';
 import { formatReading } from '../../charts/ticks';
 import { titleOf, valueWords } from '../comparison/knob-differences';

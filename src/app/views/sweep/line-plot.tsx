@@ -1,3 +1,4 @@
+/** The line plot for a sweep over one numeric knob. */
 import { useRef } from 'react';
 import { bandPath, pathOf } from '../../charts/path';
 import { formatValueTick, shareOf, valueScale } from '../../charts/ticks';
@@ -16,7 +17,7 @@ const FOOT = 40;
 /** The approximate width of a value's label under the axis. */
 const LABEL_WIDTH = 84;
 
-/** The result for one numeric knob: the mean for each value, and the range that contains nine of ten seeds. */
+/** Plots the mean for each value, with a band from the 5th to the 95th percentile across seeds. */
 export function LinePlot({ shown }: { shown: SweepView }) {
   const box = useRef<HTMLDivElement>(null);
   const width = useSize(box)?.width ?? 0;

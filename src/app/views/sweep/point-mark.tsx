@@ -1,3 +1,4 @@
+/** The clickable dot that the sweep's plots draw for each combination of knob values. */
 import { counted } from '../../../scenario/wording';
 import { formatReading } from '../../charts/ticks';
 import { openPoint, type Point } from './sweeps';

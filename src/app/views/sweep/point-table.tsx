@@ -1,3 +1,4 @@
+/** The results of a sweep as a table. */
 import { Button } from '../../../ui/button';
 import { formatReading } from '../../charts/ticks';
 import { titleOf, valueWords } from '../comparison/knob-differences';
@@ -6,7 +7,7 @@ import { useLab } from '../../state/run/store';
 import { pointWords, type SweepView } from './shown';
 import styles from './sweep.module.css';
 
-/** A table of all points. */
+/** A row for each combination of knob values, with the statistics of the metric across seeds. */
 export function PointTable({ shown }: { shown: SweepView }) {
   const { points, factor, unit, title, sweep } = shown;
   const state = useLab.getState();

@@ -1,3 +1,4 @@
+/** The dot plot for a sweep over one knob with discrete choices. */
 import { useRef } from 'react';
 import { formatReading, formatValueTick, shareOf, valueScale } from '../../charts/ticks';
 import { useSize } from '../../../ui/use-size';
@@ -12,7 +13,7 @@ const HEAD = 22;
 const LABEL = 176;
 const VALUE = 64;
 
-/** The result for one knob with choices, in one row each: the mean, and the range that contains nine of ten seeds. */
+/** Plots a row for each choice: the mean, with a whisker from the 5th to the 95th percentile across seeds. */
 export function RowPlot({ shown }: { shown: SweepView }) {
   const box = useRef<HTMLDivElement>(null);
   const width = useSize(box)?.width ?? 0;

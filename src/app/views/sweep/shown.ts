@@ -1,9 +1,9 @@
-/** The data for the pictures of a sweep. */
+/** The data and helpers that the plots and the table of a sweep share. */
 import { titleOf, valueWords } from '../comparison/knob-differences';
 import type { Point, Sweep } from './sweeps';
 import { useLab } from '../../state/run/store';
 
-/** A sweep with the figure to show, and the format of this figure. */
+/** A sweep, with the statistics and the format of the metric that is plotted. */
 export interface SweepView {
   sweep: Sweep;
   points: readonly Point[];
@@ -22,7 +22,7 @@ export function pointWords({ plan }: Sweep, { values }: Point): string {
     .join(', ');
 }
 
-/** The range of the axis. It contains the ranges of all points, each with nine of ten seeds. */
+/** The range of the value axis. It covers the 5th to 95th percentile of every point. */
 export function extentOf({ points, factor }: SweepView) {
   const made = points.map(({ spread }) => spread).filter(({ count }) => count > 0);
   const reach = made.length > 0 ? made.flatMap(({ p5, p95 }) => [p5 * factor, p95 * factor]) : [0, 1];

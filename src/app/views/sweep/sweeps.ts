@@ -1,6 +1,6 @@
 /**
- * Sweeps of the page: one or two knobs take several values, and every combination runs with the same seeds. The runs
- * are made in the background.
+ * The store and operations of parameter sweeps: one or two knobs (settings) take several values, and every combination,
+ * or *point*, runs in the background with the same seeds. A *figure* is one metric of a run, as a number.
  */
 import { create } from 'zustand';
 import type { NumberSpec, ParamSpec, ParamValue, RunSpec, SweepPlan } from '../../../protocol/messages';
@@ -43,7 +43,7 @@ interface SweepState {
 export const useSweep = create<SweepState>(() => ({ sweep: null, running: false }));
 
 const US_PER_S = 1_000_000;
-/** The number of values that the form suggests for a number. */
+/** How many values the form suggests for a numeric knob. */
 const VALUES = 5;
 /** The page shows finished runs this often, in real milliseconds. */
 const SHOWN_EVERY_MS = 250;
@@ -57,10 +57,7 @@ export function firstValues(spec: ParamSpec): string {
   return spec.type === 'number' ? spreadValues(spec).join(',') : '';
 }
 
-/**
- * Some values over the whole range of a number. They have equal distances, or equal factors if the knob is
- * logarithmic.
- */
+/** Values across the whole range of a numeric knob: evenly spaced, or geometrically if its scale is logarithmic. */
 function spreadValues({ min, max, integer, logScale }: NumberSpec): number[] {
   const low = logScale === true && min <= 0 ? Math.max(max / 1000, integer ? 1 : 0.01) : min;
   const at = (share: number): number =>

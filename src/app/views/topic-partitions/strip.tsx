@@ -1,12 +1,10 @@
+/** One row of the topic partitions view. */
 import { cssPercent, formatNumber } from '../../../ui/format';
 import { NodeName } from '../rows/node-name';
 import { CELLS, crowdsOf, lagOf, placeOf, stretchesOf, type Copy, type Strip as StripData } from './strips';
 import styles from './topic-partitions.module.css';
 
-/**
- * A topic partition as a strip of its newest offsets, with the positions of readers, the states of records, and the
- * copies.
- */
+/** A partition as a strip of its newest `span` offsets, with consumer positions, record states and replicas. */
 export function Strip({
   strip,
   span,
@@ -140,7 +138,7 @@ function Mark({ kind, at }: { kind: 'committed' | 'water'; at: number | null }) 
   );
 }
 
-/** The ends of the copies that lack records, and of the copies that are not in sync. */
+/** Marks the log end of each follower that differs from the leader, is out of sync, or is down. */
 function Copies({ strip, span, down }: { strip: StripData; span: number; down: ReadonlySet<string> }) {
   const behind = strip.copies.filter(({ id, end, inSync }) => end !== strip.end || !inSync || down.has(id));
   const places = new Map<string, Copy[]>();

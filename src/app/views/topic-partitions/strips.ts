@@ -1,10 +1,12 @@
-/** The data of a partitioned log's nodes, combined by topic partition, and its position on a strip. Pure. */
+/**
+ * Combines the snapshots of a partitioned log's nodes into a strip for each partition, and places offsets on it. Pure.
+ */
 import type { GroupPicture, TopicPartitions } from '../../../nodes/partitioned-log/view';
 import type { NodeSnapshot } from '../../../protocol/messages';
 import { counted } from '../../../scenario/wording';
 import { formatNumber } from '../../../ui/format';
 
-/** The copy of a replica that is not the leader. */
+/** A follower replica and its log end offset. */
 export interface Copy {
   id: string;
   end: number;
@@ -15,7 +17,7 @@ export interface Strip {
   partition: number;
   /** The leader; empty when there is none. */
   leader: string;
-  /** The first offset and the end of the leader's log, and the end of its readable part. */
+  /** The start and end offsets of the leader's log. `mark` is the high watermark, up to which consumers may read. */
   start: number;
   end: number;
   mark: number;
@@ -23,24 +25,26 @@ export interface Strip {
   /** The owner of the partition in the group, and the group's committed offset. */
   owner: string;
   committed: number;
-  /** The position of an owner outside a group. It saves seldom, so its lag counts from here. */
+  /**
+   * The position of an owner that is in no consumer group. It seldom saves its offset, so lag is measured from here.
+   */
   reached?: number;
   /** Its last record is a close mark. */
   isClosed?: boolean;
-  /** The last run of offsets that were read again. */
+  /** The last range of offsets that was processed twice. */
   again?: { from: number; to: number };
-  /** The last run of offsets that nobody has processed. */
+  /** The last range of offsets that was never processed. */
   skipped?: { from: number; to: number };
   /**
-   * The consumers that read the partition, with the next offset to take effect and the next offset to fetch. A zombie
-   * is a reader that has left the group.
+   * The consumers that read the partition, with the next offset to process (`position`) and to fetch (`next`). They
+   * include zombies, which still read although they have left the group.
    */
   readers: readonly { id: string; position: number; next: number; works: boolean }[];
 }
 
 type Picture = TopicPartitions['picture'];
 
-/** The pictures of the nodes with a role, by their ids. Nodes without a picture are left out. */
+/** The view data of the nodes with a role, by node id. Nodes without data are left out. */
 export function toldBy<R extends Picture['role']>(
   glances: readonly NodeSnapshot<TopicPartitions>[],
   role: R,
@@ -59,12 +63,12 @@ function hasRole<R extends Picture['role']>(
   return picture.role === role;
 }
 
-/** The first of the nodes, or null. */
+/** The first value of a map, or null. */
 export function firstOf<T>(told: ReadonlyMap<string, T>): T | null {
   return told.values().next().value ?? null;
 }
 
-/** One strip for each topic partition; none before there is a map. */
+/** One strip for each topic partition; none until the controller has a partition map. */
 export function stripsOf(glances: readonly NodeSnapshot<TopicPartitions>[]): Strip[] {
   const map = firstOf(toldBy(glances, 'controller'));
   const members = firstOf(toldBy(glances, 'coordinator'));
@@ -137,10 +141,13 @@ export function spanOf(strips: readonly Strip[]): number {
   return fits ?? 1000 * Math.ceil((1.25 * needed) / 1000);
 }
 
-/** `early`: committed before its reader has processed it. */
+/**
+ * The state of a record. `again`: processed twice. `early`: committed before it was processed. `done`: processed but
+ * not committed. `tentative`: above the high watermark.
+ */
 export type Fate = 'again' | 'skipped' | 'committed' | 'early' | 'done' | 'fetched' | 'waiting' | 'tentative';
 
-/** A part of a strip. Its ends are shares of the strip's width, from 0 to 1. */
+/** Consecutive records in the same state. `left` and `width` are fractions of the strip's width. */
 export interface Stretch {
   fate: Fate;
   left: number;

@@ -1,3 +1,4 @@
+/** Connects each partition's strip to the card of its consumer in the neighbouring node diagram. */
 import { useEffect, useRef, useState } from 'react';
 import type { Strip } from './strips';
 import styles from './topic-partitions.module.css';
@@ -5,7 +6,7 @@ import styles from './topic-partitions.module.css';
 /** A card that is further away is not beside the strips. */
 const NEAR_PX = 80;
 
-/** The heights of the cards just right of an element, in percent of its height. */
+/** The vertical centres of the cards just right of an element, by node id, in percent of the element's height. */
 function cardsBeside(element: Element, canvas: Element): Record<string, number> {
   const { top, right, height } = element.getBoundingClientRect();
   const found: Record<string, number> = {};

@@ -1,4 +1,7 @@
-/** Combines the data of a coordinator and its participants to a board of transactions and locks. Pure. */
+/**
+ * Combines the snapshots of a coordinator and its participants into a *board*: a table of transactions and locks. Each
+ * transaction books a *trip*. A *guest* is a lock holder or waiter that is not one of these transactions. Pure.
+ */
 import type {
   CoordinatorPicture,
   Hop,
@@ -8,7 +11,10 @@ import type {
 } from '../../../nodes/commit/view';
 import type { NodeSnapshot } from '../../../protocol/messages';
 
-/** The state of a transaction at a node, as the view shows it by colour and mark. */
+/**
+ * The status of a transaction at a node, which selects its colour and icon. `calm`: making progress. `doubt`: in doubt,
+ * having voted yes without learning the decision.
+ */
 export type Standing = 'none' | 'calm' | 'waits' | 'doubt' | 'blocked' | 'committed' | 'aborted';
 
 export interface Cell {
@@ -23,13 +29,13 @@ export interface TransactionRow {
   atUs: number;
   /** Only while a participant is blocked: the time of the first yes. */
   blockedSinceUs?: number;
-  /** The coordinator is down, and participants that had voted yes have ended it among themselves. */
+  /** The coordinator is down, and participants that had voted yes have decided the outcome among themselves. */
   isRescued?: true;
   /** One cell per node, in the order of the board. */
   cells: readonly Cell[];
 }
 
-/** The owner of a lock, or a transaction that waits for it: one transaction, a guest, or several in a row. */
+/** A holder of a lock or a waiter for it: one transaction, one guest, or several of either as a group. */
 export interface Claimant {
   name: string;
   isGuest: boolean;
@@ -55,7 +61,7 @@ export interface Board {
 
 type Picture = CoordinatorPicture | ParticipantPicture;
 
-/** The picture of a node, and whether the node is up. */
+/** The view data of a node, with its id and whether it is up. */
 type NodePicture<P extends Picture = Picture> = P & { id: string; up: boolean };
 
 const NONE: Cell = { standing: 'none', says: '' };
@@ -84,7 +90,10 @@ const GUEST = 'guest';
 /** The maximum number of transactions on the board. */
 const SHOWN = 40;
 
-/** The board; null when no node has data about transactions. @param first the transaction that stands on top */
+/**
+ * Builds the board; null when no node has data about transactions.
+ * @param first the id of a transaction to list first
+ */
 export function boardOf(
   glances: readonly NodeSnapshot<Transactions>[],
   first: number | null = null,
@@ -206,8 +215,8 @@ function together(waiting: readonly Claimant[]): Claimant[] {
 }
 
 /**
- * The locks of a participant as one queue: the blocked ones, or else those of all trips, or else the one for which most
- * wait. Several owners are counted, because the name of one would deny the locks of the others.
+ * The locks of a participant as one queue: the blocked locks, or else those held by transactions, or else the one with
+ * the most waiters. Several holders are shown as a count, because naming one would hide the others.
  */
 export function queueAt({ locks }: Board, participant: number): Claimant[] {
   const all = locks.map(({ cells }) => cells[participant] ?? []).filter((queue) => queue.length > 0);
@@ -223,7 +232,7 @@ export function queueAt({ locks }: Board, participant: number): Claimant[] {
   return [holder, ...shown.flatMap((queue) => queue.slice(1))];
 }
 
-/** The end of a transaction over all nodes. */
+/** The outcome of a transaction across all nodes. */
 export function endOf({
   cells,
   isRescued,

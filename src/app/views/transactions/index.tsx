@@ -23,7 +23,7 @@ import { roundsOf, tripOf } from './trip';
 
 /** Up to this speed, the messages of a trip can be watched one by one. */
 const SLOW = 0.25;
-/** The height of a trip in the list, and of the words under the list. */
+/** The height of a row in the list of transactions, and of the text below the list. */
 const LIST = { row: 48, foot: 60 };
 
 export function View() {

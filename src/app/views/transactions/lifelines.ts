@@ -1,4 +1,6 @@
-/** One trip as a sequence diagram: a lifeline for each node, and an arrow for each message. Pure. */
+/**
+ * Draws one transaction (a *trip* booking) as a sequence diagram: a lifeline per node, and an arrow per message. Pure.
+ */
 import type { Hop } from '../../../nodes/commit/view';
 import type { Arrow } from '../../../protocol/messages';
 import { counted } from '../../../scenario/wording';
@@ -10,6 +12,7 @@ import { fitted, paragraph } from '../../diagram/widgets/type';
 import type { Board, TransactionRow } from './board';
 import { answerOf, isDecision, roundsOf, type Round } from './trip';
 
+/** The label and arrow style of each message type. `|` separates alternative labels, longest first. */
 const LABELS: Readonly<Record<Hop['says'], readonly [text: string, look: Arrow['look']]>> = {
   begin: ['yes, ask the others|yes', 'asks'],
   prepare: ['prepare: can you book?|prepare', 'asks'],
@@ -41,14 +44,14 @@ interface Item {
   at: number;
 }
 
-/** The height of a row. Labels are twice as high, so those of neighbouring rows stand between different lifelines. */
+/** The bounds of the row height. Labels are two rows high, so adjacent rows must use different pairs of lifelines. */
 const PITCH = { least: 10, most: 22 };
 
 interface Sheet extends Size {
   board: Board;
   trip: TransactionRow;
   items: readonly Item[];
-  /** The width of the names of the rounds, and the distance between lifelines. */
+  /** `side` is the width of the column of round names, and `gap` the distance between lifelines. */
   side: number;
   gap: number;
   pitch: number;
@@ -60,7 +63,7 @@ const farOf = (board: Board, { from, to }: Hop): number =>
   Math.max(columnOf(board, from), columnOf(board, to));
 const isAt = (id: string, hop?: Hop): boolean => hop?.from === id || (hop?.to === id && !hop.fate);
 
-/** A node that is down has crashed after its last message. */
+/** Assigns a row to each message and crash. The crash of a node that is down is placed after its last message. */
 function itemsOf(board: Board, rounds: readonly Round[]): Item[] {
   const items = rounds.flatMap((round): Item[] =>
     round.hops.length > 0 ? round.hops.map((hop) => ({ round, hop, at: 0 })) : [{ round, at: 0 }],
@@ -99,7 +102,7 @@ function wordsOf(
   }[id];
   const title = [`Phase ${phase}: ${name}`, `${phase}: ${name}`, `${name}`, `${phase}: ${id}`];
   if (hops.length === 0) return { title, detail: 'never sent', ink: 'you' };
-  // The third phase is of use only while the coordinator is down.
+  // Pre-commit helps only when the coordinator is down. Otherwise its messages are overhead.
   const isCost = id === 'pre' && nodes.at(0)?.up === true;
   const detail = counted(hops.length, isCost ? 'extra message' : 'message');
   return { title, detail, ink: isCost ? 'warn' : 'ink' };
@@ -126,7 +129,10 @@ function band(round: Round, { board, items, side, width, pitch }: Sheet): Mark[]
   ];
 }
 
-/** The line of a node. It ends at a crash, and is thick from its yes to the decision: so long it must keep its lock. */
+/**
+ * Draws a node's lifeline, which ends at a crash. It is thick from the yes vote to the decision, while the lock is
+ * held.
+ */
 function lifeline(column: number, sheet: Sheet): Mark[] {
   const { board, trip, items, pitch, height, gap } = sheet;
   const [id, x] = [board.nodes[column]?.id ?? '', xOf(sheet, column)];
@@ -169,7 +175,7 @@ function lifeline(column: number, sheet: Sheet): Mark[] {
   ];
 }
 
-/** The label stands beside the participant that it is about, and not in the middle of a long arrow. */
+/** Draws a message. Its label is placed beside the participant, not in the middle of a long arrow. */
 function message(hop: Hop, y: number, sheet: Sheet): Mark[] {
   const { board, gap, pitch } = sheet;
   const arrow = arrowOf(hop, board.hasPreCommit);
@@ -186,7 +192,10 @@ function message(hop: Hop, y: number, sheet: Sheet): Mark[] {
   ];
 }
 
-/** Where room is short, the first rounds are left out. @param side the width left of the columns */
+/**
+ * Draws the diagram. If it is too tall, the earliest rounds are left out.
+ * @param side the width to the left of the columns
+ */
 export function drawLifelines(board: Board, trip: TransactionRow, size: Size, side: number): Mark[] {
   const rounds = roundsOf(board, trip);
   const pitchOf = (items: readonly Item[]): number => size.height / ((items.at(-1)?.at ?? 0) + 1.5);

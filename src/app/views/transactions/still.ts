@@ -1,4 +1,6 @@
-/** One trip in a still picture: its lifelines, its state at each node, and the locks. Pure. */
+/**
+ * Draws one transaction (a *trip* booking) for a static image: its messages, its state at each node, and locks. Pure.
+ */
 import type { Transactions } from '../../../nodes/commit/view';
 import { cellOf, type Entry } from '../../diagram/widgets/log/cell';
 import { around, box, ORIGIN, type Mark } from '../../diagram/widgets/marks';
@@ -32,7 +34,7 @@ function cellMarks({ standing, says }: Cell, x: number, y: number, width: number
   ];
 }
 
-/** The meaning of the bars, and what the rounds have no room to tell. */
+/** The legend: the meaning of the bars, and the explanations that do not fit beside the rounds. */
 function keysOf(board: Board, trip: TransactionRow, isNarrow: boolean): Key[] {
   const bar = box(around(ORIGIN, 8, 14), 3, { fill: trip.blockedSinceUs === undefined ? 'warn' : 'bad' });
   const asked = roundsOf(board, trip).find(({ id }) => id === 'ask');

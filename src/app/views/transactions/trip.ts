@@ -1,23 +1,23 @@
-/** The trip that the view follows, and its messages in rounds. Pure. */
+/** Chooses the transaction (a *trip* booking) to draw, and groups its messages (*hops*) into protocol rounds. Pure. */
 import type { Hop } from '../../../nodes/commit/view';
 import { endOf, type Board, type TransactionRow } from './board';
 
-/** `ask`: a participant without a decision turns to the others. */
+/** `pre` is pre-commit. `ask` is the termination protocol: a participant without a decision queries the others. */
 export type RoundId = 'vote' | 'pre' | 'decide' | 'ask';
 
-/** Without messages, it is the round that a crash has prevented. */
+/** The messages of one round. A round without messages is one that the coordinator's crash prevented. */
 export interface Round {
   id: RoundId;
   hops: readonly Hop[];
 }
 
-/** The usual end is that of most of so many trips. */
+/** The typical outcome is that of the majority of this many recent transactions. */
 const LAST = 7;
 
 /**
- * A trip that a fault has hit, or else the newest one with the usual end. Of several that are hit, it is the newest:
- * the one in which the coordinator has crashed.
- * @param isSlow the run is slow enough to watch a trip that is under way
+ * A transaction that a fault has affected, or else the newest one with the typical outcome. Of several affected ones it
+ * picks the newest, which is the one during which the coordinator crashed.
+ * @param isSlow the run is slow enough to watch a transaction in progress
  */
 export function tripOf(board: Board, isSlow = false): TransactionRow | undefined {
   const { transactions, nodes } = board;
@@ -48,7 +48,7 @@ function roundOf({ from, to, says }: Hop, lead: string): RoundId {
   return ['commit', 'abort', 'done'].includes(says) ? 'decide' : 'vote';
 }
 
-/** All that wait ask the same, so only the questions of the first one are shown. */
+/** All waiting participants send the same queries, so only those of the first one are shown. */
 function isShown(hop: Hop, lead: string, asker: string | undefined): boolean {
   const { from, to, says, fate } = hop;
   if (says === 'done') return fate !== 'lost' || asker === undefined;
@@ -56,7 +56,7 @@ function isShown(hop: Hop, lead: string, asker: string | undefined): boolean {
   return says === 'ask' || says === 'preCommit' ? from === asker : to === asker;
 }
 
-/** The rounds in the order of time. In each, equal messages stand together, in the order of the columns. */
+/** The rounds in chronological order. Within a round, messages are grouped by type and then ordered by column. */
 export function roundsOf({ nodes, hops: all, hasPreCommit }: Board, { id }: TransactionRow): Round[] {
   const columns = nodes.map((node) => node.id);
   const [lead = ''] = columns;
@@ -75,7 +75,7 @@ export function roundsOf({ nodes, hops: all, hasPreCommit }: Board, { id }: Tran
   return rounds.toSpliced(rounds.length - Number(rounds.at(-1)?.id === 'ask'), 0, missing);
 }
 
-/** What came of the questions of a participant, from the messages of that round. */
+/** The outcome of the termination protocol, from the messages of the `ask` round. */
 export function answerOf({ hops }: Round, hasPreCommit: boolean): { says: string; isSolved: boolean } {
   const asker = hops.at(0)?.from;
   const decision = hops.find(isDecision);

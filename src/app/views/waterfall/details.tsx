@@ -1,3 +1,4 @@
+/** The panel with the details of the selected call in the waterfall. */
 import type { Hop, Journey } from '../../../protocol/messages';
 import { Button } from '../../../ui/button';
 import { formatMoment } from '../../../ui/format';
@@ -7,7 +8,7 @@ import { WhyButton } from '../why-button';
 import styles from './waterfall.module.css';
 import { sayHop } from './words';
 
-/** The selected call, with links to its moments, its message and its callee. */
+/** Describes the call, with buttons that seek to its phases, and that select its message or its callee. */
 export function Details({
   hop,
   journey,

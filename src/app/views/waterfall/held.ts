@@ -1,27 +1,24 @@
-/** Chooses the journey to show while the run plays or goes back. Pure. */
+/** Keeps the displayed request trace (*journey*) stable while the run plays or rewinds. Pure. */
 import type { Journey, JourneysView } from '../../../protocol/messages';
 
 export interface Held {
   journey: Journey | null;
-  /** The choice to which the journey belongs. Another choice, run or input clears it. */
+  /** The serialised query that selected the journey. A new query or input log replaces the journey at once. */
   choice: string;
   log: unknown;
-  /** The answer that was processed last, and the number of answers since the journey is shown. */
+  /** The worker's last processed response. `responseCount` counts the responses since the journey was first shown. */
   answer: JourneysView | null;
   looks: number;
 }
 
 export const NOTHING_HELD: Held = { journey: null, choice: '', log: null, answer: null, looks: 0 };
 
-/**
- * While the run is playing, the next request is shown after this number of answers, so that the user has time to
- * read.
- */
+/** While the run is playing, a journey stays for this many responses, so that the user has time to read it. */
 const LOOKS = 12;
 
 /**
- * Processes an answer. If the end of a journey is known, the journey stays complete when the user goes back to an
- * earlier time.
+ * Decides which journey to show after a response from the worker. A journey whose end is known stays complete when the
+ * user rewinds into it.
  */
 export function hold(held: Held, answer: JourneysView, choice: string, log: unknown, runs: boolean): Held {
   const { journey } = answer;

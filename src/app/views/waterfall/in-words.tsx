@@ -1,10 +1,11 @@
+/** The text alternative to the waterfall. */
 import type { Journey } from '../../../protocol/messages';
 import { formatMoment } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
 import styles from './waterfall.module.css';
 import { drawnHops, sayHop } from './words';
 
-/** The journey as sentences, in the order of the calls. A click on a sentence goes to its moment. */
+/** A sentence for each call of the request, in order. A click on one seeks to when the call was sent. */
 export function InWords({ journey, onPin }: { journey: Journey; onPin: (request: number) => void }) {
   const { hops, left } = drawnHops(journey.hops, 200);
   return (

@@ -17,15 +17,13 @@ import { Traces } from './traces';
 import styles from './waterfall.module.css';
 import { sayJourney, slowestOf } from './words';
 
-/** A system with a collector shows only what that has kept, as a real one does. */
+/** With a trace collector, only the traces that it has kept are shown, as in a real system. */
 export function View() {
   const collector = useGivers<Kept>('traces').at(0);
   return collector === undefined ? <Journeys /> : <Traces collector={collector} />;
 }
 
-/**
- * The journey of one request: all calls that were made for it, their times, and the calls for which it had to wait.
- */
+/** The waterfall from the simulator's own trace. A *journey* is one request with all calls (*hops*) made for it. */
 function Journeys() {
   const [of, setOf] = useState<JourneyQuery>({ which: 'slowest' });
   const [inWords, setInWords] = useState(false);

@@ -1,7 +1,8 @@
+/** The legend of the waterfall. */
 import { KeyList } from '../frame';
 import styles from './waterfall.module.css';
 
-/** The meaning of the intervals of a row. A span records its calls; of other nodes less is known. */
+/** Only a collected trace has the item "waits for a call", because a span records the calls that it makes. */
 export function Key({ isOfTrace = false }: { isOfTrace?: boolean }) {
   const marks = [
     { mark: styles.way, text: 'in flight' },

@@ -1,3 +1,4 @@
+/** The bar chart of recent requests, from which the user picks one for the waterfall. */
 import type { KeyboardEvent } from 'react';
 import type { EndedRequest } from '../../../protocol/messages';
 import styles from './waterfall.module.css';

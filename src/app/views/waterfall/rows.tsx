@@ -1,3 +1,4 @@
+/** The waterfall chart: a bar for each call of a request on a shared time axis, with the critical path highlighted. */
 import { useEffect, useRef, type CSSProperties, type KeyboardEvent } from 'react';
 import type { Hop, Journey } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
@@ -23,8 +24,7 @@ function placed({ fromUs, toUs }: Span, whole: Span): CSSProperties {
 }
 
 /**
- * The whole time range of the drawing. It ends with the last call for the request, even if its answer was no longer
- * needed.
+ * The time range of the chart. It ends with the last call of the request, even if that response was no longer needed.
  */
 function wholeOf({ startedUs, endedUs, hops }: Journey): Span {
   const last = Math.max(
@@ -107,7 +107,7 @@ function Row({
   const attempt = sayAttempt(hop, journey.hops);
   const says = sayHop(hop, journey);
   const until = endedUs ?? whole.toUs;
-  // The length of a span does not include the ways to its service and back.
+  // The duration of a span excludes the network time to its service and back.
   const tookUs = hop.type === SPAN ? (answeredUs ?? until) - (arrivedUs ?? sentUs) : until - sentUs;
   return (
     <button

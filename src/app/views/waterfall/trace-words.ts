@@ -1,12 +1,12 @@
-/** Chooses a trace, gives it the shape of a journey, and describes it. Pure. */
+/** Picks a trace from the collector, converts it to a `Journey` for the waterfall chart, and describes it. Pure. */
 import type { Trace, TraceHead, TraceRow } from '../../../nodes/telemetry/view';
 import type { Hop, HopEnd, Journey } from '../../../protocol/messages';
 import { lengthOf, sayEnd, saySpan, SPAN } from './words';
 
-/** A trace that is shown stays while it is at most this share of the wanted time further away than the nearest one. */
+/** Hysteresis: the shown trace stays unless another is closer to the target duration by more than this share of it. */
 const NEAR_ENOUGH = 0.15;
 
-/** The number of the trace that took about so long; null without traces. */
+/** The number of the trace whose duration is closest to `us`; null without traces. */
 export function traceNear(heads: readonly TraceHead[], us: number, shown: number | null): number | null {
   const distance = ({ fromUs, toUs }: TraceHead): number => Math.abs(toUs - fromUs - us);
   const least = Math.min(...heads.map(distance));
@@ -20,12 +20,12 @@ export function failedTrace(heads: readonly TraceHead[], shown: number | null): 
   return (failed.find(({ number }) => number === shown) ?? failed.at(-1))?.number ?? null;
 }
 
-/** Services write the status of a request or a call as its error. */
+/** The outcome of a row. Services record the status of a request or a call in its `error` field. */
 function endOf({ call, span }: TraceRow): HopEnd {
   return ((call ?? span)?.error || 'completed') as HopEnd;
 }
 
-/** The place of the row to look at: where the error began, else the one with the most own time. */
+/** The index of the row to inspect first: where the error began, or else the one with the most self time. */
 export function culpritOf(rows: readonly TraceRow[]): number {
   const failed = rows.findLastIndex((row) => endOf(row) !== 'completed');
   const times = rows.map(({ own }) => lengthOf(own));
@@ -69,7 +69,7 @@ export function journeyOf({ number, rows }: Trace['picture']): Journey {
   return { request: number, startedUs: sentUs, endedUs, good: end === 'completed', hops };
 }
 
-/** The sentences above the drawing: how the request ended, who is to blame, and what is wrong with the trace. */
+/** The summary above the chart: the outcome, the service responsible, and any defect of the trace itself. */
 export function sayTrace({ number, rows }: Trace['picture']): string {
   const [root, culprit] = [rows[0]?.span, rows[culpritOf(rows)]];
   if (!root || !culprit) return '';

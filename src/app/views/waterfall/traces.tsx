@@ -1,3 +1,4 @@
+/** The waterfall for a system with a trace collector. It shows only the traces that the collector has kept. */
 import { useState } from 'react';
 import type { Monitoring, Trace, TraceHead, TraceRow, Traces as Heads } from '../../../nodes/telemetry/view';
 import type { NodeSnapshot } from '../../../protocol/messages';
@@ -13,15 +14,15 @@ import { culpritOf, failedTrace, journeyOf, sayRow, sayTrace, traceNear } from '
 import styles from './waterfall.module.css';
 import { saySpan } from './words';
 
-/** The name of a percentile, `FAILED`, or the number of one trace. */
+/** Which trace to show: the name of a percentile, `FAILED`, or the number of one trace. */
 type Wish = string | number;
 
 const FAILED = 'Failed';
 
-/** From a percentile of the metrics to a trace that took about so long, and on to its spans. */
+/** Lets the user go from a latency percentile to a trace of about that duration, and then to its spans. */
 export function Traces({ collector }: { collector: string }) {
   const [own, setWish] = useState<Wish | null>(null);
-  // A lesson step about the collector is about the traces of errors.
+  // While a lesson step is about the collector, default to a trace with an error.
   const isAbout = useLessonStepNodes().includes(collector);
   const wish = own ?? (isAbout ? FAILED : 'p99');
   const [number, setNumber] = useState<number | null>(null);
@@ -69,7 +70,7 @@ function chosen(
   if (typeof wish === 'number') return wish;
   if (wish === FAILED) return failedTrace(heads, shown);
   const ms = metrics?.percentiles.find(({ name }) => name === wish)?.ms ?? null;
-  // Without metrics the slowest trace tells most.
+  // Without metrics, the slowest trace is the most informative.
   const us = ms === null ? Math.max(0, ...heads.map(({ fromUs, toUs }) => toUs - fromUs)) : ms * 1000;
   return traceNear(heads, us, shown);
 }

@@ -1,4 +1,7 @@
-/** Describes journeys in words, and chooses the calls to draw. Pure. */
+/**
+ * Describes a *journey* (the trace of one request) and its *hops* (calls) in words, and chooses the calls to draw.
+ * Pure.
+ */
 import type { Hop, HopEnd, Journey } from '../../../protocol/messages';
 import { formatSpan } from '../../../ui/format';
 
@@ -19,15 +22,12 @@ export function lengthOf(stretches: readonly Stretch[]): number {
   return stretches.reduce((sum, { fromUs, toUs }) => sum + toUs - fromUs, 0);
 }
 
-/** The time for which the whole request waited only for this call. */
+/** The time that this call spent on the request's critical path. */
 export function heldUpUs({ critical }: Hop): number {
   return lengthOf(critical);
 }
 
-/**
- * The call for which the request waited longest. Calls without further calls have priority. The result is null while
- * the request is in progress.
- */
+/** The call with the most time on the critical path, preferring leaf calls; null while the request is in progress. */
 export function slowestOf({ hops }: Journey): Hop | null {
   const callers = new Set(hops.map(({ parent }) => parent));
   const bottom = hops.filter((hop, index) => hop.depth > 0 && !callers.has(index));
@@ -39,7 +39,7 @@ export function slowestOf({ hops }: Journey): Hop | null {
   return most !== null && heldUpUs(most) > 0 ? most : null;
 }
 
-/** The part of this waiting time in which the callee itself only waited. */
+/** The part of a call's time on the critical path that it spent in the callee's queue. */
 function queuedUs({ critical, spans }: Hop): number {
   const waits = spans.filter(({ name }) => name === 'waiting');
   return critical.reduce(
@@ -63,7 +63,7 @@ export function sayJourney(journey: Journey): string {
   return [took, slowest && sayHeldUp(slowest), sayLaterWork(journey)].filter(Boolean).join(' ');
 }
 
-/** The work that the client has not waited for, such as that behind a queue. */
+/** Describes asynchronous work that the client did not wait for, such as that behind a queue. */
 function sayLaterWork({ startedUs, hops }: Journey): string | null {
   const last = hops.findLast(({ parent, from }) => parent < 0 && from !== hops[0]?.from);
   if (last === undefined) return null;
@@ -101,7 +101,7 @@ export function sayEnd(end: HopEnd): string {
   return ENDS[end];
 }
 
-/** The text beside the name of a callee for repeated calls. */
+/** Labels a repeated attempt: `copy` if the previous attempt was still pending (a hedge), `again` for a retry. */
 export function sayAttempt({ attempt, call, from, sentUs }: Hop, hops: readonly Hop[]): string {
   if (attempt === 1) return '';
   const before = hops.find((one) => one.from === from && one.call === call && one.attempt === attempt - 1);
@@ -123,11 +123,11 @@ export function sayHop(hop: Hop, { startedUs, hops }: Journey): string {
   ].join(', ');
 }
 
-/** The maximum number of rows, which are visible at once. */
+/** The default maximum number of rows. */
 const MOST_ROWS = 16;
 
 /**
- * The calls to draw. If there are very many, these are the calls for which the request waited, and the longest ones.
+ * The calls to draw, and how many are `left` out. Root calls have priority, then the critical path, then long calls.
  */
 export function drawnHops(hops: readonly Hop[], most = MOST_ROWS): { hops: readonly Hop[]; left: number } {
   if (hops.length <= most) return { hops, left: 0 };
