@@ -26,7 +26,8 @@ import {
   storePosition,
 } from './place';
 import { reportMissingCode, reportRejection } from './rejection';
-import { STORAGE_TOPIC, EMPTY_RUN, currentKnobs, notify, useLab, type ResumePoint } from './store';
+import { clearRun, EMPTY_RUN, currentKnobs, notify, useLab, type ResumePoint } from './store';
+import { RestartLimit } from './restart-limit';
 import { Ticker } from './ticker';
 import { reportLoading, loadWithRetry } from './load-with-retry';
 
@@ -34,8 +35,6 @@ const SPEED_MIN = 0.001;
 const SPEED_MAX = 1000;
 /** While the run continues, the store gets the playhead this often. The frame bus has every frame. */
 const STORE_EVERY_MS = 160;
-/** The run is given up when its worker fails more often than this within a minute. */
-const MAX_FAILURES = 3;
 
 export class RunController {
   readonly frames = new FrameBus();
@@ -50,9 +49,9 @@ export class RunController {
   private readonly playback = new PlaybackMachine((life) => {
     useLab.setState(life === 'paused' ? { life } : { life, step: null });
   });
-  private readonly ticker: Ticker;
+  private readonly ticker: Ticker = new Ticker(this);
   private storedAtMs = 0;
-  private failureTimes: number[] = [];
+  private restartLimit = new RestartLimit();
   private seekTo: { us: number; events?: number } | null = null;
   /** A callback for when the playhead reaches a time. */
   private alarm: { atUs: number; action: () => void } | null = null;
@@ -60,10 +59,6 @@ export class RunController {
   private opening: RunId | null = null;
   /** The run is fast-forwarding or jumping to another time. */
   private isSeeking = false;
-
-  constructor() {
-    this.ticker = new Ticker(this);
-  }
 
   get playing(): boolean {
     return this.playback.value === 'running';
@@ -114,11 +109,9 @@ export class RunController {
     this.opening = null;
     if (this.run > 0) this.closeRun(this.run);
     this.run = 0;
-    this.failureTimes = [];
+    this.restartLimit = new RestartLimit();
     this.frames.clear();
-    const notices = useLab.getState().notices.filter(({ about }) => about === STORAGE_TOPIC);
-    const fresh = { spec: null, trial: null, aside: null, notices, failure: null, missing: null };
-    useLab.setState({ ...EMPTY_RUN, ...fresh });
+    clearRun();
   }
 
   /** Replaces the run on screen, and returns whether that worked. If the worker rejects it, the old run stays. */
@@ -211,10 +204,8 @@ export class RunController {
 
   /** Replaces a worker that has failed or hangs. The new worker continues the run at its position. */
   private replaceWorker(problem: string): void {
-    const nowMs = performance.now();
-    this.failureTimes = [...this.failureTimes.filter((ms) => nowMs - ms < 60_000), nowMs];
     const place = this.resumePoint();
-    if (!place || this.failureTimes.length > MAX_FAILURES) {
+    if (!this.restartLimit.allowsRestart(performance.now()) || !place) {
       this.fail(
         `The simulation stopped (${problem.replace(/\.$/, '')}): open it again, or use another browser.`,
       );

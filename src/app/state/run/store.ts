@@ -278,3 +278,17 @@ export interface DivergenceSearch {
   /** The end of the current run at the time of the search. */
   searchedUs: number;
 }
+
+/** Removes the run and all that belongs to it. Notices about the browser's storage stay, since they still hold. */
+export function clearRun(): void {
+  const notices = useLab.getState().notices.filter(({ about }) => about === STORAGE_TOPIC);
+  useLab.setState({
+    ...EMPTY_RUN,
+    spec: null,
+    trial: null,
+    aside: null,
+    notices,
+    failure: null,
+    missing: null,
+  });
+}
