@@ -3,7 +3,13 @@
  * @module-tag slow
  */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { askOf, detailsAt, lookAt, stillAt, svgOf } from '../app/diagram/widgets/testing/look';
+import {
+  detailsRequestOf,
+  detailsAt,
+  diagramCheckerOf,
+  stillAt,
+  svgOf,
+} from '../app/diagram/widgets/testing/look';
 import type { Message } from '../kernel/message';
 import { findInFlight } from '../kernel/network';
 import { inputsOf } from '../labs/testing/runs';
@@ -49,10 +55,10 @@ type Run = Awaited<ReturnType<typeof opened>>;
 
 const having = (...inputs: string[]): Trial => ({ seed: 1, inputs: inputsOf(inputs) });
 const detailsOf = ({ lab, session }: Run) =>
-  detailsAt(session, askOf(lab, session, lab.opening?.opened ?? []));
+  detailsAt(session, detailsRequestOf(lab, session, lab.opening?.opened ?? []));
 
 async function flawsOf({ lab, session }: Run): Promise<string[]> {
-  const look = await lookAt(lab, session);
+  const look = await diagramCheckerOf(lab, session);
   // A variable of a program may well be null.
   return ROOMS.flatMap((room) =>
     look(room)

@@ -1,6 +1,6 @@
 /** The table of the view, made as the page makes it, and what its counters stand for. */
 import { describe, expect, it } from 'vitest';
-import { jobsOf, pictureOf, valueOf } from '../app/views/side-by-side/plan';
+import { jobsOf, comparisonTableOf, measureRun } from '../app/views/side-by-side/plan';
 import { invariantStatuses } from '../kernel/invariant';
 import { stateOf } from '../kernel/kinds';
 import type { Simulation } from '../kernel/simulation';
@@ -29,11 +29,11 @@ async function cellsOf(trial: Trial, among = systems): Promise<string[]> {
     for (const place of ALL_SEEDS) {
       const swept = await rig.job('sweep', { ...plan, charts, lines }, place);
       expect(swept.refusals).toEqual([]);
-      values.push(valueOf(trial, swept));
+      values.push(measureRun(trial, swept));
     }
     made.push(values);
   }
-  return pictureOf(comparison, made).rows[0].cells.map((cell) =>
+  return comparisonTableOf(comparison, made).rows[0].cells.map((cell) =>
     [cell?.text, cell?.detail ?? []].flat().join(', '),
   );
 }

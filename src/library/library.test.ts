@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { codeOf } from '../app/features/share/link';
+import { encodedMomentIn } from '../app/features/share/link';
 import { readLink } from '../app/features/share/read-link';
 import { openMoment } from '../app/features/share/testing/samples';
 import { findScenario } from '../cli/subject';
@@ -145,7 +145,7 @@ describe('a link', () => {
     const link = linkTo(structuredClone(result), { base: 'https://example.org/play/' });
     const [id] = name.split('@');
     expect(link).toContain(`https://example.org/play/#/${id}/m/1.`);
-    const read = await readLink(id, codeOf(new URL(link).hash, id) ?? '');
+    const read = await readLink(id, encodedMomentIn(new URL(link).hash, id) ?? '');
     if (!read.ok) throw new Error(read.problem);
     const stand = { us: result.untilUs, events: result.events, hash: result.traceHash };
     expect(read.value).toMatchObject(stand);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { codeOf } from '../app/features/share/link';
+import { encodedMomentIn } from '../app/features/share/link';
 import { readLink } from '../app/features/share/read-link';
 import { labEntries, loadLab } from '../labs/index';
 import { hasMetric } from '../run/metrics/metrics-of';
@@ -137,7 +137,7 @@ it('the link to a run of a scenario holds the scenario', async () => {
   const result = run(scenario, { until: '2s' });
   const link = linkTo(result);
   expect(linkTo({ ...result }, { scenario })).toBe(link);
-  const read = await readLink('build', codeOf(new URL(link).hash, 'build') ?? '');
+  const read = await readLink('build', encodedMomentIn(new URL(link).hash, 'build') ?? '');
   if (!read.ok || !read.value.scenario) throw new Error('The link holds no scenario.');
   expect(run(read.value.scenario, { until: '2s' }).traceHash).toBe(read.value.hash);
 });

@@ -17,7 +17,7 @@ const GLOB_FILES = [
   'labs/released.ts',
   'labs/keywords.ts',
   'library/at-hand.ts',
-  'app/diagram/widgets/drawers.ts',
+  'app/diagram/widgets/renderers.ts',
   'app/pages/own-system/starts.tsx',
   'app/views/views.ts',
   'app/features/panels/stories.ts',

@@ -22,11 +22,11 @@ export function csvOf(unit: string, lines: Chart['table']['columns'], range: Ran
 
 /** Rows of fields as comma-separated values. */
 export function csvText(rows: readonly (readonly string[])[]): string {
-  return rows.map((row) => `${row.map(field).join(',')}\r\n`).join('');
+  return rows.map((row) => `${row.map(escapeField).join(',')}\r\n`).join('');
 }
 
 /** Escapes a CSV field. Text that a spreadsheet would interpret as a formula gets a leading apostrophe. */
-function field(text: string): string {
+function escapeField(text: string): string {
   const formula = /^[=+\-@\t\r]/.test(text) && !Number.isFinite(Number(text));
   const safe = formula ? `'${text}` : text;
   return /[",\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;

@@ -19,7 +19,7 @@ interface ValueExtent {
 }
 
 /** The axis shrinks when the values use less than this share of it. */
-const SHRINK = 0.35;
+const SHRINK_THRESHOLD = 0.35;
 
 /**
  * An axis that contains all values of the lines. The previous axis is kept while it fits, so that charts do not jump.
@@ -32,8 +32,9 @@ function linearScale({ top, min, max }: ValueExtent, before: ValueScale | null):
   const high = Math.max(0, max);
   if (top > 0 && high <= top && min >= 0) return { log: false, low: 0, high: top, ticks: [0, top / 2, top] };
   const low = Math.min(0, min);
-  const fits = before && !before.log && before.low <= low && before.high >= high && !isTop(before, top);
-  if (fits && high - low > SHRINK * (before.high - before.low)) return before;
+  const fits =
+    before && !before.log && before.low <= low && before.high >= high && !isDefaultScale(before, top);
+  if (fits && high - low > SHRINK_THRESHOLD * (before.high - before.low)) return before;
   const step = roundStep((high - low) / 3);
   const [first, last] = [Math.floor(low / step), Math.max(1, Math.ceil(high / step))];
   const ticks: number[] = [];
@@ -42,7 +43,7 @@ function linearScale({ top, min, max }: ValueExtent, before: ValueScale | null):
 }
 
 /** Tells whether an axis is the default axis of the chart. It is not kept when the values have left it. */
-function isTop(scale: ValueScale, top: number): boolean {
+function isDefaultScale(scale: ValueScale, top: number): boolean {
   return scale.high === top;
 }
 
@@ -56,9 +57,9 @@ function roundStep(size: number): number {
 
 const LOG_STEPS = [1, 2, 5];
 /** The minimum length of the axis, in steps. */
-const LOG_LEAST = 2;
+const MIN_LOG_STEPS = 2;
 /** With more ticks than this, only powers of ten are labelled. */
-const LOG_TICKS = 4;
+const MAX_LOG_TICKS = 4;
 
 /** A logarithmic axis. Its ends are 1, 2 or 5 times a power of ten. Three such steps are a decade. */
 function logScale({ min, max }: ValueExtent, before: ValueScale | null): ValueScale {
@@ -66,7 +67,7 @@ function logScale({ min, max }: ValueExtent, before: ValueScale | null): ValueSc
   let low = logStepBelow(Math.max(min, Number.MIN_VALUE));
   // The steps are symmetrical around 1: the step above a value is the inverse of the step below the inverse value.
   const high = -logStepBelow(1 / max);
-  const needed = Math.max(LOG_LEAST, high - low);
+  const needed = Math.max(MIN_LOG_STEPS, high - low);
   if (before?.log) {
     const [lowBefore, highBefore] = [logStepBelow(before.low), logStepBelow(before.high)];
     if (lowBefore <= low && highBefore >= high && highBefore - lowBefore - needed <= 1) return before;
@@ -75,16 +76,16 @@ function logScale({ min, max }: ValueExtent, before: ValueScale | null): ValueSc
   const all: number[] = [];
   for (let i = low; i <= high; i++) all.push(logStepValue(i));
   const tens = all.filter((_, i) => (low + i) % 3 === 0);
-  const ticks = all.length <= LOG_TICKS ? all : tens.length > 1 ? thin(tens) : ends(all);
+  const ticks = all.length <= MAX_LOG_TICKS ? all : tens.length > 1 ? thin(tens) : endsAndMiddle(all);
   return { log: true, low: logStepValue(low), high: logStepValue(high), ticks };
 }
 
 function thin(values: readonly number[]): number[] {
-  const every = Math.ceil(values.length / LOG_TICKS);
+  const every = Math.ceil(values.length / MAX_LOG_TICKS);
   return values.filter((_, i) => i % every === 0);
 }
 
-function ends(values: readonly number[]): number[] {
+function endsAndMiddle(values: readonly number[]): number[] {
   return values.filter((_, i) => i === 0 || i === values.length - 1 || i === values.length >> 1);
 }
 

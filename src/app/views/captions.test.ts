@@ -11,7 +11,7 @@ import { runViewOf } from '../../run/metrics/view';
 import type { Session } from '../../run/session';
 import { lessonStepsOf } from '../../scenario/lesson';
 import { builtIn, loadDetails } from '../../scenario/parts';
-import { boardOf, endOf, queueAt } from './transactions/board';
+import { boardOf, outcomeOf, lockQueueAt } from './transactions/board';
 
 const PRESSES = [10.39, 11.72, 12.7, 14.05, 16.31].map((atSec, i) => ({ seed: 5 + i, atSec }));
 
@@ -45,11 +45,13 @@ describe('two-phase commit', () => {
 
   it('a trip that the databases ended among themselves is told as they ended it', async () => {
     const { all } = await seenIn('two-phase-commit', 1, tripsOf);
-    const rescued = all.flatMap((board) => board?.transactions.filter(({ isRescued }) => isRescued) ?? []);
+    const rescued = all.flatMap(
+      (board) => board?.transactions.filter(({ isResolvedByPeers: isRescued }) => isRescued) ?? [],
+    );
     expect(rescued.length).toBeGreaterThan(0);
     for (const row of rescued) {
-      const end = endOf(row) === 'all booked' ? 'committed' : 'aborted';
-      expect(endOf(row)).toMatch(/^(all|none) booked$/);
+      const end = outcomeOf(row) === 'all booked' ? 'committed' : 'aborted';
+      expect(outcomeOf(row)).toMatch(/^(all|none) booked$/);
       expect(row.cells.slice(1).map(({ says }) => says)).toEqual([end, end, end]);
     }
   });
@@ -61,7 +63,7 @@ describe('two-phase commit', () => {
         cells
           .slice(1)
           .flatMap(({ says }, i) =>
-            board && says === 'pre-committed' ? [[id, queueAt(board, i)[0].name]] : [],
+            board && says === 'pre-committed' ? [[id, lockQueueAt(board, i)[0].name]] : [],
           ),
       ),
     );

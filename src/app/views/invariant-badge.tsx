@@ -11,13 +11,13 @@ import { NONE, notify, useLab } from '../state/run/store';
 import { showChain } from '../state/why/store';
 import styles from './view-area.module.css';
 
-interface Moment {
+interface ViolationMoment {
   brokenAtUs: number;
   brokenAtEvent: number;
 }
 
 /** Seeks to the event that violated an invariant and highlights its causal chain. A notification offers to go back. */
-async function showBreak({ brokenAtUs, brokenAtEvent }: Moment): Promise<void> {
+async function showViolation({ brokenAtUs, brokenAtEvent }: ViolationMoment): Promise<void> {
   const { us } = useLab.getState().position;
   notify('This is the moment at which the promise broke.', 'calm', {
     title: `Back to ${formatSince(us)}`,
@@ -32,32 +32,32 @@ export function InvariantBadge() {
   const known = useLab((state) => state.opened?.invariants) ?? NONE;
   const lesson = useLab(lessonFor);
   const step = useLab((state) => {
-    const staged = currentLessonStep(state);
-    return staged && state.position.us <= staged.toldUs ? staged.index : null;
+    const lessonStep = currentLessonStep(state);
+    return lessonStep && state.position.us <= lessonStep.toldUs ? lessonStep.index : null;
   });
-  const standings = useLab((state) => state.invariants);
-  const broken = violationsToShow(standings, lesson, step);
-  const isSecret = useGuide(awaitsPrediction);
-  const main = broken.at(0);
-  if (!main || isSecret) return null;
+  const statuses = useLab((state) => state.invariants);
+  const broken = violationsToShow(statuses, lesson, step);
+  const isAwaitingPrediction = useGuide(awaitsPrediction);
+  const firstViolation = broken.at(0);
+  if (!firstViolation || isAwaitingPrediction) return null;
   const titleOf = (id: string): string => known.find((one) => one.id === id)?.title ?? id;
-  const wordsOf = (id: string): string => lesson?.broken?.[id] ?? `“${titleOf(id)}”`;
+  const labelOf = (id: string): string => lesson?.broken?.[id] ?? `“${titleOf(id)}”`;
   const mark = <CircleAlert size={16} aria-hidden="true" />;
   if (broken.length === 1) {
     return (
       <button
         type="button"
         className={styles.badge}
-        title={`${titleOf(main.id)}: ${main.says} Click to see how it broke.`}
-        onClick={() => void showBreak(main)}
-        {...hoverHandlers({ event: main.brokenAtEvent })}
+        title={`${titleOf(firstViolation.id)}: ${firstViolation.says} Click to see how it broke.`}
+        onClick={() => void showViolation(firstViolation)}
+        {...hoverHandlers({ event: firstViolation.brokenAtEvent })}
       >
         {mark}{' '}
         <span>
           Promise broken
           <span>
             {/* A lesson step's chart shows when the damage was done. The check may detect it later. */}
-            {step === null && ` at ${formatSince(main.brokenAtUs)}`}: {wordsOf(main.id)}
+            {step === null && ` at ${formatSince(firstViolation.brokenAtUs)}`}: {labelOf(firstViolation.id)}
           </span>
         </span>
       </button>
@@ -71,7 +71,7 @@ export function InvariantBadge() {
           <span>
             Promises broken
             <span>
-              : {wordsOf(main.id)}, and {broken.length - 1} more
+              : {labelOf(firstViolation.id)}, and {broken.length - 1} more
             </span>
           </span>
         </button>
@@ -85,7 +85,7 @@ export function InvariantBadge() {
             id: one.id,
             title: `${lesson?.broken?.[one.id] ?? titleOf(one.id)}, ${formatSince(one.brokenAtUs)}`,
             note: one.says,
-            run: () => void showBreak(one),
+            run: () => void showViolation(one),
           })),
         },
       ]}

@@ -14,18 +14,18 @@ import { useShownCards } from '../state/open-views';
  */
 export function useOpeningCards(opening: Opening | null): readonly string[] | null {
   const cards = opening?.cards ?? null;
-  const isLed = useLesson(({ isOffered }) => isOffered);
+  const hasLesson = useLesson(({ isOffered }) => isOffered);
   const isGuided = useGuide(({ guide }) => guide !== null);
-  const isOutside = useLab((state) => {
+  const needsHiddenNode = useLab((state) => {
     const { selection, opened } = state;
     if (!cards || opening?.view) return false;
-    const hit = isLed || isGuided ? [] : activeFaults(state).map(({ input }) => input.target);
-    const ids = selection?.kind === 'node' ? [selection.id, ...hit] : hit;
+    const faultTargets = hasLesson || isGuided ? [] : activeFaults(state).map(({ input }) => input.target);
+    const ids = selection?.kind === 'node' ? [selection.id, ...faultTargets] : faultTargets;
     return (opened?.nodes ?? []).some(
       ({ id, group }) => ids.includes(id) && !cards.includes(id) && !cards.includes(group),
     );
   });
-  const shown = isOutside ? null : cards;
+  const shown = needsHiddenNode ? null : cards;
   useEffect(() => {
     useShownCards.setState({ cards: shown });
   }, [shown]);

@@ -5,13 +5,13 @@ import type { Board, Clash } from '../../nodes/serving/view';
 import { snapshotNode } from '../../run/cards/summaries';
 import { runViewOf } from '../../run/metrics/view';
 import type { Session } from '../../run/session';
-import { pausedStep, pressesOf } from '../diagram/widgets/testing/steps';
-import { feedMarks } from './board/feed';
-import { layoutOf, regrouped } from './board/layout';
-import { boardOf, endOf } from './transactions/board';
-import { answerOf, roundsOf, tripOf } from './transactions/trip';
+import { pausedStep, stepStartsOf } from '../diagram/widgets/testing/steps';
+import { valueArrowMarks } from './board/value-arrows';
+import { layOutBoard, reorderTable } from './board/layout';
+import { boardOf, outcomeOf } from './transactions/board';
+import { terminationOutcomeOf, roundsOf, chooseTransaction } from './transactions/trip';
 
-const PRESSES = pressesOf(7);
+const PRESSES = stepStartsOf(7);
 
 const clashesOf = ({ sim }: Session) =>
   sim.world.nodes.flatMap(
@@ -43,10 +43,14 @@ it.each(PRESSES)(
         const { sim } = (await pausedStep('two-phase-commit', index, press)).session;
         const ask = { name: 'transactions', ask: null } as const;
         const board = boardOf(sim.world.nodes.map((node) => snapshotNode<Transactions>(sim, node, ask)));
-        const trip = board && tripOf(board);
+        const trip = board && chooseTransaction(board);
         if (!board || !trip) throw new Error('No trip is shown.');
         const rounds = roundsOf(board, trip);
-        return { trip, rounds, answer: answerOf(rounds[rounds.length - 1], board.hasPreCommit).says };
+        return {
+          trip,
+          rounds,
+          answer: terminationOutcomeOf(rounds[rounds.length - 1], board.hasPreCommit).says,
+        };
       }),
     );
     expect(cured.trip.id).toBe(broken.trip.id);
@@ -56,7 +60,7 @@ it.each(PRESSES)(
     expect(same).toEqual(votes);
     expect(broken.answer).toBe('Nobody knows, so all must wait');
     expect(cured.answer).toMatch(
-      endOf(cured.trip) === 'all booked' ? /commit is safe$/ : /abort is safe$|knows the outcome$/,
+      outcomeOf(cured.trip) === 'all booked' ? /commit is safe$/ : /abort is safe$|knows the outcome$/,
     );
     expect(cured.trip.blockedSinceUs).toBeUndefined();
     expect(paid.rounds.map(({ id, hops }) => `${id} ${hops.length}`)).toEqual([
@@ -91,8 +95,8 @@ it.each(PRESSES)(
         'board',
       );
       if (!frame) throw new Error('The board has no frame.');
-      const table = regrouped({ frame, rows }, []);
-      expect(feedMarks(table, layoutOf(table, 1216, 380))).not.toEqual([]);
+      const table = reorderTable({ frame, rows }, []);
+      expect(valueArrowMarks(table, layOutBoard(table, 1216, 380))).not.toEqual([]);
       if (index === 2)
         expect(frame.verdict?.text).toMatch(/got two values: .+ and .+\. No server voted on both/);
     }

@@ -27,14 +27,14 @@ export interface OpenViews {
   /** The default layout while it is shown; null when the user has chosen other views. */
   opening: Opening | null;
   toggle: (id: string) => void;
-  showFirst: () => void;
+  showDefault: () => void;
 }
 
 export function useShownViews(): OpenViews {
   const lab = useLab((state) => state.lab);
   const labId = useLab((state) => state.labId);
   const pinned = useLab((state) => state.baseline !== null);
-  const roomy = useMedia(FITS_TWO_VIEWS);
+  const fitsTwoViews = useMedia(FITS_TWO_VIEWS);
   const chosen = useOpenViews();
   const stored = usePrefs((prefs) => prefs.views[labId]);
   const wanted = chosen.labId === labId ? chosen.open : (stored ?? NONE);
@@ -43,34 +43,34 @@ export function useShownViews(): OpenViews {
     ...(lab?.views ?? []).filter((id) => VIEWS[id]),
     ...COMPARISON_VIEWS.filter((id) => wanted.includes(id) || (pinned && id !== 'sweep')),
   ];
-  const mine = knownViews(wanted, all).slice(0, roomy ? 2 : 1);
+  const userViews = knownViews(wanted, all).slice(0, fitsTwoViews ? 2 : 1);
   const hasStep = useLab((state) => state.step !== null);
   const isStepping = useGuide(isStepped) || hasStep;
-  const [ofLesson, isGuided] = [useLessonLayout(), useGuide(({ guide }) => guide !== null)];
-  const ofStop = useGuide(({ guide, index }) => guide?.stops[index]?.look?.picture);
-  const own = (isGuided ? ofStop : ofLesson) ?? lab?.opening;
-  const first = (isStepping ? lab?.stepping : undefined) ?? own ?? {};
-  const isFirst = mine.length === 0;
+  const [lessonLayout, isGuided] = [useLessonLayout(), useGuide(({ guide }) => guide !== null)];
+  const slideLayout = useGuide(({ guide, index }) => guide?.stops[index]?.look?.picture);
+  const baseLayout = (isGuided ? slideLayout : lessonLayout) ?? lab?.opening;
+  const defaultLayout = (isStepping ? lab?.stepping : undefined) ?? baseLayout ?? {};
+  const isDefault = userViews.length === 0;
   // Preload the code of the default views while the run is opening.
-  const firstIds = defaultViews(first).join(' ');
-  const hasOpened = first.opened !== undefined;
+  const defaultIds = defaultViews(defaultLayout).join(' ');
+  const hasOpened = defaultLayout.opened !== undefined;
   useEffect(() => {
-    for (const id of firstIds.split(' ')) void VIEWS[id]?.preload();
+    for (const id of defaultIds.split(' ')) void VIEWS[id]?.preload();
     for (const one of hasOpened ? [OpenedDetail, Wires] : []) void one.preload();
-  }, [firstIds, hasOpened]);
+  }, [defaultIds, hasOpened]);
   return {
     all,
-    others: otherViews(all, first),
-    open: isFirst ? defaultViews(first) : mine,
-    opening: isFirst ? first : null,
+    others: otherViews(all, defaultLayout),
+    open: isDefault ? defaultViews(defaultLayout) : userViews,
+    opening: isDefault ? defaultLayout : null,
     toggle: (id) => {
-      const next = toggleView(mine, id, first, roomy);
+      const next = toggleView(userViews, id, defaultLayout, fitsTwoViews);
       chooseViews(
         labId,
         all.filter((one) => next.includes(one)),
       );
     },
-    showFirst: () => {
+    showDefault: () => {
       chooseViews(labId, NONE);
     },
   };

@@ -4,8 +4,8 @@ import { classes } from '../../ui/classes';
 import { ActionMenu } from '../diagram/canvas/action-menu';
 import { ChosenMessage } from '../diagram/canvas/letter';
 import { Legend } from '../diagram/canvas/legend';
-import { QuietButtons } from '../diagram/canvas/quiet-buttons';
-import { Upcoming } from '../diagram/canvas/upcoming';
+import { SystemButtons } from '../diagram/canvas/system-buttons';
+import { AggregationNotice } from '../diagram/canvas/aggregation-notice';
 import { LoadError } from '../state/loading/missing';
 import { lazyComponent } from '../state/loading/lazy-component';
 import { useLab } from '../state/run/store';
@@ -14,7 +14,7 @@ import { useShare } from '../state/share';
 import { WIDE_SCREEN } from '../state/sheet';
 import { useMedia } from '../../ui/use-media';
 import { useOpeningCards } from './opening';
-import { Picture } from './picture';
+import { ViewLayout } from './picture';
 import { TOPOLOGY } from '../state/view-choice';
 import { ViewButtons } from './view-buttons';
 import { useShownViews } from './use-shown-views';
@@ -30,8 +30,8 @@ const RunCaption = lazyComponent(
 
 interface ViewAreaProps {
   tools: ReactNode;
-  /** Rendered at the right end of the toolbar. `roomPx` is the width that the buttons leave free. */
-  Settings?: ComponentType<{ roomPx?: number }>;
+  /** Rendered at the right end of the toolbar. `availablePx` is the width that the buttons leave free. */
+  Settings?: ComponentType<{ availablePx?: number }>;
 }
 
 /** The canvas, and at most one more view beside it. */
@@ -52,30 +52,30 @@ export function ViewArea({ tools, Settings }: ViewAreaProps) {
     );
   }
   // The toolbar overlays a corner of the node diagram when that is the only view. Other views end above it.
-  const isOver = wide && open.length === 1 && open[0] === TOPOLOGY;
+  const isBarOverlaid = wide && open.length === 1 && open[0] === TOPOLOGY;
   return (
     <main
       className={classes(
         styles.area,
-        isOver && styles.over,
+        isBarOverlaid && styles.over,
         open.some((id) => id !== TOPOLOGY) && styles.column,
         opening?.view && styles.first,
         awaitsGuide && styles.unseen,
       )}
     >
-      <Picture
+      <ViewLayout
         open={open}
         opening={opening}
         cards={cards}
         isResizable={!opening}
         className={styles.group}
         canvas={{
-          corner: isOver ? barSize : null,
+          corner: isBarOverlaid ? barSize : null,
           caption: open.includes('twin') ? <RunCaption side="own" /> : undefined,
         }}
       />
       <div ref={bar} className={classes(styles.bar, Settings && styles.whole)}>
-        <QuietButtons />
+        <SystemButtons />
         <ViewButtons {...views} />
         {tools}
         <Legend />
@@ -89,11 +89,11 @@ export function ViewArea({ tools, Settings }: ViewAreaProps) {
 
 function BarEnd({ Settings }: Pick<ViewAreaProps, 'Settings'>) {
   const box = useRef<HTMLDivElement>(null);
-  const roomPx = useSize(box)?.width ?? 0;
+  const availablePx = useSize(box)?.width ?? 0;
   return (
     <div ref={box} className={styles.end}>
-      <Upcoming />
-      {Settings && <Settings roomPx={roomPx} />}
+      <AggregationNotice />
+      {Settings && <Settings availablePx={availablePx} />}
     </div>
   );
 }

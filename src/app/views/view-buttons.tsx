@@ -8,13 +8,13 @@ import { viewTitle } from './views';
 import styles from './view-area.module.css';
 
 /** With more additional views than this, their buttons collapse into a menu. */
-const MOST_NAMES = 2;
+const MAX_BUTTONS = 2;
 
 /** A toggle for each of the lab's views, and a button that restores the default layout. */
-export function ViewButtons({ all, others, open, opening, toggle, showFirst }: OpenViews) {
-  const isOwn = (id: string): boolean => !COMPARISON_VIEWS.includes(id);
+export function ViewButtons({ all, others, open, opening, toggle, showDefault: showFirst }: OpenViews) {
+  const isLabView = (id: string): boolean => !COMPARISON_VIEWS.includes(id);
   const offered = opening ? others : all;
-  const folded = others.filter(isOwn).length > MOST_NAMES ? offered.filter(isOwn) : [];
+  const inMenu = others.filter(isLabView).length > MAX_BUTTONS ? offered.filter(isLabView) : [];
   const itemOf = (id: string): MenuItem => ({
     id,
     title: viewTitle(id),
@@ -31,14 +31,14 @@ export function ViewButtons({ all, others, open, opening, toggle, showFirst }: O
         </button>
       )}
       {offered
-        .filter((id) => !folded.includes(id))
+        .filter((id) => !inMenu.includes(id))
         .map(itemOf)
         .map(({ id, title, chosen, run }) => (
           <button key={id} type="button" aria-pressed={chosen?.is} className={styles.view} onClick={run}>
             {title}
           </button>
         ))}
-      {folded.length > 0 && (
+      {inMenu.length > 0 && (
         <MenuButton
           button={
             <button type="button" className={styles.view}>
@@ -46,7 +46,7 @@ export function ViewButtons({ all, others, open, opening, toggle, showFirst }: O
             </button>
           }
           align="end"
-          groups={() => [{ title: '', items: folded.map(itemOf) }]}
+          groups={() => [{ title: '', items: inMenu.map(itemOf) }]}
         />
       )}
     </div>

@@ -1,8 +1,8 @@
 /** The charts of a step: the row of the page, or the one chart that a stop of an outage points at. */
 import { namedClips, titledClips } from '../../app/charts/bands';
-import { firstRunAsk, rowAsk, type RowSetting } from '../../app/charts/model/ask';
+import { comparisonRequestOf, rowRequestOf, type RowConfig } from '../../app/charts/model/request';
 import type { Chart } from '../../app/charts/model/chart';
-import type { Look } from '../../app/charts/model/layout';
+import type { ChartStyle } from '../../app/charts/model/layout';
 import { rangeAt } from '../../app/charts/model/ranges';
 import { describeChart } from '../../app/charts/model/readout';
 import { rowOf, type Row } from '../../app/charts/model/row';
@@ -11,7 +11,7 @@ import { chartSvg } from '../../app/charts/model/svg';
 import type { Box, Point } from '../../app/diagram/canvas/geometry';
 import { box } from '../../app/diagram/widgets/marks';
 import { drawMarks } from '../../app/diagram/widgets/paint';
-import { marksOf } from '../../app/features/outage/marks';
+import { markerLabelsOf } from '../../app/features/outage/marks';
 import { viewOfSummary } from '../../run/cards/summaries';
 import { clipsOf } from '../../run/history/log';
 import { chartRowData } from '../../run/metrics/row';
@@ -36,9 +36,9 @@ export function rowOfStep({ lab, session, of }: StepRun): Row {
   const isStop = 'guide' in of;
   const subject = isStop ? subjectOf(lab, null, null) : subjectOf(lab, of.lesson, of.staged);
   const charts = isStop ? { id: of.guide.stops[of.index].look?.chart ?? '' } : 'row';
-  const setting: RowSetting = { lab, opened, subject, charts, shown: lab.opening?.cards ?? null };
+  const setting: RowConfig = { lab, opened, subject, charts, shown: lab.opening?.cards ?? null };
   const range = isStop ? { fromUs: 0, toUs: playheadUs } : rangeAt(subject, playheadUs);
-  const ask = rowAsk(setting, range, playheadUs);
+  const ask = rowRequestOf(setting, range, playheadUs);
   const clips = clipsOf(branch.inputs, marks);
   const summaries = sim.world.nodes.map((node) => viewOfSummary(sim, node, playheadUs));
   const { step } = subject;
@@ -46,13 +46,15 @@ export function rowOfStep({ lab, session, of }: StepRun): Row {
     name: step.firstRun.names.before,
     data: chartRowData(
       comparisonRunOf(session, step.firstRun.ask, () => undefined),
-      firstRunAsk(ask, step),
+      comparisonRequestOf(ask, step),
     ),
     isFirstRun: true,
   };
   return rowOf({
     ...{ ...setting, range, marks, data: chartRowData(session, ask), other: other ?? undefined },
-    clips: isStop ? namedClips(clips, marksOf(of.guide, branch.inputs, false)) : titledClips(clips, opened),
+    clips: isStop
+      ? namedClips(clips, markerLabelsOf(of.guide, branch.inputs, false))
+      : titledClips(clips, opened),
     absent: new Set(summaries.flatMap(({ id, life }) => (life === 'absent' ? id : []))),
   });
 }
@@ -62,7 +64,7 @@ interface Place {
   outer: Box;
   /** The corner of the content, whose size is that of the look. */
   at: Point;
-  look: Look;
+  look: ChartStyle;
 }
 
 /** Four charts would be too narrow in one line of a figure, so they take two. */
@@ -86,7 +88,7 @@ export function placeRow({ first }: Row, width: number): { places: Place[]; heig
       const inset = chart.isLesson ? INSET : 0;
       // Beside the frame of a lesson, the titles stand on one line with its title.
       const down = line[0].isLesson ? INSET : 0;
-      const look: Look = {
+      const look: ChartStyle = {
         width: outer.width - 2 * inset,
         height: height - 1.5 * down,
         fontSize: FONT_SIZE,

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { initWasm, Resvg } from '@resvg/resvg-wasm';
-import { line, text, type Leg, type Type } from '../../app/diagram/widgets/marks';
+import { line, text, type PathSegment, type TextStyle } from '../../app/diagram/widgets/marks';
 import { drawMarks, type Tokens } from '../../app/diagram/widgets/paint';
 import { widthOf } from '../../ui/text-width';
 import { GroupPen, tokenOf, type Drawing } from './steps-svg';
@@ -22,7 +22,7 @@ const BRAND = [
   [24, 20],
   [29, 20],
 ];
-const NAME: Type = { size: 30, isBold: true, ink: 'ink', align: 'end' };
+const NAME: TextStyle = { size: 30, isBold: true, ink: 'ink', align: 'end' };
 /** The Latin subset of the font lacks these signs, and resvg would draw a box for each. */
 const NOT_IN_FONT = /[^\n -ÿ\u2000-\u206f€−↑↓]/gu;
 const STAND_INS: Readonly<Partial<Record<string, string>>> = { '→': '›', '←': '‹' };
@@ -58,7 +58,7 @@ function previewSvg(title: string, question: string, picture: Drawing): string {
   const brandX = right - widthOf('Faultline', NAME) - 50;
   const fitting = (words: string, room: number, size: number): number =>
     Math.min(size, Math.floor(room / widthOf(words, { size: 1, isBold: true })));
-  const heading: Type = { size: fitting(title, brandX - 2 * MARGIN, 52), isBold: true, ink: 'ink' };
+  const heading: TextStyle = { size: fitting(title, brandX - 2 * MARGIN, 52), isBold: true, ink: 'ink' };
   drawMarks(
     pen,
     [
@@ -66,7 +66,7 @@ function previewSvg(title: string, question: string, picture: Drawing): string {
       text(question, { x: MARGIN, y: 116 }, { size: fitting(question, right - MARGIN, 32), ink: 'acc' }),
       text('Faultline', { x: right, y: 62 }, NAME),
       line(
-        BRAND.map(([x, y]): Leg => [brandX + 1.5 * x, 35 + 1.5 * y]),
+        BRAND.map(([x, y]): PathSegment => [brandX + 1.5 * x, 35 + 1.5 * y]),
         { stroke: 'acc', thick: 4.5 },
       ),
     ],

@@ -9,7 +9,7 @@ import { layoutFigure } from '../../app/charts/model/svg-layout';
 import { text } from '../../app/diagram/widgets/marks';
 import { flawsOfMarks } from '../../app/diagram/widgets/testing/flaws';
 import { readLink } from '../../app/features/share/read-link';
-import { codeOf } from '../../app/features/share/link';
+import { encodedMomentIn } from '../../app/features/share/link';
 import { Session } from '../../run/session';
 import type { FixLesson } from '../../scenario/lesson';
 import type { Guide } from '../../scenario/guide';
@@ -50,7 +50,7 @@ it.each(IDS)('each step of %s has a whole sentence, and a link to the run that i
       expect(runs[of.index].answer).toBeDefined();
     expect(`${title} ${says}`).toMatch(/^\S.* .*[.?!”]$/);
     expect(`${title} ${says}`).not.toMatch(UNFILLED);
-    const read = await readLink(id, codeOf(href, id) ?? '');
+    const read = await readLink(id, encodedMomentIn(href, id) ?? '');
     if (!read.ok) throw new Error(read.problem);
     const { knobs, seed, log, events, us, hash, revision } = read.value;
     const opened = new Session(builtIn, { ...drawn.spec, knobs, seed, log }, { clockMs: () => 0 });

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { Simulation } from '../../kernel/simulation';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
-import { tableOf } from '../../app/views/board/layout';
+import { buildBoardTable } from '../../app/views/board/layout';
 import type { Board, BoardRow } from '../../nodes/serving/view';
 import { snapshotNode } from '../../run/cards/summaries';
 import type { Session } from '../../run/session';
@@ -34,7 +34,7 @@ const timesTo = (changes: readonly string[], standing: string): number[] =>
 /** The rows that the page draws. */
 function rowsOf({ sim }: Session): readonly BoardRow[] {
   const glances = sim.world.nodes.map((node) => snapshotNode<Board>(sim, node, { name: 'board', ask: null }));
-  return tableOf(glances)?.rows ?? [];
+  return buildBoardTable(glances)?.rows ?? [];
 }
 
 /** The beliefs, with a letter for each cell. */

@@ -1,6 +1,6 @@
 /** Results that this lab must show in addition to its experiments. */
 import { describe, expect, it } from 'vitest';
-import { chartsOf, pictureOf, plansOf } from '../../app/views/matrix/plan';
+import { chartsOf, buildMatrixTable, plansOf } from '../../app/views/matrix/plan';
 import { US_PER_S } from '../../kernel/time';
 import { figureValue, figuresOf } from '../../run/sweep/figures';
 import { Sweeper } from '../../run/sweep/sweep';
@@ -28,7 +28,7 @@ function filled(knobs: KnobValues, seed: number): { attacks: string[][]; refused
     expect(refusals).toEqual([]);
     return figures.map((figure) => figureValue(figure, summary));
   });
-  const rows = pictureOf(matrix, made).rows.map(({ cells }) => cells.map((cell) => cell?.text ?? '-'));
+  const rows = buildMatrixTable(matrix, made).rows.map(({ cells }) => cells.map((cell) => cell?.text ?? '-'));
   return { attacks: rows.slice(0, -1), refused: (rows.at(-1) ?? []).map(Number) };
 }
 

@@ -4,7 +4,7 @@ import type { Lab } from '../../../scenario/types';
 import { classes } from '../../../ui/classes';
 import { useSize } from '../../../ui/use-size';
 import type { Chart, Reading } from '../model/chart';
-import type { Look } from '../model/layout';
+import type { ChartStyle } from '../model/layout';
 import { cssColour } from '../model/paint';
 import { describeChart, describeFaults } from '../model/readout';
 import type { Row } from '../model/row';
@@ -12,7 +12,7 @@ import { ChartMenu } from './chart-menu';
 import styles from './charts.module.css';
 import { Drawing } from './drawing';
 import { Surface } from './surface';
-import { usePlaced } from './use-placed';
+import { useChartLayout } from './use-chart-layout';
 
 interface ChartCardProps {
   row: Row;
@@ -42,11 +42,11 @@ export function ChartCard({
   const size = useSize(box);
   const { isLesson = false, readings } = chart;
   const look = useMemo(
-    (): Look | null =>
+    (): ChartStyle | null =>
       size && { ...size, fontSize, namesFaults: index === 0, ground: isLesson ? 'raised' : 'panel' },
     [size, fontSize, index, isLesson],
   );
-  const placed = usePlaced(chart, row.frame, look, index);
+  const placed = useChartLayout(chart, row.frame, look, index);
   const above =
     readings.length === 1 ? 1 - Math.min(1, (readings[0]?.value ?? 0) / chart.top || 0) : undefined;
   return (

@@ -10,11 +10,11 @@ import { useRow } from './use-row';
 import { useChartView } from './view';
 
 /** Below this width only the first chart is plotted, and the others are reduced to numbers. */
-const LEAST_WIDTH = 720;
+const MIN_WIDTH = 720;
 /** A row that is lower than `height` and at least `width` wide puts the numbers beside the titles. */
-const ROOMY = { height: 180, width: 1000 };
+const COMPACT_LAYOUT = { height: 180, width: 1000 };
 
-export function ChartRow({ isExpanded = false, leastWidth = LEAST_WIDTH }) {
+export function ChartRow({ isExpanded = false, leastWidth = MIN_WIDTH }) {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const shown = useRow(isExpanded ? 'all' : 'row');
@@ -37,7 +37,10 @@ export function ChartRow({ isExpanded = false, leastWidth = LEAST_WIDTH }) {
         ) : (
           <AllCharts
             {...shown}
-            isLow={isNarrow || (!isExpanded && size.height < ROOMY.height && size.width >= ROOMY.width)}
+            isLow={
+              isNarrow ||
+              (!isExpanded && size.height < COMPACT_LAYOUT.height && size.width >= COMPACT_LAYOUT.width)
+            }
           />
         ))}
     </div>

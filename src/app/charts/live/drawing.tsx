@@ -3,14 +3,14 @@ import { memo } from 'react';
 import type { Patch } from '../model/layout';
 import { cssColour, labelPaint, patchPaint } from '../model/paint';
 import { Plot } from './lazy-plot';
-import type { Placed } from './use-placed';
+import type { LaidOutChart } from './use-chart-layout';
 
 function patches(all: readonly Patch[]) {
   return all.map((patch, i) => <rect key={i} {...patchPaint(patch, cssColour)} />);
 }
 
 /** Stacks three layers: the grid and fault bands, the series, and the overlays and labels. */
-export const Drawing = memo(function Drawing({ chart, frame, look, layout }: Placed) {
+export const Drawing = memo(function Drawing({ chart, frame, look, layout }: LaidOutChart) {
   const { width, height } = look;
   return (
     <>

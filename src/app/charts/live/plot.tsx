@@ -14,9 +14,9 @@ export interface PlotProps extends Pick<Chart, 'series' | 'top'> {
   height: number;
 }
 
-const STILL = { dot: false, activeDot: false, isAnimationActive: false };
+const STATIC_PROPS = { dot: false, activeDot: false, isAnimationActive: false };
 /** The scales extend this many pixels past the plot area, so that a dot at its edge is not clipped. */
-const BEYOND = 4;
+const OVERHANG_PX = 4;
 
 const readValue = ({ value }: Point): number | null => (Number.isNaN(value) ? null : value);
 const readRange = ({ base = 0, value }: Point): [number, number] | null =>
@@ -24,15 +24,15 @@ const readRange = ({ base = 0, value }: Point): [number, number] | null =>
 
 export function Plot({ series, top, range, box, width, height }: PlotProps) {
   const hatch = useId();
-  const [beyondUs, beyond] = [
-    ((range.toUs - range.fromUs) * BEYOND) / box.width,
-    (top * BEYOND) / box.height,
+  const [overhangUs, overhang] = [
+    ((range.toUs - range.fromUs) * OVERHANG_PX) / box.width,
+    (top * OVERHANG_PX) / box.height,
   ];
   const margin = {
     left: box.x,
-    top: box.y - BEYOND,
-    right: width - box.x - box.width - BEYOND,
-    bottom: height - box.y - box.height - BEYOND,
+    top: box.y - OVERHANG_PX,
+    right: width - box.x - box.width - OVERHANG_PX,
+    bottom: height - box.y - box.height - OVERHANG_PX,
   };
   return (
     <ComposedChart width={width} height={height} margin={margin} accessibilityLayer={false}>
@@ -45,10 +45,10 @@ export function Plot({ series, top, range, box, width, height }: PlotProps) {
         hide
         type="number"
         dataKey="us"
-        domain={[range.fromUs, range.toUs + beyondUs]}
+        domain={[range.fromUs, range.toUs + overhangUs]}
         allowDataOverflow
       />
-      <YAxis hide type="number" domain={[-beyond, top + beyond]} allowDataOverflow />
+      <YAxis hide type="number" domain={[-overhang, top + overhang]} allowDataOverflow />
       {series.map(
         (one) =>
           one.fill && (
@@ -58,7 +58,7 @@ export function Plot({ series, top, range, box, width, height }: PlotProps) {
               data={one.points}
               dataKey={readRange}
               {...areaPaint(one, cssColour, hatch)}
-              {...STILL}
+              {...STATIC_PROPS}
             />
           ),
       )}
@@ -71,7 +71,7 @@ export function Plot({ series, top, range, box, width, height }: PlotProps) {
               dataKey={readValue}
               shape={Stroke}
               {...linePaint(one, cssColour)}
-              {...STILL}
+              {...STATIC_PROPS}
             />
           ),
       )}

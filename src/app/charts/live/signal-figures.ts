@@ -4,7 +4,7 @@ import { hasHitRatio, scopeOf, type SignalScope } from '../../../scenario/signal
 import { currentLessonStep, lessonFor } from '../../state/lesson/store';
 import { useShownCards } from '../../state/open-views';
 import { NONE, useLab } from '../../state/run/store';
-import { hasRequests } from '../model/ask';
+import { hasRequests } from '../model/request';
 import { subjectOf } from '../model/subject';
 
 /** The available signals, and the scope of the requests that the charts count. */

@@ -32,18 +32,18 @@ export function Surface({ row, lab, chart, plot, range, describedBy, children }:
   const cursor = useChartView((view) => view.cursor);
   const selected = useChartView((view) => view.selected);
   // The time range of the requests that the hovered text refers to.
-  const named = useHoveredLink(({ at }) => (at && 'asked' in at ? at.asked : null));
+  const hoveredRange = useHoveredLink(({ at }) => (at && 'asked' in at ? at.asked : null));
   const surface = useRef<HTMLDivElement>(null);
   const selectsFromUs = useRef<number | null>(null);
   const readout = cursor && readoutAt(row, lab, chart, cursor.us);
-  const isPointed = cursor?.chart === chart.id;
+  const isHovered = cursor?.chart === chart.id;
   const timeOf = ({ clientX, currentTarget }: PointerEvent): number => {
     const { left, width } = currentTarget.getBoundingClientRect();
     // In presentations the page is scaled, so client pixels differ from layout pixels.
     const x = ((clientX - left) * currentTarget.clientWidth) / width;
     return Math.round(timeAt(range, plot.width, x - plot.x));
   };
-  const follow = (event: PointerEvent): void => {
+  const trackPointer = (event: PointerEvent): void => {
     const [us, fromUs] = [timeOf(event), selectsFromUs.current];
     if (useChartView.getState().scrubbed) void controller.seek(Math.min(useLab.getState().headUs, us));
     else if (fromUs !== null)
@@ -55,9 +55,10 @@ export function Surface({ row, lab, chart, plot, range, describedBy, children }:
     useChartView.setState({ scrubbed: null, selected: null });
   };
   const leave = (): void => {
-    if (isPointed) useChartView.setState({ cursor: null });
+    if (isHovered) useChartView.setState({ cursor: null });
   };
-  const marked = selected ?? readout?.window ?? (named && { fromUs: named[0], toUs: named[1] });
+  const marked =
+    selected ?? readout?.window ?? (hoveredRange && { fromUs: hoveredRange[0], toUs: hoveredRange[1] });
   const [left = 0, right = 0] = marked
     ? [marked.fromUs, marked.toUs].map((us) => plot.x + pixelOf(range, plot.width, clampTo(range, us)))
     : [];
@@ -72,7 +73,7 @@ export function Surface({ row, lab, chart, plot, range, describedBy, children }:
       aria-valuemin={Math.round(range.fromUs / 1000)}
       aria-valuemax={Math.round(range.toUs / 1000)}
       aria-valuenow={Math.round((cursor?.us ?? range.fromUs) / 1000)}
-      aria-valuetext={readout ? readOut(readout) : 'not set'}
+      aria-valuetext={readout ? readoutText(readout) : 'not set'}
       onPointerDown={(event) => {
         // Touch only reads values and scrolls the page. Touch users can scrub on the timeline.
         if (event.button === 0 && event.pointerType !== 'touch') {
@@ -80,9 +81,9 @@ export function Surface({ row, lab, chart, plot, range, describedBy, children }:
           if (event.shiftKey) selectsFromUs.current = timeOf(event);
           useChartView.setState({ cursor: null, scrubbed: event.shiftKey ? null : range });
         }
-        follow(event);
+        trackPointer(event);
       }}
-      onPointerMove={follow}
+      onPointerMove={trackPointer}
       onPointerUp={() => {
         if (selected)
           useChartView.setState({
@@ -96,7 +97,7 @@ export function Surface({ row, lab, chart, plot, range, describedBy, children }:
       }}
       onBlur={leave}
       onKeyDown={(event) => {
-        if (event.ctrlKey || event.metaKey || !takeKey(event, row, chart.id)) return;
+        if (event.ctrlKey || event.metaKey || !handleKey(event, row, chart.id)) return;
         event.preventDefault();
         event.stopPropagation();
       }}
@@ -108,17 +109,17 @@ export function Surface({ row, lab, chart, plot, range, describedBy, children }:
           style={{ left, width: right - left, top: plot.y, height: plot.height }}
         />
       )}
-      {readout && isPointed && <Tooltip readout={readout} over={surface} left={left} right={right} />}
+      {readout && isHovered && <Tooltip readout={readout} over={surface} left={left} right={right} />}
     </div>
   );
 }
 
-function readOut({ title, rows }: Readout): string {
+function readoutText({ title, rows }: Readout): string {
   return [title, ...rows.map((row) => row.join(' '))].join(', ');
 }
 
 /** Returns whether the key was handled. */
-function takeKey({ key }: KeyboardEvent, { frame, signals }: Row, chart: string): boolean {
+function handleKey({ key }: KeyboardEvent, { frame, signals }: Row, chart: string): boolean {
   const { cursor, zoom } = useChartView.getState();
   const { windows } = signals;
   const at = cursor ? windows.findIndex(({ toUs }) => toUs > cursor.us) : windows.length;

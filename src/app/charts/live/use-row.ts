@@ -4,38 +4,46 @@ import type { Lab } from '../../../scenario/types';
 import { lessonStepNumber, currentLessonStep, useLesson } from '../../state/lesson/store';
 import { useShownCards } from '../../state/open-views';
 import { useLab } from '../../state/run/store';
-import type { RowSetting } from '../model/ask';
+import type { RowConfig } from '../model/request';
 import type { Row } from '../model/row';
 import { subjectOf } from '../model/subject';
-import { feedRow, RowReader, type Script } from './feed';
+import { subscribeToRow, RowReader, type Script } from './feed';
 
 /** What the charts of the run on screen depend on; null while there is no run. */
-export function useRowSetting(charts: RowSetting['charts']): RowSetting | null {
+export function useRowSetting(charts: RowConfig['charts']): RowConfig | null {
   const [lab, opened, staged] = [
     useLab((state) => state.lab),
     useLab((state) => state.opened),
     useLab(currentLessonStep),
   ];
   const lesson = useLesson((state) => (state.lab === lab ? state.lesson : null));
-  const left = useLab((state) => Math.max(0, state.spec ? (lessonStepNumber() ?? 0) - 1 : 0));
+  const exitedStepIndex = useLab((state) => Math.max(0, state.spec ? (lessonStepNumber() ?? 0) - 1 : 0));
   const shown = useShownCards((state) => state.cards);
   const node = useLab(({ selection }) =>
     charts === 'all' && selection?.kind === 'node' ? selection.id : undefined,
   );
   return useMemo(
     () =>
-      lab && opened && { lab, opened, subject: subjectOf(lab, lesson, staged, left), shown, charts, node },
-    [lab, opened, lesson, staged, left, shown, charts, node],
+      lab &&
+      opened && {
+        lab,
+        opened,
+        subject: subjectOf(lab, lesson, staged, exitedStepIndex),
+        shown,
+        charts,
+        node,
+      },
+    [lab, opened, lesson, staged, exitedStepIndex, shown, charts, node],
   );
 }
 
 /** The row at the playhead. When a lab restarts, the previous row stays until the new run delivers its first. */
-export function useRow(charts: RowSetting['charts'], script?: Script): { row: Row; lab: Lab } | null {
+export function useRow(charts: RowConfig['charts'], script?: Script): { row: Row; lab: Lab } | null {
   const setting = useRowSetting(charts);
   const [shown, setShown] = useState<{ row: Row; lab: Lab } | null>(null);
   useEffect(() => {
     if (!setting) return undefined;
-    return feedRow(new RowReader(setting, script), (row) => {
+    return subscribeToRow(new RowReader(setting, script), (row) => {
       setShown({ row, lab: setting.lab });
     });
   }, [setting, script]);

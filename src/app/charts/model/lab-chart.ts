@@ -8,7 +8,7 @@ import { formatReading } from '../ticks';
 import { formatTime } from '../time-axis';
 import { isShare, shownUnit } from '../units';
 import type { Chart, Frame, Point, Series } from './chart';
-import { highest, pairsOf, topOf, valueAt } from './shapes';
+import { highest, pointsFromPairs, axisMaxOf, valueAt } from './shapes';
 
 type Nodes = readonly { id: string; group: string }[];
 
@@ -30,7 +30,7 @@ export interface LabChartInput {
   wholeUs: number;
   other?: { name: string; data: ChartData };
   /** The maximum number of lines to draw. */
-  most: number;
+  maxLines: number;
 }
 
 interface Line {
@@ -57,32 +57,32 @@ export function linesOf(spec: ChartSpec, nodes: Nodes): Line[] {
 /** The points of a line, in its display unit. Counts and rates omit the incomplete window, which would mislead. */
 export function pointsOf(spec: ChartSpec, { lines }: ChartData, line: Line, wholeUs: number): Point[] {
   const flat = lines.find(({ label }) => label === line.label)?.points ?? [];
-  const points = pairsOf(flat, 1e6, isShare(spec) ? 100 : 1);
+  const points = pointsFromPairs(flat, 1e6, isShare(spec) ? 100 : 1);
   return isLevel(line.series.stat) ? points : points.filter(({ us }) => us <= wholeUs);
 }
 
-function outline(points: readonly Point[], { series }: Line): Point[] {
+function linePoints(points: readonly Point[], { series }: Line): Point[] {
   if (!isLevel(series.stat)) return [...points];
   return points.flatMap((point, i) => [{ ...point, us: points[i - 1]?.us ?? point.us }, point]);
 }
 
-type Drawn = Line & { points: Point[] };
+type PlottedLine = Line & { points: Point[] };
 
 /**
  * Limits the number of lines. For a group it keeps the highest members and the lowest, since a lagging member matters
  * as much as a leading one. Otherwise it keeps the highest lines.
  */
-function chosen(lines: readonly Drawn[], most: number): readonly Drawn[] {
-  if (lines.length <= most) return lines;
+function selectLines(lines: readonly PlottedLine[], maxLines: number): readonly PlottedLine[] {
+  if (lines.length <= maxLines) return lines;
   const isGroup = lines.every(({ node }) => node !== null);
-  const size = ({ points }: Drawn): number =>
+  const size = ({ points }: PlottedLine): number =>
     isGroup ? points.reduce((sum, { value }) => sum + (value || 0), 0) : highest(points);
   const sorted = lines.toSorted((a, b) => size(b) - size(a));
-  const kept = isGroup ? [...sorted.slice(0, most - 1), ...sorted.slice(-1)] : sorted.slice(0, most);
+  const kept = isGroup ? [...sorted.slice(0, maxLines - 1), ...sorted.slice(-1)] : sorted.slice(0, maxLines);
   return lines.filter((line) => kept.includes(line));
 }
 
-function windowWords({ stat, overSec = 5 }: ChartSeries, { stepUs, data }: LabChartInput): string {
+function windowLabel({ stat, overSec = 5 }: ChartSeries, { stepUs, data }: LabChartInput): string {
   if (isLevel(stat)) return 'now';
   const isTrailing = stat === 'ratio' || data.lines.some(({ samples }) => samples >= 0);
   return `last ${formatTime(isTrailing ? overSec * 1e6 : stepUs)}`;
@@ -94,7 +94,7 @@ export function labChart(input: LabChartInput): Chart {
   const all = linesOf(spec, input.nodes)
     .map((line) => ({ ...line, points: pointsOf(spec, data, line, wholeUs) }))
     .filter(({ node, points }) => node === null || !input.absent.has(node) || highest(points) > 0);
-  const drawn = chosen(all, input.most);
+  const drawn = selectLines(all, input.maxLines);
   const labelled = (text: string, points: readonly Point[]): Series['label'] => ({
     text,
     anchors: points.filter(({ us, value }) => us >= frame.range.fromUs && !Number.isNaN(value)).reverse(),
@@ -104,7 +104,7 @@ export function labChart(input: LabChartInput): Chart {
     const own: Series = {
       id: label,
       ink,
-      points: outline(points, line),
+      points: linePoints(points, line),
       stroke: 2,
       ...(all.length === 1 ? { fill: 'tint' } : { label: labelled(label, points) }),
     };
@@ -113,10 +113,10 @@ export function labChart(input: LabChartInput): Chart {
     const name = i === 0 ? labelled(`dashed: ${other.name}`, before) : undefined;
     return [
       own,
-      { id: `${label} other`, ink, points: outline(before, line), stroke: 1.5, dash: '4 4', label: name },
+      { id: `${label} other`, ink, points: linePoints(before, line), stroke: 1.5, dash: '4 4', label: name },
     ];
   });
-  const now = ({ points }: Drawn): number => valueAt(points, Infinity);
+  const now = ({ points }: PlottedLine): number => valueAt(points, Infinity);
   const [lead] = drawn.every(({ node }) => node !== null)
     ? all.toSorted((a, b) => (now(b) || 0) - (now(a) || 0))
     : drawn;
@@ -131,12 +131,12 @@ export function labChart(input: LabChartInput): Chart {
   const fits = wanted > 0 && series.every(({ points }) => highest(points) <= wanted);
   const top = fits
     ? wanted
-    : topOf(series, frame.range, series.some(({ points }) => highest(points) > 0) ? 0 : 1) || 1;
+    : axisMaxOf(series, frame.range, series.some(({ points }) => highest(points) > 0) ? 0 : 1) || 1;
   return {
     id: spec.id,
     title: spec.title,
     subtitle: [
-      lead && windowWords(lead.series, input),
+      lead && windowLabel(lead.series, input),
       drawn.length < all.length && `${drawn.length} of ${all.length} drawn`,
     ]
       .filter(Boolean)

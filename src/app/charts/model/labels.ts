@@ -23,7 +23,7 @@ export interface Label {
   hasHalo?: true;
 }
 
-const MOST_ANCHORS = 24;
+const MAX_ANCHORS = 24;
 /** The penalty for covering a series, where moving on to the next anchor costs 1. */
 const COVERING_COST = 30;
 const GAP = 3;
@@ -72,7 +72,7 @@ export class Labels {
   }
 
   /** Places the label of each series above or below one of its anchors, at the position with the lowest cost. */
-  nameSeries(chart: Chart, range: Range, plot: Box, lines: readonly Box[]): void {
+  labelSeries(chart: Chart, range: Range, plot: Box, lines: readonly Box[]): void {
     const at = ({ us }: Point, value: number) => ({
       x: plot.x + pixelOf(range, plot.width, us),
       y: plot.y + plot.height * (1 - Math.min(1, value / chart.top)),
@@ -96,7 +96,7 @@ export class Labels {
       const text = this.shortened(label.text, plot.width);
       const half = this.widthOf(text) / 2;
       const inside = label.anchors.filter(({ us }) => us >= range.fromUs && us <= range.toUs);
-      const anchors = inside.filter((_, i) => i % Math.ceil(inside.length / MOST_ANCHORS) === 0);
+      const anchors = inside.filter((_, i) => i % Math.ceil(inside.length / MAX_ANCHORS) === 0);
       const places = anchors.flatMap((anchor, i) => {
         const { x, y } = at(anchor, anchor.value);
         // Shifting a label sideways may keep it off the vertical line of a fault.
@@ -105,10 +105,10 @@ export class Labels {
         );
         const above = Math.max(0.8 * this.size, y - GAP - 2);
         const baselines = [above, y + GAP + this.size, above - this.size - 1];
-        const ways = baselines.flatMap((baseline, row) =>
+        const candidates = baselines.flatMap((baseline, row) =>
           middles.map((middle, shift) => ({ baseline, middle, way: row + (shift > 0 ? 0.9 : 0) })),
         );
-        return ways.flatMap(({ baseline, middle, way }) => {
+        return candidates.flatMap(({ baseline, middle, way: penalty }) => {
           const one: Label = {
             text,
             x: middle,
@@ -122,7 +122,7 @@ export class Labels {
             return [];
           const box = this.boxOf(one);
           const covers = [...drawn, ...lines].some((other) => overlap(box, other));
-          return { one, cost: i + way * (COVERING_COST / 3) + (covers ? COVERING_COST : 0) };
+          return { one, cost: i + penalty * (COVERING_COST / 3) + (covers ? COVERING_COST : 0) };
         });
       });
       const [best] = places.sort((a, b) => a.cost - b.cost);

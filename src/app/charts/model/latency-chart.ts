@@ -3,18 +3,18 @@ import type { Signals } from '../../../protocol/messages';
 import type { LabSignals } from '../../../scenario/chart-spec';
 import { formatLatency, formatRate } from '../../../scenario/signal-format';
 import type { Chart, Point, Reading, Series } from './chart';
-import { anchorsOf, dots, highest, pairsOf, steps, topOf } from './shapes';
+import { anchorsOf, dots, highest, pointsFromPairs, steps, axisMaxOf } from './shapes';
 import {
   hasFewRequests,
-  otherSeries,
-  plainInk,
+  comparisonSeries,
+  readingInk,
   signalChart,
-  windowWords,
+  windowSubtitle,
   type SignalInput,
 } from './signal-charts';
 
-const LEAST_TOP_MS = 10;
-const MOST_SERIES = 3;
+const MIN_TOP_MS = 10;
+const MAX_SERIES = 3;
 
 /** The latency formatter of a lab. A lab with a compressed clock displays each simulated second as a minute. */
 export function latencyFormat({ waits }: LabSignals): (ms: number) => string {
@@ -59,7 +59,7 @@ function waitingSeries(input: SignalInput): Series[] {
 
 function p99Series(input: SignalInput): Series[] {
   const { data, atUs, lab } = input;
-  const single = hasFewRequests(data) && data.latencies ? pairsOf(data.latencies) : null;
+  const single = hasFewRequests(data) && data.latencies ? pointsFromPairs(data.latencies) : null;
   const all = single?.toReversed() ?? anchorsOf(data.windows, ({ p99Ms }) => p99Ms);
   const peak = highest(all);
   const isPeak = peak > 2 * (data.now.p99Ms || Infinity);
@@ -79,7 +79,7 @@ function p50Series({ data, atUs }: SignalInput): Series[] {
     : [{ id: 'p50', ink: 'ink2', points: steps(data.windows, read, atUs), stroke: 1, label }];
 }
 
-function p99Words({ data: { now }, lab }: SignalInput): string {
+function p99Caption({ data: { now }, lab }: SignalInput): string {
   if (Number.isNaN(now.p99Ms)) return now.errors > 0 ? 'no p99: only errors' : 'no p99: none ended';
   const { timedOut } = now.errorsBy;
   return !lab.waits && timedOut > 0.01 * (timedOut + now.throughput) ? 'p99, with timeouts' : 'p99';
@@ -89,29 +89,29 @@ export function latencyChart(input: SignalInput): Chart {
   const { data, frame, present, lab, other } = input;
   const { now } = data;
   const format = latencyFormat(lab);
-  const compared = otherSeries(input, ({ fromUs, p99Ms }) => {
+  const compared = comparisonSeries(input, ({ fromUs, p99Ms }) => {
     const own = data.windows.find((window) => window.fromUs === fromUs)?.p99Ms ?? NaN;
     return !other?.isFirstRun || Number.isNaN(own) || differsByHalf(own, p99Ms) ? p99Ms : NaN;
   });
   const series = [...p99Series(input), ...waitingSeries(input), ...compared, ...p50Series(input)].slice(
     0,
-    MOST_SERIES,
+    MAX_SERIES,
   );
   const isWaiting = !present && isStuckNow(input);
   const reading: Reading = isWaiting
     ? { number: format(now.waitingMs), words: 'longest wait', ink: 'warn' }
     : {
         number: format(now.p99Ms),
-        words: p99Words(input),
-        ink: plainInk(input, differsByHalf(now.p99Ms, data.baseline.p99Ms)),
+        words: p99Caption(input),
+        ink: readingInk(input, differsByHalf(now.p99Ms, data.baseline.p99Ms)),
         before: present && format(present.p99Ms),
       };
-  const p99 = Number.isNaN(now.p99Ms) ? p99Words(input) : `p99 ${format(now.p99Ms)}`;
-  const top = topOf(series, frame.range, Math.max(LEAST_TOP_MS, input.leastTop('latency')));
+  const p99 = Number.isNaN(now.p99Ms) ? p99Caption(input) : `p99 ${format(now.p99Ms)}`;
+  const top = axisMaxOf(series, frame.range, Math.max(MIN_TOP_MS, input.leastTop('latency')));
   return {
     id: 'latency',
     title: 'Latency',
-    subtitle: windowWords(input, isWaiting ? p99 : lab.waits?.title, false),
+    subtitle: windowSubtitle(input, isWaiting ? p99 : lab.waits?.title, false),
     help: 'p99 is the time within which 99 % of the requests ended, and p50 is the median. Successes, fallbacks and timeouts count; other errors do not. “Waiting” is the age of the oldest request in flight.',
     readings: [reading],
     series,

@@ -5,7 +5,7 @@ import { formatTime, pixelOf } from '../time-axis';
 import type { Chart, Frame } from './chart';
 import { Labels, type Box, type Label } from './labels';
 
-export interface Look {
+export interface ChartStyle {
   width: number;
   height: number;
   fontSize: number;
@@ -29,10 +29,10 @@ export interface Layout {
 }
 
 /** The opacity of the background-coloured overlay that fades incomplete and forecast data. */
-const PALE = 0.6;
+const FADE_OPACITY = 0.6;
 const FAULT_ROWS = 3;
 
-function plotOf(chart: Chart, { width, height, fontSize, namesFaults }: Look): Box {
+function plotOf(chart: Chart, { width, height, fontSize, namesFaults }: ChartStyle): Box {
   const names = [
     chart.topLabel,
     ...(chart.notes ?? []).flatMap(({ text, us }) => (us === undefined ? text : [])),
@@ -46,7 +46,7 @@ function plotOf(chart: Chart, { width, height, fontSize, namesFaults }: Look): B
   return { x, y, width: Math.max(1, width - x - 5), height: Math.max(1, height - y - fontSize - 6) };
 }
 
-function axisLabels(chart: Chart, frame: Frame, plot: Box, labels: Labels, size: number): void {
+function addAxisLabels(chart: Chart, frame: Frame, plot: Box, labels: Labels, size: number): void {
   const { range, playheadUs, forecast } = frame;
   const y = plot.y + plot.height + size + 3;
   const xOf = (us: number): number => plot.x + pixelOf(range, plot.width, us);
@@ -73,11 +73,11 @@ function axisLabels(chart: Chart, frame: Frame, plot: Box, labels: Labels, size:
 }
 
 /** Labels the faults, newest first, so that older labels are dropped when space runs out. */
-function faultLabels(
+function addFaultLabels(
   { range, faults, forecast, playheadUs }: Frame,
   plot: Box,
   labels: Labels,
-  look: Look,
+  style: ChartStyle,
   rows: number,
 ): void {
   const named =
@@ -86,23 +86,23 @@ function faultLabels(
       : [{ fromUs: playheadUs, toUs: range.toUs, words: forecast }];
   for (const { fromUs, toUs, words } of named) {
     if (words === '' || toUs < range.fromUs || fromUs > range.toUs) continue;
-    const text = labels.shortened(words, look.width - plot.x - 4);
+    const text = labels.shortened(words, style.width - plot.x - 4);
     const wanted = plot.x + Math.max(0, pixelOf(range, plot.width, fromUs)) + 4;
-    const x = Math.min(wanted, look.width - labels.widthOf(text));
+    const x = Math.min(wanted, style.width - labels.widthOf(text));
     for (let row = 0; row < rows; row++) {
-      const y = plot.y - 5 + row * (look.fontSize + 4);
+      const y = plot.y - 5 + row * (style.fontSize + 4);
       if (labels.putIfFree({ text, x, y, anchor: 'start', ink: 'you', isBold: true, hasHalo: true })) break;
     }
   }
 }
 
-function isSeen({ width, height }: Box): boolean {
+function hasArea({ width, height }: Box): boolean {
   return width > 0 && height > 0;
 }
 
-export function layoutChart(chart: Chart, frame: Frame, look: Look): Layout {
+export function layoutChart(chart: Chart, frame: Frame, style: ChartStyle): Layout {
   const { range, faults, forecast, playheadUs } = frame;
-  const plot = plotOf(chart, look);
+  const plot = plotOf(chart, style);
   const xOf = (us: number): number =>
     plot.x + Math.min(plot.width, Math.max(0, pixelOf(range, plot.width, us)));
   const across = (fromUs: number, toUs: number): Box => ({
@@ -118,7 +118,7 @@ export function layoutChart(chart: Chart, frame: Frame, look: Look): Layout {
     ink,
   });
   const under: Patch[] = [
-    ...(look.namesFaults && !chart.notes ? faults : []).map(({ fromUs, toUs }): Patch => ({
+    ...(style.namesFaults && !chart.notes ? faults : []).map(({ fromUs, toUs }): Patch => ({
       ...across(fromUs, toUs),
       ink: 'you',
       opacity: 0.09,
@@ -134,11 +134,11 @@ export function layoutChart(chart: Chart, frame: Frame, look: Look): Layout {
           {
             ...across(paleFromUs, range.toUs),
             // A series may reach into the margin.
-            width: look.width - xOf(paleFromUs),
+            width: style.width - xOf(paleFromUs),
             y: plot.y + 1,
             height: plot.height - 1,
-            ink: look.ground,
-            opacity: PALE,
+            ink: style.ground,
+            opacity: FADE_OPACITY,
           },
         ]),
     ...faults
@@ -146,14 +146,14 @@ export function layoutChart(chart: Chart, frame: Frame, look: Look): Layout {
       .map(({ fromUs }) => line(fromUs, 'you')),
     ...(forecast === undefined ? [] : [line(playheadUs, 'ink')]),
   ];
-  const labels = new Labels(look.fontSize);
-  axisLabels(chart, frame, plot, labels, look.fontSize);
-  if (look.namesFaults) faultLabels(frame, plot, labels, look, chart.notes ? 1 : FAULT_ROWS);
-  labels.nameSeries(
+  const labels = new Labels(style.fontSize);
+  addAxisLabels(chart, frame, plot, labels, style.fontSize);
+  if (style.namesFaults) addFaultLabels(frame, plot, labels, style, chart.notes ? 1 : FAULT_ROWS);
+  labels.labelSeries(
     chart,
     range,
     plot,
     over.filter(({ opacity }) => opacity === undefined),
   );
-  return { plot, under: under.filter(isSeen), over: over.filter(isSeen), labels: labels.placed };
+  return { plot, under: under.filter(hasArea), over: over.filter(hasArea), labels: labels.placed };
 }

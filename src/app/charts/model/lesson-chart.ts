@@ -9,7 +9,7 @@ import { afterNumber, formatNumber } from '../../../ui/format';
 import { formatLessonNumber } from '../../state/lesson/narration';
 import { formatTime } from '../time-axis';
 import type { Chart, Frame, Point, Reading, Series } from './chart';
-import { dots, highest, pairsOf, topOf, valueAt } from './shapes';
+import { dots, highest, pointsFromPairs, axisMaxOf, valueAt } from './shapes';
 import { stepAt, type ChartedStep, type Subject } from './subject';
 
 export interface LessonInput {
@@ -23,14 +23,14 @@ export interface LessonInput {
 }
 
 /** The metric over time in one run, with its latest value and caption. */
-interface Course {
+interface Curve {
   points: Point[];
   value: number;
   words: string;
 }
 
 const FAILED: Counted = { says: 'requests failed', metric: 'errorsPerSec', stat: 'count' };
-const LEAST_TOP = 4;
+const MIN_TOP = 4;
 
 /** During a lesson step the chart plots the same samples from which the narration is written. */
 function trackPoints(
@@ -41,36 +41,36 @@ function trackPoints(
 ): Point[] {
   const { total = [], figure = [] } = track.numbers;
   // A recovery metric counts only the end of the step, so its curve is a sliding window of that same length.
-  const back = isRecovery ? figure.length - 1 - figure.findIndex((value) => value >= 0) : Infinity;
+  const windowSamples = isRecovery ? figure.length - 1 - figure.findIndex((value) => value >= 0) : Infinity;
   return total
-    .map((value, i) => ({ us: now.atUs + i * everyUs, value: value - (total[i - back] ?? 0) }))
+    .map((value, i) => ({ us: now.atUs + i * everyUs, value: value - (total[i - windowSamples] ?? 0) }))
     .filter(({ us }) => us <= untilUs);
 }
 
-function coursesInStep({ data, atUs }: LessonInput, step: ChartedStep, figure: Counted): [Course, Course?] {
+function curvesInStep({ data, atUs }: LessonInput, step: ChartedStep, figure: Counted): [Curve, Curve?] {
   const { staged, firstRun } = step;
   const recovery = atUs >= staged.toldUs ? step.recovery : undefined;
   const isCount = figure.stat === 'count';
-  const earlier = isCount ? [] : pairsOf(data.points).filter(({ us }) => us < staged.now.atUs);
-  const course = (track: LessonRunSeries, words: string, before: Point[]): Course => {
+  const earlier = isCount ? [] : pointsFromPairs(data.points).filter(({ us }) => us < staged.now.atUs);
+  const curveOf = (track: LessonRunSeries, words: string, before: Point[]): Curve => {
     const points = [...before, ...trackPoints(staged, track, atUs, recovery !== undefined)];
     return { points, value: points.at(-1)?.value ?? (isCount ? 0 : NaN), words };
   };
-  if (!firstRun?.figure) return [course(staged.now, recovery ?? figure.says, earlier)];
+  if (!firstRun?.figure) return [curveOf(staged.now, recovery ?? figure.says, earlier)];
   const isSame = firstRun.figure.says === figure.says;
   const { before, now } = isSame ? firstRun.names : { before: firstRun.figure.says, now: figure.says };
   // "With it" only makes sense after a sentence that names the fix, so derive a label that stands alone.
   const own = now === 'with it' ? before.replace(/^without/, 'with') : now;
   const unit = isSame ? (/^m?s /.exec(figure.says)?.[0] ?? '') : '';
-  return [course(staged.now, unit + own, earlier), course(staged.before, unit + before, [])];
+  return [curveOf(staged.now, unit + own, earlier), curveOf(staged.before, unit + before, [])];
 }
 
-function coursesInFreePlay({ data, other, atUs, frame }: LessonInput, figure: Counted): [Course, Course?] {
+function curvesInFreePlay({ data, other, atUs, frame }: LessonInput, figure: Counted): [Curve, Curve?] {
   const says = data.member ? figure.says.replace(data.member.named, data.member.fullest) : figure.says;
   const words = frame.forecast === undefined ? says : `${says} at ${formatTime(atUs)}`;
-  const own = { points: pairsOf(data.points), value: data.value, words };
+  const own = { points: pointsFromPairs(data.points), value: data.value, words };
   if (!other) return [own];
-  const points = pairsOf(other.data.points).filter(({ us }) => us <= atUs);
+  const points = pointsFromPairs(other.data.points).filter(({ us }) => us <= atUs);
   const value = valueAt(points, atUs);
   return Number.isNaN(value)
     ? [own]
@@ -88,7 +88,7 @@ function subtitleOf({ stat }: Counted, { member, sinceUs }: LessonChartData, { f
 
 function inksOf(
   step: ChartedStep | null,
-  { value, points }: Course,
+  { value, points }: Curve,
   isCaused: boolean,
   atUs: number,
 ): { curve: Ink; number: Ink } {
@@ -101,7 +101,7 @@ function inksOf(
   return { curve, number: value > 0 ? curve : 'ink' };
 }
 
-function readingOf({ value, words }: Course, ink: Ink): Reading {
+function readingOf({ value, words }: Curve, ink: Ink): Reading {
   const number = value < 1e6 || Number.isNaN(value) ? formatLessonNumber(value) : formatNumber(value);
   return { number, words: afterNumber(number, words), ink, value };
 }
@@ -110,7 +110,7 @@ export function lessonChart(input: LessonInput): Chart {
   const { subject, data, frame, atUs } = input;
   const figure = subject.figure ?? FAILED;
   const step = subject.figure && frame.forecast === undefined ? stepAt(subject, atUs) : null;
-  const [own, other] = step ? coursesInStep(input, step, figure) : coursesInFreePlay(input, figure);
+  const [own, other] = step ? curvesInStep(input, step, figure) : curvesInFreePlay(input, figure);
   const recovery = step && atUs >= step.staged.toldUs ? step.recovery : undefined;
   const { curve, number } = inksOf(
     step ?? subject.step,
@@ -118,7 +118,7 @@ export function lessonChart(input: LessonInput): Chart {
     data.sinceUs > 0 && data.sinceUs <= atUs + 1,
     atUs,
   );
-  const end = (course: Course): Point[] => dots(course.points.slice(-1));
+  const end = (course: Curve): Point[] => dots(course.points.slice(-1));
   const series: Series[] = [
     ...(other
       ? [
@@ -144,7 +144,7 @@ export function lessonChart(input: LessonInput): Chart {
     { id: 'own end', ink: curve, points: end(own), stroke: 8 },
   ];
   const readings = [...(other ? [readingOf(other, 'ink2')] : []), readingOf(own, number)];
-  const top = topOf(series, frame.range, Math.max(LEAST_TOP, recovery ? 0 : input.leastTop));
+  const top = axisMaxOf(series, frame.range, Math.max(MIN_TOP, recovery ? 0 : input.leastTop));
   const title = recovery ?? figure.title ?? figure.says;
   return {
     id: 'lesson',

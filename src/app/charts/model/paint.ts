@@ -2,7 +2,7 @@
 import type { Ink } from '../../../ui/colours';
 import type { Series } from './chart';
 import type { Label } from './labels';
-import type { Look, Patch } from './layout';
+import type { ChartStyle, Patch } from './layout';
 
 export type ColourOf = (ink: Ink) => string;
 export type Attributes = Readonly<Record<string, string | number | undefined>>;
@@ -35,7 +35,7 @@ export function patchPaint({ ink, opacity, ...box }: Patch, colour: ColourOf): A
   return { ...box, fill: colour(ink), fillOpacity: opacity };
 }
 
-export function labelPaint(label: Label, { fontSize, ground }: Look, colour: ColourOf): Attributes {
+export function labelPaint(label: Label, { fontSize, ground }: ChartStyle, colour: ColourOf): Attributes {
   const { x, y, anchor, ink, isBold, hasHalo } = label;
   const halo = { stroke: colour(ground), strokeWidth: 3, strokeLinejoin: 'round', paintOrder: 'stroke' };
   return {

@@ -10,8 +10,8 @@ const SHORT_US = 4 * US_PER_S;
 /** How much time before a lesson step's action is shown. Halved for a step that is no longer than this. */
 const LEAD_US = 2 * US_PER_S;
 const FORECAST = { pastUs: 10 * US_PER_S, aheadUs: 20 * US_PER_S };
-const LEAST_END_US = 20 * US_PER_S;
-const CLOSEST_US = US_PER_S;
+const MIN_END_US = 20 * US_PER_S;
+const MIN_RANGE_US = US_PER_S;
 
 /**
  * The default range. During a lesson step it runs from just before the action to the outcome. Otherwise it covers the
@@ -38,20 +38,20 @@ export function forecastRange(playheadUs: number): Range {
 /** The range between two times in any order. It lies inside the run and has at least the shortest length. */
 export function rangeBetween(aUs: number, bUs: number, headUs: number): Range {
   const [low, high] = aUs < bUs ? [aUs, bUs] : [bUs, aUs];
-  const width = Math.max(CLOSEST_US, high - low);
-  return within((low + high - width) / 2, width, headUs);
+  const width = Math.max(MIN_RANGE_US, high - low);
+  return fitIntoRun((low + high - width) / 2, width, headUs);
 }
 
 /** A range that is longer or shorter by a factor, while one time keeps its position. */
 export function zoomBy(range: Range, aboutUs: number, factor: number, headUs: number): Range {
   const width = range.toUs - range.fromUs;
-  const wanted = Math.max(CLOSEST_US, width * factor);
+  const wanted = Math.max(MIN_RANGE_US, width * factor);
   const share = (aboutUs - range.fromUs) / width;
-  return within(aboutUs - share * wanted, wanted, headUs);
+  return fitIntoRun(aboutUs - share * wanted, wanted, headUs);
 }
 
-function within(fromUs: number, widthUs: number, headUs: number): Range {
-  const endUs = Math.max(headUs, LEAST_END_US);
+function fitIntoRun(fromUs: number, widthUs: number, headUs: number): Range {
+  const endUs = Math.max(headUs, MIN_END_US);
   const width = Math.min(widthUs, endUs);
   const from = Math.round(Math.min(Math.max(0, fromUs), endUs - width));
   return { fromUs: from, toUs: Math.round(from + width) };
@@ -63,14 +63,14 @@ export function clampTo(range: Range, us: number): number {
 }
 
 /** The maximum number of points to request. For a longer run, only its last part is covered. */
-const MOST_POINTS = 600;
+const MAX_POINTS = 600;
 
 /** The window lengths that the charts may need: the default, and that of the zoom. */
-export function likelySteps(zoom: Range | null): number[] {
+export function windowLengthsFor(zoom: Range | null): number[] {
   return [...new Set([PLAIN_GRID.windowUs, ...(zoom ? [stepOf(zoom)] : [])])];
 }
 
 /** The range to request for this window length: the whole run, or its last part. */
-export function askForSteps(stepUs: number, headUs: number): Range & { stepUs: number } {
-  return { fromUs: Math.max(0, headUs - MOST_POINTS * stepUs), toUs: headUs, stepUs };
+export function rangeRequestFor(stepUs: number, headUs: number): Range & { stepUs: number } {
+  return { fromUs: Math.max(0, headUs - MAX_POINTS * stepUs), toUs: headUs, stepUs };
 }

@@ -2,7 +2,7 @@
 import type { Mark, RunDescription } from '../../../protocol/messages';
 import type { Ink } from '../../../ui/colours';
 import { epochInk } from '../../../ui/epochs';
-import { epochOf, familyOf, lookOf } from '../roles/roles';
+import { epochOf, familyOf, roleStyleOf } from '../roles/roles';
 import { lanesOf, spansIn, type Lane, type Span } from '../roles/spans';
 import { formatTime, type Range } from '../time-axis';
 import type { Chart, Frame, Point, Series } from './chart';
@@ -15,33 +15,33 @@ export interface RolesInput {
 }
 
 /** The height of a bar, as a share of its row. */
-const THICK: Readonly<Record<string, number>> = {
+const BAR_HEIGHT: Readonly<Record<string, number>> = {
   leader: 0.84,
   down: 0.84,
   candidate: 0.5,
   preCandidate: 0.3,
 };
-const THIN = 0.1;
+const DEFAULT_BAR_HEIGHT = 0.1;
 
 function serverLanes({ nodes, marks }: RolesInput): Lane[] {
   const hasJoined = (id: string): boolean => marks.some(({ node }) => node === id);
   const servers = nodes.filter(({ id, isSource, present }) => !isSource && (present || hasJoined(id)));
-  const seeds = servers.map(({ id, mode }) => ({ id, first: mode, mode: '' }));
+  const knownStates = servers.map(({ id, mode }) => ({ id, first: mode, mode: '' }));
   return lanesOf(
     servers.map(({ id }) => id),
     marks,
-    seeds,
+    knownStates,
   )
     .filter(({ machine }) => machine === '')
     .map((lane) => ({ ...lane, words: nodes.find(({ id }) => id === lane.node)?.cluster }));
 }
 
 /** The periods of a range in which no running server has the role of the leader. */
-function leaderless(lanes: readonly Lane[], { fromUs, toUs }: Range): Range[] {
+function leaderlessPeriods(lanes: readonly Lane[], { fromUs, toUs }: Range): Range[] {
   const led = lanes
     .flatMap((lane) =>
       spansIn(lane, fromUs, toUs, toUs).filter(
-        (span) => !span.paused && lookOf(span, familyOf(lane)) === 'leader',
+        (span) => !span.paused && roleStyleOf(span, familyOf(lane)) === 'leader',
       ),
     )
     .sort((a, b) => a.fromUs - b.fromUs);
@@ -64,14 +64,14 @@ function box({ fromUs, toUs }: Range, base: number, value: number): Point[] {
 
 function barOf(lane: Lane, span: Span): { ink: Ink; isHatched: boolean; thick: number; text: string } {
   const family = familyOf(lane);
-  const [look, epoch] = [lookOf(span, family), epochOf(span, family)];
+  const [look, epoch] = [roleStyleOf(span, family), epochOf(span, family)];
   if (span.down || span.paused)
-    return { ink: 'ink3', isHatched: true, thick: THICK.down ?? 0, text: span.down ? 'down' : 'paused' };
+    return { ink: 'ink3', isHatched: true, thick: BAR_HEIGHT.down ?? 0, text: span.down ? 'down' : 'paused' };
   const leads = `${lane.words?.leader ?? 'leader'}${epoch === null ? '' : `, ${family?.epoch ?? ''} ${epoch}`}`;
   return {
     ink: epochInk(epoch ?? 0),
     isHatched: false,
-    thick: THICK[look] ?? THIN,
+    thick: BAR_HEIGHT[look] ?? DEFAULT_BAR_HEIGHT,
     text: look === 'leader' ? leads : '',
   };
 }
@@ -80,7 +80,7 @@ export function rolesChart(input: RolesInput): Chart {
   const { frame, sinceUs } = input;
   const { range, playheadUs } = frame;
   const lanes = serverLanes(input);
-  const gaps = leaderless(lanes, { fromUs: range.fromUs, toUs: Math.min(range.toUs, playheadUs) });
+  const gaps = leaderlessPeriods(lanes, { fromUs: range.fromUs, toUs: Math.min(range.toUs, playheadUs) });
   const series = new Map<string, Series & { points: Point[] }>();
   series.set('', {
     id: 'no leader',
@@ -103,12 +103,12 @@ export function rolesChart(input: RolesInput): Chart {
     });
     return [{ text: lane.node, value, ink: 'ink2' }, ...named];
   });
-  const lostUs = leaderless(lanes, { fromUs: sinceUs, toUs: playheadUs }).reduce(
+  const leaderlessUs = leaderlessPeriods(lanes, { fromUs: sinceUs, toUs: playheadUs }).reduce(
     (sum, gap) => sum + gap.toUs - gap.fromUs,
     0,
   );
   const { leader = 'leader', epoch = 'term' } = lanes[0]?.words ?? {};
-  const number = `${Number((lostUs / 1e6).toFixed(lostUs < 1e6 ? 2 : 1))} s`;
+  const number = `${Number((leaderlessUs / 1e6).toFixed(leaderlessUs < 1e6 ? 2 : 1))} s`;
   const edges = gaps.flatMap(({ fromUs, toUs }) => [
     { us: fromUs, value: 0 },
     { us: toUs, value: 1 },
@@ -123,7 +123,7 @@ export function rolesChart(input: RolesInput): Chart {
       {
         number,
         words: `without a ${leader}`,
-        ink: lostUs > 0 && sinceUs > 0 ? 'bad' : 'ink',
+        ink: leaderlessUs > 0 && sinceUs > 0 ? 'bad' : 'ink',
         value: lanes.length,
       },
     ],

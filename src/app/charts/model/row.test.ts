@@ -18,7 +18,7 @@ import { formatLatency, formatRate, formatRatio } from '../../../scenario/signal
 import { describeRun } from '../../../worker/opened';
 import { lessonStepSentence } from '../../state/lesson/narration';
 import { pixelOf } from '../time-axis';
-import { rowAsk } from './ask';
+import { rowRequestOf } from './request';
 import { Labels } from './labels';
 import { layoutChart } from './layout';
 import { rangeAt } from './ranges';
@@ -35,7 +35,7 @@ function rowAt(session: Session, lab: Lab, subject: Subject, firstRun?: Session)
   const node = model.nodes.find(({ kind }) => !kind.isSource)?.id;
   const setting = { lab, opened: describeRun(model, []), subject, shown: null, charts: 'all', node } as const;
   const range = rangeAt(subject, playheadUs);
-  const ask = rowAsk(setting, range, playheadUs);
+  const ask = rowRequestOf(setting, range, playheadUs);
   const data = chartRowData(session, ask);
   const absent = new Set(sim.world.nodes.filter(({ present }) => !present).map(({ id }) => id));
   const other = firstRun && { name: 'first run', data: chartRowData(firstRun, ask), isFirstRun: true };

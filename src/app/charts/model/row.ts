@@ -4,17 +4,17 @@ import { currentChartId } from '../../../scenario/signals';
 import { bandsFor } from '../bands';
 import { isMoment } from '../slider/range';
 import type { Range } from '../time-axis';
-import { hasRequests, labSpecs, nodeSpecs, type RowSetting } from './ask';
+import { hasRequests, labSpecs, nodeSpecs, type RowConfig } from './request';
 import type { Chart, Fault, Frame } from './chart';
 import { labChart } from './lab-chart';
 import { latencyChart } from './latency-chart';
 import { lessonChart } from './lesson-chart';
 import { rolesChart } from './roles-chart';
-import { highest, pairsOf } from './shapes';
+import { highest, pointsFromPairs } from './shapes';
 import { hitRatioChart, inFlightChart, throughputChart, type SignalInput } from './signal-charts';
 import { stepAt } from './subject';
 
-export interface RowInput extends RowSetting {
+export interface RowInput extends RowConfig {
   range: Range;
   data: ChartRowData;
   clips: readonly Clip[];
@@ -40,7 +40,7 @@ export interface Row {
 }
 
 /** A chart that is shown alone has space for more lines. */
-const MOST_LINES = { inRow: 3, alone: 6 };
+const MAX_LINES = { inRow: 3, alone: 6 };
 
 function faultsOf({ clips, subject, data }: RowInput): Fault[] {
   const { step, figure } = subject;
@@ -96,9 +96,9 @@ function lessonOf(input: RowInput, frame: Frame): Chart[] {
   if (subject.showsRoles && !forecast)
     return [rolesChart({ nodes: opened.nodes, marks, frame, sinceUs: lesson.sinceUs })];
   // A fault that the lab does not anticipate may leave its main metric at zero. Plot failed requests instead.
-  const isUntouched =
-    !subject.step && lesson.sinceUs > 0 && !(highest(pairsOf(lesson.points)) > 0 || lesson.value > 0);
-  const showsFailed = isUntouched && failed !== null && failed.value > 0;
+  const isUnaffected =
+    !subject.step && lesson.sinceUs > 0 && !(highest(pointsFromPairs(lesson.points)) > 0 || lesson.value > 0);
+  const showsFailed = isUnaffected && failed !== null && failed.value > 0;
   const before =
     other?.isFirstRun === false && !forecast ? other.data[showsFailed ? 'failed' : 'lesson'] : null;
   return [
@@ -127,7 +127,7 @@ function declaredCharts(input: RowInput, frame: Frame): { own: Chart[]; ofNode: 
     return labChart({
       ...{ spec, data, absent, frame, stepUs, nodes: opened.nodes, wholeUs: atUs - (atUs % stepUs) },
       other: other && compared && { name: other.name, data: compared },
-      most: typeof input.charts === 'object' ? MOST_LINES.alone : MOST_LINES.inRow,
+      maxLines: typeof input.charts === 'object' ? MAX_LINES.alone : MAX_LINES.inRow,
     });
   });
   return {
@@ -152,27 +152,33 @@ export function rowOf(input: RowInput): Row {
   const frame = { range, playheadUs: data.atUs, faults: faultsOf(input), forecast: forecast?.words };
   const { signals, atUs } = forecast?.data ?? data;
   const { own, ofNode } = declaredCharts(input, frame);
-  const read = hasRequests(opened) ? signalInput(input, frame, (one) => one.signals) : null;
-  const usual = read
-    ? [...(signals.hasCache ? [hitRatioChart(read)] : []), throughputChart(read), latencyChart(read)]
+  const signalsInput = hasRequests(opened) ? signalInput(input, frame, (one) => one.signals) : null;
+  const standardCharts = signalsInput
+    ? [
+        ...(signals.hasCache ? [hitRatioChart(signalsInput)] : []),
+        throughputChart(signalsInput),
+        latencyChart(signalsInput),
+      ]
     : [];
-  const inFlight = read && charts !== 'row' ? [inFlightChart(read)] : [];
+  const inFlight = signalsInput && charts !== 'row' ? [inFlightChart(signalsInput)] : [];
   if (typeof charts === 'object') {
     const id = currentChartId(charts.id, lab.charts);
     return {
       frame,
       signals,
       atUs,
-      first: [...own, ...usual, ...inFlight].filter((chart) => chart.id === id),
+      first: [...own, ...standardCharts, ...inFlight].filter((chart) => chart.id === id),
       more: [],
     };
   }
-  const first = read ? [...lessonOf(input, frame), ...usual] : own.splice(0, MOST_LINES.inRow);
+  const first = signalsInput
+    ? [...lessonOf(input, frame), ...standardCharts]
+    : own.splice(0, MAX_LINES.inRow);
   // The selected node's charts come before the lab's other charts, so that they are visible without scrolling.
   return {
     frame,
     signals,
-    other: read?.other,
+    other: signalsInput?.other,
     atUs,
     first,
     more: [...inFlight, ...nodeSignals(input, frame), ...ofNode, ...own],

@@ -4,7 +4,7 @@ import type { Point, Series } from './chart';
 
 const GAP = NaN;
 /** The fraction of a window's width, and of a block's height, that is left as a gap. */
-const BETWEEN = { bars: 0.14, blocks: 0.2 };
+const SPACING = { bars: 0.14, blocks: 0.2 };
 
 /** A step line: each value is held for its window, but not past `untilUs`. */
 export function steps<W extends Range>(
@@ -26,7 +26,7 @@ export function bars<W extends Range>(
 ): Point[] {
   return windows.flatMap((window) => {
     const { base, value } = read(window);
-    const margin = ((window.toUs - window.fromUs) * BETWEEN.bars) / 2;
+    const margin = ((window.toUs - window.fromUs) * SPACING.bars) / 2;
     const box = (low: number, high: number): Point[] => [
       { us: window.fromUs + margin, base: low, value: high },
       { us: window.toUs - margin, base: low, value: high },
@@ -34,7 +34,7 @@ export function bars<W extends Range>(
     ];
     if (block === undefined) return value > base ? box(base, value) : [];
     return Array.from({ length: Math.round((value - base) / block) }, (_, i) =>
-      box(base + i * block, base + (i + 1 - BETWEEN.blocks) * block),
+      box(base + i * block, base + (i + 1 - SPACING.blocks) * block),
     ).flat();
   });
 }
@@ -45,7 +45,7 @@ export function dots(points: readonly Point[]): Point[] {
 }
 
 /** Converts a flat array of time, value, time, value, … to points. */
-export function pairsOf(flat: ArrayLike<number>, usPerUnit = 1, factor = 1): Point[] {
+export function pointsFromPairs(flat: ArrayLike<number>, usPerUnit = 1, factor = 1): Point[] {
   return Array.from({ length: flat.length / 2 }, (_, i) => ({
     us: Math.round((flat[2 * i] ?? 0) * usPerUnit),
     value: (flat[2 * i + 1] ?? NaN) * factor,
@@ -69,15 +69,15 @@ export function valueAt(points: readonly Point[], us: number): number {
   return points.findLast((point) => point.us <= us)?.value ?? NaN;
 }
 
-const ROUND = [1, 1.5, 2, 3, 4, 5, 6, 8, 10];
+const ROUND_MULTIPLES = [1, 1.5, 2, 3, 4, 5, 6, 8, 10];
 /** Leaves room for a label above the highest value. */
 const HEADROOM = 1.1;
 
 /** A round maximum for the y axis that covers the series in a time range, and is at least `least`. */
-export function topOf(series: readonly Series[], { fromUs, toUs }: Range, least: number): number {
+export function axisMaxOf(series: readonly Series[], { fromUs, toUs }: Range, least: number): number {
   const shown = series.flatMap(({ points }) => points.filter(({ us }) => us >= fromUs && us <= toUs));
   const wanted = highest(shown) * HEADROOM;
   if (wanted <= least) return least;
   const power = 10 ** Math.floor(Math.log10(wanted));
-  return Number(((ROUND.find((one) => one * power >= wanted) ?? 10) * power).toPrecision(2));
+  return Number(((ROUND_MULTIPLES.find((one) => one * power >= wanted) ?? 10) * power).toPrecision(2));
 }

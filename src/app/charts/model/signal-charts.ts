@@ -5,7 +5,7 @@ import type { Ink } from '../../../ui/colours';
 import { formatRate, formatRatio } from '../../../scenario/signal-format';
 import { formatTime } from '../time-axis';
 import type { Chart, Frame, Reading, Series } from './chart';
-import { anchorsOf, bars, steps, topOf } from './shapes';
+import { anchorsOf, bars, steps, axisMaxOf } from './shapes';
 
 export interface SignalInput {
   /** During a forecast, the forecast's data. */
@@ -26,7 +26,7 @@ export interface SignalInput {
 
 /** A forecast's rates are means over its last seconds. */
 const FORECAST_MEAN_US = 10_000_000;
-const FEW = { perSec: 10, inOneWindow: 20 };
+const LOW_TRAFFIC = { perSec: 10, inOneWindow: 20 };
 
 export function secondsOf({ fromUs, toUs }: Signals): number {
   return (toUs - fromUs) / 1e6;
@@ -35,20 +35,21 @@ export function secondsOf({ fromUs, toUs }: Signals): number {
 /** Whether traffic is low enough to draw each request individually. */
 export function hasFewRequests({ baseline, windows }: SignalData): boolean {
   return (
-    baseline.offered < FEW.perSec &&
+    baseline.offered < LOW_TRAFFIC.perSec &&
     windows.every(
-      (one) => secondsOf(one) <= 1 && (one.throughput + one.errors) * secondsOf(one) <= FEW.inOneWindow,
+      (one) =>
+        secondsOf(one) <= 1 && (one.throughput + one.errors) * secondsOf(one) <= LOW_TRAFFIC.inOneWindow,
     )
   );
 }
 
 /** Whether `count` exceeds `other` by more than a fifth of itself, and by more than Poisson noise (2 sigma). */
-function exceeds(count: number, other: number): boolean {
+function clearlyExceeds(count: number, other: number): boolean {
   return count - other > Math.max(count / 5, 2 * Math.sqrt(count));
 }
 
 /** The subtitle: what is counted, and the time window of the headline number. */
-export function windowWords(
+export function windowSubtitle(
   { data, present, atUs }: SignalInput,
   what: string | undefined,
   isMean: boolean,
@@ -83,7 +84,7 @@ function shownValue({ data, present, atUs }: SignalInput, read: (window: Signals
   return values.reduce((sum, value) => sum + value, 0) / values.length;
 }
 
-export function plainInk({ isInStep }: SignalInput, hasChanged: boolean): Ink {
+export function readingInk({ isInStep }: SignalInput, hasChanged: boolean): Ink {
   return isInStep && !hasChanged ? 'ink2' : 'ink';
 }
 
@@ -130,7 +131,8 @@ function outcomeBars({ data }: SignalInput): Series[] {
 /** The offered load, in the windows where it clearly exceeds the rate of completed requests. */
 function offeredSeries({ data, atUs }: SignalInput): Series[] {
   const isAbove = (one: Signals): boolean =>
-    one.toUs <= atUs && exceeds(one.offered * secondsOf(one), (one.throughput + one.errors) * secondsOf(one));
+    one.toUs <= atUs &&
+    clearlyExceeds(one.offered * secondsOf(one), (one.throughput + one.errors) * secondsOf(one));
   const read = (window: Signals): number => (isAbove(window) ? window.offered : NaN);
   const anchors = anchorsOf(data.windows, read);
   if (anchors.length === 0) return [];
@@ -141,7 +143,7 @@ function offeredSeries({ data, atUs }: SignalInput): Series[] {
   return [{ id: 'offered', ink: 'ink2', points, fill: 'tint', stroke: 1.25, label: { text, anchors } }];
 }
 
-export function otherSeries({ other, atUs }: SignalInput, read: (window: Signals) => number): Series[] {
+export function comparisonSeries({ other, atUs }: SignalInput, read: (window: Signals) => number): Series[] {
   const windows = other?.windows.filter(({ toUs }) => toUs <= atUs) ?? [];
   const anchors = anchorsOf(windows, read);
   if (!other || anchors.length === 0) return [];
@@ -152,29 +154,35 @@ export function otherSeries({ other, atUs }: SignalInput, read: (window: Signals
 export function throughputChart(input: SignalInput): Chart {
   const { data, frame, present, lab, other } = input;
   const outcomes = outcomeBars(input);
-  const compared = other?.isFirstRun === false ? otherSeries(input, ({ throughput }) => throughput) : [];
+  const compared = other?.isFirstRun === false ? comparisonSeries(input, ({ throughput }) => throughput) : [];
   const isFull = outcomes.length + compared.length >= STACK.length;
   const series = [...(isFull ? [] : offeredSeries(input)), ...outcomes, ...compared];
   const [throughput, errors] = [
     shownValue(input, (one) => one.throughput),
     shownValue(input, (one) => one.errors),
   ];
-  const [count, usual] = [throughput * secondsOf(data.now), data.baseline.throughput * secondsOf(data.now)];
+  const [count, baselineCount] = [
+    throughput * secondsOf(data.now),
+    data.baseline.throughput * secondsOf(data.now),
+  ];
   const readings: Reading[] = [
     {
       number: formatRate(throughput),
       words: present || errors > 0 ? 'req/s' : throughput > 0 ? 'req/s, no errors' : 'req/s, none ended',
-      ink: plainInk(input, errors > 0 || exceeds(count, usual) || exceeds(usual, count)),
+      ink: readingInk(
+        input,
+        errors > 0 || clearlyExceeds(count, baselineCount) || clearlyExceeds(baselineCount, count),
+      ),
       before: present && formatRate(present.throughput),
     },
   ];
   const errorRate = present ? errors / (throughput + errors) : data.now.errorRate;
   if (errors > 0) readings.push({ number: formatRatio(errorRate), words: 'errors', ink: 'bad' });
-  const top = topOf(series, frame.range, Math.max(FEW.perSec, input.leastTop('throughput')));
+  const top = axisMaxOf(series, frame.range, Math.max(LOW_TRAFFIC.perSec, input.leastTop('throughput')));
   return {
     id: 'throughput',
     title: 'Throughput',
-    subtitle: windowWords(input, lab.successes ?? data.whose.join(', '), true),
+    subtitle: windowSubtitle(input, lab.successes ?? data.whose.join(', '), true),
     help: 'Requests that succeed per second, fallbacks included. A request counts when it ends. The error rate is the share of errors among all that ended.',
     readings,
     series,
@@ -190,7 +198,7 @@ export function throughputChart(input: SignalInput): Chart {
 }
 
 /** A hit ratio counts as changed if it differs from the baseline by more than this. */
-const OTHER_RATIO = 0.1;
+const HIT_RATIO_THRESHOLD = 0.1;
 
 export function hitRatioChart(input: SignalInput): Chart {
   const { data, present, lab, atUs, other } = input;
@@ -206,17 +214,17 @@ export function hitRatioChart(input: SignalInput): Chart {
   return {
     id: 'hit-ratio',
     title: 'Hit ratio',
-    subtitle: windowWords(input, lab.hits?.of, true),
+    subtitle: windowSubtitle(input, lab.hits?.of, true),
     help: 'The share of cache lookups that are hits.',
     readings: [
       {
         number: formatRatio(ratio),
         words: Number.isNaN(ratio) ? 'no lookups' : '',
-        ink: plainInk(input, Math.abs(ratio - data.baseline.hitRatio) > OTHER_RATIO),
+        ink: readingInk(input, Math.abs(ratio - data.baseline.hitRatio) > HIT_RATIO_THRESHOLD),
         before: present && formatRatio(present.hitRatio),
       },
     ],
-    series: [own, ...(other?.isFirstRun === false ? otherSeries(input, read) : [])],
+    series: [own, ...(other?.isFirstRun === false ? comparisonSeries(input, read) : [])],
     top: 100,
     topLabel: '100 %',
     ...signalChart(input, '%', { 'hit ratio': read }),
@@ -227,7 +235,7 @@ export function inFlightChart(input: SignalInput): Chart {
   const { data, frame, atUs, present } = input;
   const points = data.windows.map(({ toUs, inFlight }) => ({ us: Math.min(toUs, atUs), value: inFlight }));
   const series: Series[] = [{ id: 'in flight', ink: 'acc', points, fill: 'tint', stroke: 2 }];
-  const top = topOf(series, frame.range, Math.max(FEW.perSec, input.leastTop('in-flight')));
+  const top = axisMaxOf(series, frame.range, Math.max(LOW_TRAFFIC.perSec, input.leastTop('in-flight')));
   const before = present && formatRate(present.inFlight);
   return {
     id: 'in-flight',

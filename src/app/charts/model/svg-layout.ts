@@ -3,7 +3,7 @@ import type { Ink } from '../../../ui/colours';
 import { widthOf } from '../../../ui/text-width';
 import type { Chart, Frame, Reading } from './chart';
 import type { Label } from './labels';
-import { layoutChart, type Layout, type Look } from './layout';
+import { layoutChart, type Layout, type ChartStyle } from './layout';
 
 export interface SizedLabel extends Label {
   size: number;
@@ -16,18 +16,19 @@ export interface FigureLayout {
   body: Layout & { y: number; height: number };
 }
 
-type Run = Pick<SizedLabel, 'text' | 'size' | 'ink' | 'isBold'>;
+type TextRun = Pick<SizedLabel, 'text' | 'size' | 'ink' | 'isBold'>;
 
 /** The size of the large numbers, as a multiple of the font size. */
-const LARGE = { signal: 2, lesson: 3, long: 2.2 };
+const NUMBER_SCALE = { signal: 2, lesson: 3, long: 2.2 };
 const LONG_NUMBER = 4;
 const LESSON_NUMBERS_SHARE = 0.28;
 const LEADING = 3;
 
 const wordsInk = (ink: Ink): Ink => (ink === 'ink' ? 'ink2' : ink);
-const wordRuns = (text: string, type: Omit<Run, 'text'>): Run[] => (text === '' ? [] : [{ text, ...type }]);
+const wordRuns = (text: string, type: Omit<TextRun, 'text'>): TextRun[] =>
+  text === '' ? [] : [{ text, ...type }];
 
-function wrap(run: Run, width: number): Run[] {
+function wrap(run: TextRun, width: number): TextRun[] {
   const lines: string[] = [];
   for (const word of run.text.split(' ')) {
     const longer = `${lines.at(-1) ?? ''} ${word}`;
@@ -38,13 +39,13 @@ function wrap(run: Run, width: number): Run[] {
 }
 
 /** Flows groups of text runs into lines, starting at `top`. A group is split only if it is wider than a line. */
-function flow(groups: readonly Run[][], top: number, width: number, gap: number) {
-  const spanOf = (runs: readonly Run[]): number =>
+function flow(groups: readonly TextRun[][], top: number, width: number, gap: number) {
+  const spanOf = (runs: readonly TextRun[]): number =>
     runs.reduce((sum, run) => sum + widthOf(run.text, run) + gap / 2, -gap / 2);
   const pieces = groups.flatMap((group) =>
     spanOf(group) <= width ? [group] : group.flatMap((run) => wrap(run, width).map((one) => [one])),
   );
-  const lines: (Run & { x: number })[][] = [];
+  const lines: (TextRun & { x: number })[][] = [];
   let x = Infinity;
   for (const piece of pieces.filter(({ length }) => length > 0)) {
     if (x + spanOf(piece) > width) {
@@ -67,7 +68,7 @@ function flow(groups: readonly Run[][], top: number, width: number, gap: number)
   return { labels, bottom };
 }
 
-function readingRuns({ number, words, ink }: Reading, large: number, size: number): Run[] {
+function readingRuns({ number, words, ink }: Reading, large: number, size: number): TextRun[] {
   return [
     { text: number, size: Math.round(large * size), ink, isBold: true },
     ...wordRuns(words, { size, ink: wordsInk(ink), isBold: true }),
@@ -75,9 +76,11 @@ function readingRuns({ number, words, ink }: Reading, large: number, size: numbe
 }
 
 /** Lays out the lesson chart's numbers in a column beside the plot, the last one as near its curve's end as fits. */
-function lessonNumbers({ readings, top }: Chart, fromY: number, { width, height, fontSize }: Look) {
+function lessonNumbers({ readings, top }: Chart, fromY: number, { width, height, fontSize }: ChartStyle) {
   const isSmall = readings.length > 1 || readings.some(({ number }) => number.length > LONG_NUMBER);
-  const all = readings.map((one) => readingRuns(one, isSmall ? LARGE.long : LARGE.lesson, fontSize));
+  const all = readings.map((one) =>
+    readingRuns(one, isSmall ? NUMBER_SCALE.long : NUMBER_SCALE.lesson, fontSize),
+  );
   const unbroken = all.flatMap(([number, ...words]) => [
     ...(number ? [number] : []),
     ...words.flatMap((run) => wrap(run, 0)),
@@ -102,12 +105,12 @@ function lessonNumbers({ readings, top }: Chart, fromY: number, { width, height,
   return { labels, bottom: fromY, plotWidth: width - column - fontSize / 2 };
 }
 
-function signalNumbers({ readings }: Chart, fromY: number, { width, fontSize }: Look) {
-  const groups = readings.map((one) => readingRuns(one, LARGE.signal, fontSize));
+function signalNumbers({ readings }: Chart, fromY: number, { width, fontSize }: ChartStyle) {
+  const groups = readings.map((one) => readingRuns(one, NUMBER_SCALE.signal, fontSize));
   return { ...flow(groups, fromY, width, fontSize * 0.75), plotWidth: width };
 }
 
-export function layoutFigure(chart: Chart, frame: Frame, look: Look): FigureLayout {
+export function layoutFigure(chart: Chart, frame: Frame, look: ChartStyle): FigureLayout {
   const size = look.fontSize;
   const title = wordRuns(`${chart.node ?? ''} ${chart.title}`.trim(), { size, ink: 'ink', isBold: true });
   const head = flow([title, wordRuns(chart.subtitle, { size, ink: 'ink3' })], 0, look.width, size / 2);

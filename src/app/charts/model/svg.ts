@@ -3,7 +3,7 @@ import { widthOf } from '../../../ui/text-width';
 import { pixelOf } from '../time-axis';
 import type { Chart, Frame, Point, Series } from './chart';
 import type { Box } from './labels';
-import type { Look } from './layout';
+import type { ChartStyle } from './layout';
 import { areaPaint, HATCH, labelPaint, linePaint, patchPaint, type Attributes, type ColourOf } from './paint';
 import { layoutFigure, type SizedLabel } from './svg-layout';
 
@@ -60,14 +60,14 @@ function seriesSvg(chart: Chart, { range }: Frame, plot: Box, colour: ColourOf, 
 }
 
 /** An exported image cannot load the page's font, so `textLength` fixes the width of the text in any other font. */
-function labelSvg(label: SizedLabel, look: Look, colour: ColourOf): string {
+function labelSvg(label: SizedLabel, look: ChartStyle, colour: ColourOf): string {
   const paint = labelPaint(label, { ...look, fontSize: label.size }, colour);
   const length = { textLength: widthOf(label.text, label), lengthAdjust: 'spacingAndGlyphs' };
   return element('text', { ...paint, ...length }, escaped(label.text));
 }
 
 /** Renders a whole chart with its top left corner at 0, 0. Charts in the same file must have different ids. */
-export function chartSvg(chart: Chart, frame: Frame, look: Look, colour: ColourOf): string {
+export function chartSvg(chart: Chart, frame: Frame, look: ChartStyle, colour: ColourOf): string {
   const { labels, body } = layoutFigure(chart, frame, look);
   const { plot, under, over, y, height } = body;
   const [hatch, clip] = [`${chart.id}-hatch`, `${chart.id}-clip`];

@@ -3,11 +3,11 @@ import type { ClusterLabels } from '../../../protocol/messages';
 import type { Lane, Span } from './spans';
 
 /** The styles that the style sheet defines. */
-type Look = 'follower' | 'preCandidate' | 'candidate' | 'leader' | 'stopped' | 'other' | 'down';
+type RoleStyle = 'follower' | 'preCandidate' | 'candidate' | 'leader' | 'stopped' | 'other' | 'down';
 
 /** The states of one kind of cluster: lease, failover, election, or one that a node kind declares. */
 export interface Family {
-  looks: ReadonlyMap<string, Look>;
+  looks: ReadonlyMap<string, RoleStyle>;
   /** The word for a leadership epoch, such as `term`. */
   epoch: string;
   /** The first epoch of all nodes; null when nodes start without one. */
@@ -15,7 +15,7 @@ export interface Family {
   /** Only leaders have a current epoch. The other nodes have none or an old one. */
   leadersOnly: boolean;
   /** The legend: each style with its description. */
-  key: readonly (readonly [look: Look, words: string])[];
+  key: readonly (readonly [look: RoleStyle, words: string])[];
   elects: boolean;
 }
 
@@ -80,18 +80,18 @@ const FAMILIES = [LEASE, FAILOVER, ELECTION];
 /** Cached so that all lanes of a node kind share one family, which the legend then lists once. */
 const declared = new WeakMap<ClusterLabels, Family>();
 
-function declaredFamily(words: ClusterLabels): Family {
-  const roles = Object.entries(words.roles);
-  const family = declared.get(words) ?? {
+function declaredFamily(labels: ClusterLabels): Family {
+  const roles = Object.entries(labels.roles);
+  const family = declared.get(labels) ?? {
     looks: new Map(roles.map(([mode, { look }]) => [mode, look])),
-    epoch: words.epoch,
+    epoch: labels.epoch,
     first: null,
     leadersOnly: false,
     // Several states may have the same description.
     key: [...new Map(roles.map(([, { look, says }]) => [says, [look, says] as const])).values()],
-    elects: 'candidate' in words.roles,
+    elects: 'candidate' in labels.roles,
   };
-  declared.set(words, family);
+  declared.set(labels, family);
   return family;
 }
 
@@ -104,19 +104,19 @@ export function familyOf({ spans, words }: Lane): Family | null {
   return FAMILIES.find(({ looks }) => spans.some(({ mode }) => looks.has(mode))) ?? null;
 }
 
-export function lookOf({ mode, down }: Span, family: Family | null): Look {
+export function roleStyleOf({ mode, down }: Span, family: Family | null): RoleStyle {
   if (down) return 'down';
   return mode === '' ? 'stopped' : (family?.looks.get(mode) ?? 'other');
 }
 
 /** The term or token that decides the colour of a bar; null for none. */
 export function epochOf(span: Span, family: Family | null): number | null {
-  if (span.down || (family?.leadersOnly === true && lookOf(span, family) !== 'leader')) return null;
+  if (span.down || (family?.leadersOnly === true && roleStyleOf(span, family) !== 'leader')) return null;
   return span.epoch ?? family?.first ?? null;
 }
 
 /** The complete description of a bar. */
-export function saySpan(span: Span, family: Family | null): string {
+export function describeSpan(span: Span, family: Family | null): string {
   const epoch = epochOf(span, family);
   const mode = span.mode.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
   const counted = epoch === null ? '' : `, ${family?.epoch ?? 'term'} ${epoch}`;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Mark } from '../../../protocol/messages';
-import { electionsOf, sayElection } from '../../views/role-timeline/elections';
-import { familyOf, lookOf, saySpan } from './roles';
-import { changeBeside, lanesOf, spansIn, type Lane } from './spans';
+import { electionsOf, describeElection } from '../../views/role-timeline/elections';
+import { familyOf, roleStyleOf, describeSpan } from './roles';
+import { adjacentTransition, lanesOf, spansIn, type Lane } from './spans';
 
 let events = 0;
 const mark = (atMs: number, node: string, more: Partial<Mark>): Mark => ({
@@ -81,7 +81,7 @@ describe('lanes', () => {
       [10, 11, 'fenced', null],
       [11, Infinity, 'replica', 2],
     ]);
-    expect(one.spans.map((span) => saySpan(span, familyOf(one)))).toEqual([
+    expect(one.spans.map((span) => describeSpan(span, familyOf(one)))).toEqual([
       'primary, term 1',
       'down',
       'fenced, term 1',
@@ -103,7 +103,7 @@ describe('lanes', () => {
     const [lane] = lanesOf(['n1'], marks, []);
     const family = familyOf(lane);
     expect(
-      lane.spans.map((span) => [span.fromUs / 1000, lookOf(span, family), saySpan(span, family)]),
+      lane.spans.map((span) => [span.fromUs / 1000, roleStyleOf(span, family), describeSpan(span, family)]),
     ).toEqual([
       [0, 'leader', 'holding, token 1'],
       [10, 'leader', 'holding, token 1, paused'],
@@ -142,10 +142,10 @@ describe('lanes', () => {
     const marks = [turns(0, 's1', 'a', 'b'), turns(100, 's2', 'a', 'b'), turns(200, 's1', 'b', 'c')];
     const lanes = lanesOf(['s1', 's2'], marks, []);
     const at = (i: number) => ({ us: marks[i].atUs, event: marks[i].event });
-    expect(changeBeside(lanes, at(1), 'after')).toEqual(at(2));
-    expect(changeBeside(lanes, at(1), 'before')).toEqual(at(0));
-    expect(changeBeside(lanes, at(2), 'after')).toBeNull();
-    expect(changeBeside(lanes, { us: 150_000, event: at(1).event + 0.5 }, 'before')).toEqual(at(1));
+    expect(adjacentTransition(lanes, at(1), 'after')).toEqual(at(2));
+    expect(adjacentTransition(lanes, at(1), 'before')).toEqual(at(0));
+    expect(adjacentTransition(lanes, at(2), 'after')).toBeNull();
+    expect(adjacentTransition(lanes, { us: 150_000, event: at(1).event + 0.5 }, 'before')).toEqual(at(1));
   });
 });
 
@@ -169,7 +169,7 @@ describe('elections', () => {
       [3, 'failed', ['s3']],
       [4, 'open', ['s2']],
     ]);
-    expect(elections.map(sayElection)).toEqual([
+    expect(elections.map(describeElection)).toEqual([
       'Term 1: s1 won',
       'Term 2: s2 and s3 stood, the votes were split',
       'Term 3: s3 stood and did not win',
@@ -185,8 +185,8 @@ describe('elections', () => {
 
   it('of several candidates the winner is named', () => {
     const marks = [stand(1, 's1', 1), stand(2, 's2', 1), turns(3, 's2', 'candidate', 'leader', 1)];
-    expect(electionsOf(marks).map(sayElection)).toEqual(['Term 1: s1 and s2 stood, s2 won']);
+    expect(electionsOf(marks).map(describeElection)).toEqual(['Term 1: s1 and s2 stood, s2 won']);
     const three = [stand(0, 's3', 1), ...marks];
-    expect(electionsOf(three).map(sayElection)).toEqual(['Term 1: s3, s1 and s2 stood, s2 won']);
+    expect(electionsOf(three).map(describeElection)).toEqual(['Term 1: s3, s1 and s2 stood, s2 won']);
   });
 });

@@ -30,7 +30,7 @@ export interface Lane {
 }
 
 /** The states of a node at the start of the run and now. Its changes come from the marks. */
-export interface Seed {
+export interface KnownStates {
   id: string;
   /** The state of the node at the start of the run. */
   first: string;
@@ -45,14 +45,18 @@ export function laneName({ node, machine }: Lane): string {
 }
 
 /** A lane for each machine that has a state, in the order of the nodes. */
-export function lanesOf(nodes: readonly string[], marks: readonly Mark[], seeds: readonly Seed[]): Lane[] {
+export function lanesOf(
+  nodes: readonly string[],
+  marks: readonly Mark[],
+  knownStates: readonly KnownStates[],
+): Lane[] {
   const ofNode = new Map(nodes.map((node): [string, Mark[]] => [node, []]));
   for (const mark of marks) if (mark.node !== '') ofNode.get(mark.node)?.push(mark);
   return [...ofNode].flatMap(([node, own]) => {
     const machines = [...new Set(own.flatMap(({ moved }) => (moved ? [moved.machine] : [])))];
-    const seed = seeds.find(({ id }) => id === node);
-    if (machines.length === 0 && seed) machines.push('');
-    return machines.map((machine) => ({ node, machine, spans: spansOf(own, machine, seed) }));
+    const states = knownStates.find(({ id }) => id === node);
+    if (machines.length === 0 && states) machines.push('');
+    return machines.map((machine) => ({ node, machine, spans: spansOf(own, machine, states) }));
   });
 }
 
@@ -60,12 +64,12 @@ export function lanesOf(nodes: readonly string[], marks: readonly Mark[], seeds:
  * The state of a machine at the start of its node. It is found from later data: the first change names the previous
  * state, and without a change it is the current state. It is empty when the node starts again before the first change.
  */
-function modeBefore(later: readonly Mark[], machine: string, now: string): string {
+function stateAtStart(later: readonly Mark[], machine: string, now: string): string {
   const next = later.find(({ moved, life }) => (moved ? moved.machine === machine : life === 'begins'));
   return next ? (next.moved?.change.from ?? '') : now;
 }
 
-function spansOf(marks: readonly Mark[], machine: string, seed?: Seed): Span[] {
+function spansOf(marks: readonly Mark[], machine: string, states?: KnownStates): Span[] {
   const spans: Span[] = [];
   const begin = (fromUs: number, event: number, what: Partial<Span>): void => {
     const last = spans.at(-1);
@@ -75,8 +79,8 @@ function spansOf(marks: readonly Mark[], machine: string, seed?: Seed): Span[] {
     const before = last ?? { mode: '', down: false, paused: false, epoch: null };
     spans.push({ ...before, ...what, fromUs, toUs: Infinity, event });
   };
-  const known = seed?.mode ?? '';
-  begin(0, 0, { mode: modeBefore(marks, machine, known) || (seed?.first ?? '') });
+  const known = states?.mode ?? '';
+  begin(0, 0, { mode: stateAtStart(marks, machine, known) || (states?.first ?? '') });
   for (const [index, mark] of marks.entries()) {
     const now = spans.at(-1);
     if (!now) continue;
@@ -87,7 +91,10 @@ function spansOf(marks: readonly Mark[], machine: string, seed?: Seed): Span[] {
     } else if (mark.kind === 'epoch') begin(mark.atUs, mark.event, { epoch });
     else if (mark.life === 'ends') begin(mark.atUs, mark.event, { mode: '', down: true });
     else if (mark.life === 'begins' && now.down)
-      begin(mark.atUs, mark.event, { mode: modeBefore(marks.slice(index + 1), machine, known), down: false });
+      begin(mark.atUs, mark.event, {
+        mode: stateAtStart(marks.slice(index + 1), machine, known),
+        down: false,
+      });
     else if (mark.life === 'pauses' || mark.life === 'resumes')
       begin(mark.atUs, mark.event, { paused: mark.life === 'pauses' });
   }
@@ -104,18 +111,19 @@ export function spansIn(lane: Lane, fromUs: number, toUs: number, headUs: number
 }
 
 /** The previous or next state transition in any lane; null if there is none. */
-export function changeBeside(
+export function adjacentTransition(
   lanes: readonly Lane[],
   { us, event }: { us: number; event: number },
-  way: 'before' | 'after',
+  direction: 'before' | 'after',
 ): { us: number; event: number } | null {
   let best: { us: number; event: number } | null = null;
   for (const { spans } of lanes) {
     for (const span of spans) {
       const later = span.event > event || (span.event === event && span.fromUs > us);
       const earlier = span.event < event && span.fromUs <= us;
-      if (way === 'after' ? !later : !earlier) continue;
-      const nearer = best === null || (way === 'after' ? span.event < best.event : span.event > best.event);
+      if (direction === 'after' ? !later : !earlier) continue;
+      const nearer =
+        best === null || (direction === 'after' ? span.event < best.event : span.event > best.event);
       if (nearer) best = { us: span.fromUs, event: span.event };
     }
   }

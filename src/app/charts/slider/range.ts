@@ -1,7 +1,7 @@
 /** Computes the range, steps, rows and marks of the timeline. */
 import type { Clip, Mark } from '../../../protocol/messages';
 
-const LEAST_US = 20_000_000;
+const MIN_RANGE_US = 20_000_000;
 /** Marks that are closer than this share of the timeline are drawn as one. */
 const MARK_SHARE = 1 / 240;
 
@@ -9,7 +9,7 @@ const MARK_SHARE = 1 / 240;
  * The range of the timeline, from 0 to somewhat after the end of the run. It grows in steps, so that the timeline
  * does not move all the time.
  */
-export function rangeOf(headUs: number, leastUs = LEAST_US): number {
+export function rangeOf(headUs: number, leastUs = MIN_RANGE_US): number {
   let range = leastUs;
   while (range < headUs * 1.02) range *= 1.5;
   return range;
@@ -50,11 +50,11 @@ export function thinMarks(marks: readonly Mark[], rangeUs: number): Mark[] {
     if (mark.kind === 'note' || mark.kind === 'epoch' || mark.moved?.change.routine) continue;
     const last = kept[kept.length - 1];
     if (!last || mark.atUs - last.atUs > rangeUs * MARK_SHARE) kept.push(mark);
-    else if (weight(mark) > weight(last)) kept[kept.length - 1] = mark;
+    else if (severity(mark) > severity(last)) kept[kept.length - 1] = mark;
   }
   return kept;
 }
 
-function weight(mark: Mark): number {
+function severity(mark: Mark): number {
   return { note: 0, epoch: 0, mode: 1, life: 2, broken: 3 }[mark.kind];
 }

@@ -7,13 +7,13 @@ import { stepOf } from './range';
 import { timelineRange } from './timeline-range';
 
 /**
- * Makes a drawing of time a slider. A click, dragging and keys move the playhead. `point` gets the time under the
+ * Makes a drawing of time a slider. A click, dragging and keys move the playhead. `onHover` gets the time under the
  * pointer, and null when the pointer leaves.
  */
 export function useTimeSlider(
   label: string,
   timeAt: (event: PointerEvent) => number,
-  point: (atUs: number | null) => void,
+  onHover: (atUs: number | null) => void,
 ): HTMLAttributes<HTMLDivElement> {
   const headUs = useLab((state) => state.headUs);
   const shownUs = useLab((state) => state.position.us);
@@ -34,18 +34,18 @@ export function useTimeSlider(
       scrub(event);
     },
     onPointerMove: (event) => {
-      point(timeAt(event));
+      onHover(timeAt(event));
       if (event.currentTarget.hasPointerCapture(event.pointerId)) scrub(event);
     },
     onPointerLeave: () => {
-      point(null);
+      onHover(null);
     },
-    onKeyDown: byKey,
+    onKeyDown: seekByKey,
   };
 }
 
 /** Arrows, Home and End move the playhead. */
-function byKey(event: KeyboardEvent): void {
+function seekByKey(event: KeyboardEvent): void {
   const state = useLab.getState();
   const { position, headUs } = state;
   const step = stepOf(timelineRange(state)) * (event.shiftKey ? 10 : 1);

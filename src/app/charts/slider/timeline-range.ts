@@ -5,7 +5,7 @@ import { useLab, type LabState } from '../../state/run/store';
 import { forecastRange } from '../model/ranges';
 import { rangeOf } from './range';
 
-const LEAST_FOCUS_US = 1_000_000;
+const MIN_FOCUS_US = 1_000_000;
 
 /** For an exercise: the part of the run that the timeline should cover, and an optional flagged time in it. */
 export const useTimelineFocus = create<{
@@ -24,15 +24,15 @@ export function timelineRange({ headUs, log, clips }: Pick<LabState, 'headUs' | 
   const heads = (log?.branches ?? []).map((branch) => branch.headUs);
   const ends = clips.map(({ input, endsAtUs }) => endsAtUs ?? input.atUs);
   const { focus } = useTimelineFocus.getState();
-  if (focus) return rangeOf(Math.max(headUs, ...heads), Math.max(LEAST_FOCUS_US, focus.untilUs * 1.04));
+  if (focus) return rangeOf(Math.max(headUs, ...heads), Math.max(MIN_FOCUS_US, focus.untilUs * 1.04));
   const forecastUs = useForecast.getState().held ? forecastRange(useLab.getState().position.us).toUs : 0;
   return rangeOf(Math.max(headUs, forecastUs, ...heads, ...ends));
 }
 
 /** The maximum number of branches drawn below the timeline. The branch list shows all of them. */
-export const LINES_SHOWN = 3;
+export const MAX_BRANCHES_SHOWN = 3;
 
 /** The number of branches drawn below the timeline. */
-export function linesShown(log: LabState['log']): number {
-  return Math.min(LINES_SHOWN, Math.max(0, (log?.branches.length ?? 1) - 1));
+export function branchesShown(log: LabState['log']): number {
+  return Math.min(MAX_BRANCHES_SHOWN, Math.max(0, (log?.branches.length ?? 1) - 1));
 }

@@ -3,39 +3,39 @@ import { ViewportPortal } from '@xyflow/react';
 import { useEffect } from 'react';
 import { classes } from '../../../ui/classes';
 import { BAR } from '../layout/bars';
-import type { Card, Picture } from '../layout/types';
+import type { Card, Diagram } from '../layout/types';
 import { useLab } from '../../state/run/store';
 import { TOUCH_SCREEN } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
 import { ActionButtons } from './action-buttons';
 import styles from './action-bar.module.css';
 import { useBarPlace } from './bar-place';
-import { middlePoint, touch } from './geometry';
+import { middlePoint, boxesOverlap } from './geometry';
 import type { Cable } from './scene';
-import { showsState } from './shows-state';
+import { showsMainValues } from './shows-state';
 
 /** The minimum diagram width at which a node's main values fit beside its action bar. */
-const LEAST_WIDTH = 560;
+const MIN_WIDTH = 560;
 /** The bar in the header of an expanded card: the minimum card width, the bar's width, and the close button's. */
-const IN_HEAD = { from: 720, width: 288, button: 44 };
+const IN_HEADER = { from: 720, width: 288, button: 44 };
 const LINK_BAR = { width: 264, height: 36 };
 
 /** Renders nothing when there is no room, because the bar must never shift the diagram. See `bar-place.ts`. */
-export function ActionBar({ picture, cables }: { picture: Picture; cables: readonly Cable[] }) {
+export function ActionBar({ picture, cables }: { picture: Diagram; cables: readonly Cable[] }) {
   const selection = useLab((state) => state.selection);
   // A server's main values need room beside its bar, and so does the next-message card while the user steps.
   const isTight = useLab(
-    (state) => showsState(state) && (state.step !== null || picture.width < LEAST_WIDTH),
+    (state) => showsMainValues(state) && (state.step !== null || picture.width < MIN_WIDTH),
   );
   const isNarrow = picture.width < BAR.widths[0];
-  const place = useMedia(TOUCH_SCREEN) || isTight || isNarrow ? null : placeFor(selection, picture, cables);
-  const isAtThing = place !== null;
+  const place = useMedia(TOUCH_SCREEN) || isTight || isNarrow ? null : findBarBox(selection, picture, cables);
+  const isAtSelection = place !== null;
   useEffect(() => {
-    useBarPlace.setState({ isAtThing });
+    useBarPlace.setState({ isAtSelection });
     return () => {
-      useBarPlace.setState({ isAtThing: false });
+      useBarPlace.setState({ isAtSelection: false });
     };
-  }, [isAtThing]);
+  }, [isAtSelection]);
   if (!place || !selection || selection.kind === 'message') return null;
   return (
     <ViewportPortal>
@@ -50,19 +50,19 @@ export function ActionBar({ picture, cables }: { picture: Picture; cables: reado
 }
 
 /** A wide expanded card with no room around it has the bar in its header, left of the collapse button. */
-function inHeadOf({ level, x, y, width }: Card): { x: number; y: number; width: number } | null {
-  if (level !== 'opened' || width < IN_HEAD.from) return null;
-  return { x: x + width - IN_HEAD.width - IN_HEAD.button, y: y + 2, width: IN_HEAD.width };
+function boxInHeader({ level, x, y, width }: Card): { x: number; y: number; width: number } | null {
+  if (level !== 'opened' || width < IN_HEADER.from) return null;
+  return { x: x + width - IN_HEADER.width - IN_HEADER.button, y: y + 2, width: IN_HEADER.width };
 }
 
-function placeFor(
+function findBarBox(
   selection: ReturnType<typeof useLab.getState>['selection'],
-  { cards, width, height }: Picture,
+  { cards, width, height }: Diagram,
   cables: readonly Cable[],
 ): { x: number; y: number; width: number } | null {
   if (selection?.kind === 'node') {
     const card = cards.find(({ nodes }) => nodes.includes(selection.id));
-    return card ? (card.bar ?? inHeadOf(card)) : null;
+    return card ? (card.bar ?? boxInHeader(card)) : null;
   }
   if (selection?.kind !== 'link') return null;
   const cable = cables.find(({ a, b }) => a === selection.from && b === selection.to);
@@ -71,6 +71,6 @@ function placeFor(
   const clamp = (value: number, most: number): number => Math.max(0, Math.min(most, value));
   const x = clamp(middle.x - LINK_BAR.width / 2, width - LINK_BAR.width);
   const y = clamp(middle.y + 14, height - LINK_BAR.height);
-  const covers = cards.some((card) => touch(card, { x, y, ...LINK_BAR }));
+  const covers = cards.some((card) => boxesOverlap(card, { x, y, ...LINK_BAR }));
   return covers ? null : { x, y, width: LINK_BAR.width };
 }

@@ -22,9 +22,9 @@ import { useLab, type Selection } from '../../state/run/store';
 import { askWhy } from '../../state/why/ask-why';
 import styles from './action-bar.module.css';
 import { openActionMenu } from './open-menu';
-import { showsState } from './shows-state';
+import { showsMainValues } from './shows-state';
 
-type Thing = Exclude<Selection, { kind: 'message' }>;
+type NodeOrLink = Exclude<Selection, { kind: 'message' }>;
 
 const MainValues = lazyComponent('The state', async () => (await import('./main-values')).MainValues, {
   waiting: null,
@@ -46,8 +46,8 @@ interface Choice {
  * The actions of a node or a link, always in the same order. An action that needs a value replaces the bar's buttons
  * with its choices.
  */
-export function ActionButtons({ about }: { about: Thing }) {
-  const hasValues = useLab(showsState);
+export function ActionButtons({ about }: { about: NodeOrLink }) {
+  const hasValues = useLab(showsMainValues);
   return about.kind === 'node' ? (
     <>
       {hasValues && <MainValues id={about.id} />}
@@ -74,9 +74,9 @@ function NodeButtons({ id }: { id: string }) {
       },
     });
     return (
-      <Bar
+      <ButtonBar
         about={`How slow is ${id}?`}
-        asks="How slow?"
+        question="How slow?"
         choices={[by(2), by(5), by(20)]}
         onBack={() => {
           setSlow(false);
@@ -116,15 +116,15 @@ function NodeButtons({ id }: { id: string }) {
       : { title: 'Cut off', Icon: Unplug, run: inputHandler('isolate', id) },
     { title: 'Why?', Icon: CircleQuestionMark, run: () => void askWhy({ about: 'node', node: id }) },
   ];
-  return <Bar about={id} choices={choices} onMore={menuOf({ kind: 'node', id })} />;
+  return <ButtonBar about={id} choices={choices} onMore={menuOpenerFor({ kind: 'node', id })} />;
 }
 
 function LinkButtons({ from, to }: { from: string; to: string }) {
-  const both = useLab(
+  const isBidirectional = useLab(
     (state) => state.opened?.links.some((link) => link.from === to && link.to === from) === true,
   );
   const [open, setOpen] = useState<'slow' | 'lose' | null>(null);
-  const target = both ? `${from}<->${to}` : `${from}->${to}`;
+  const target = isBidirectional ? `${from}<->${to}` : `${from}->${to}`;
   const back = (): void => {
     setOpen(null);
   };
@@ -138,15 +138,24 @@ function LinkButtons({ from, to }: { from: string; to: string }) {
   });
   if (open === 'slow') {
     const choices = [50, 200, 1000].map((ms) => choose(`+${ms} ms`, 'latency', ms * 1000));
-    return <Bar about="How much later do messages arrive?" asks="Later by" choices={choices} onBack={back} />;
+    return (
+      <ButtonBar
+        about="How much later do messages arrive?"
+        question="Later by"
+        choices={choices}
+        onBack={back}
+      />
+    );
   }
   if (open === 'lose') {
     const choices = [5, 20, 50].map((percent) => choose(`${percent} %`, 'loss', percent / 100));
-    return <Bar about="How many messages are lost?" asks="How many?" choices={choices} onBack={back} />;
+    return (
+      <ButtonBar about="How many messages are lost?" question="How many?" choices={choices} onBack={back} />
+    );
   }
   return (
-    <Bar
-      about={`${from} ${both ? '↔' : '→'} ${to}`}
+    <ButtonBar
+      about={`${from} ${isBidirectional ? '↔' : '→'} ${to}`}
       choices={[
         { title: 'Cut', Icon: Unplug, run: inputHandler('cut', target) },
         {
@@ -165,29 +174,29 @@ function LinkButtons({ from, to }: { from: string; to: string }) {
         },
         { title: 'Restore', Icon: Link2, run: inputHandler('restore', target) },
       ]}
-      onMore={menuOf({ kind: 'link', from, to })}
+      onMore={menuOpenerFor({ kind: 'link', from, to })}
     />
   );
 }
 
-function menuOf(about: Thing) {
+function menuOpenerFor(about: NodeOrLink) {
   return (event: MouseEvent): void => {
     const { left, bottom } = event.currentTarget.getBoundingClientRect();
     openActionMenu(about, left, bottom);
   };
 }
 
-interface BarProps {
+interface ButtonBarProps {
   about: string;
   label?: string;
   choices: readonly Choice[];
   /** The question that the choices answer, in a few words. */
-  asks?: string;
+  question?: string;
   onMore?: (event: MouseEvent) => void;
   onBack?: () => void;
 }
 
-export function Bar({ about, label = about, choices, asks, onMore, onBack }: BarProps) {
+export function ButtonBar({ about, label = about, choices, question, onMore, onBack }: ButtonBarProps) {
   return (
     <div className={styles.bar} data-action-bar role="toolbar" aria-label={label}>
       {onBack && (
@@ -195,25 +204,25 @@ export function Bar({ about, label = about, choices, asks, onMore, onBack }: Bar
           <ChevronLeft size={16} aria-hidden="true" />
         </button>
       )}
-      {asks !== undefined && <span className={styles.asks}>{asks}</span>}
+      {question !== undefined && <span className={styles.asks}>{question}</span>}
       {choices.map(({ title, Icon, of, help, refusal, run }, i) => {
         const isFirst = i === 0 && !onBack;
-        const named = isFirst ? about : of;
+        const suffix = isFirst ? about : of;
         const tip = refusal ?? help;
-        const refused = typeof refusal === 'string';
+        const isDisabled = typeof refusal === 'string';
         const button = (
           <button
             // Keyed by position, so that the button keeps the focus when Crash becomes Restart.
             key={i}
             type="button"
             className={classes(isFirst && styles.first)}
-            aria-disabled={refused || undefined}
-            onClick={refused ? undefined : run}
+            aria-disabled={isDisabled || undefined}
+            onClick={isDisabled ? undefined : run}
           >
             <Icon size={20} aria-hidden="true" />
             <span>
               {title}
-              {named !== undefined && <span className={styles.named}> {named}</span>}
+              {suffix !== undefined && <span className={styles.named}> {suffix}</span>}
             </span>
           </button>
         );

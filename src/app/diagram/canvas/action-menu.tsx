@@ -11,7 +11,7 @@ import { useActionMenu } from './open-menu';
 /** One menu serves all views. A right-click, Shift+F10 or a long press opens it. */
 export function ActionMenu() {
   const { about, x, y } = useActionMenu();
-  const groups = useGroups(about);
+  const groups = useActionGroups(about);
   return (
     <MenuAt
       x={x}
@@ -24,8 +24,8 @@ export function ActionMenu() {
         groups.map(({ title, actions }) => ({
           title,
           items: actions.map(({ refusal, ...action }) => {
-            const refused = typeof refusal === 'string';
-            return { ...action, note: refused ? refusal : undefined, disabled: refused };
+            const isDisabled = typeof refusal === 'string';
+            return { ...action, note: isDisabled ? refusal : undefined, disabled: isDisabled };
           }),
         }))
       }
@@ -34,7 +34,7 @@ export function ActionMenu() {
 }
 
 /** The actions for an element. Those specific to a node's kind appear once the worker has sent the node's details. */
-function useGroups(about: Selection | null): ActionGroup[] {
+function useActionGroups(about: Selection | null): ActionGroup[] {
   const [details, setDetails] = useState<NodeDetails | null>(null);
   const node = about?.kind === 'node' ? about.id : null;
   const summary = useLab((state) => (node === null ? undefined : state.summaries[node]));

@@ -2,7 +2,7 @@
 import { ViewportPortal } from '@xyflow/react';
 import { Minimize2 } from 'lucide-react';
 import { classes } from '../../../ui/classes';
-import type { Picture } from '../layout/types';
+import type { Diagram } from '../layout/types';
 import { select } from '../../state/run/store';
 import styles from './canvas.module.css';
 import type { Box } from './geometry';
@@ -10,7 +10,7 @@ import type { Box } from './geometry';
 const placed = ({ x, y, width, height }: Box) => ({ left: x, top: y, width, height });
 
 /** The frames around groups of cards, and the headings of systems that are compared side by side. */
-export function Backdrop({ picture: { frames, headings = [] } }: { picture: Picture }) {
+export function Backdrop({ picture: { frames, headings = [] } }: { picture: Diagram }) {
   return (
     <ViewportPortal>
       {frames

@@ -12,23 +12,23 @@ import { highlightsOf, type ChainHighlights } from '../../state/why/highlights';
 export const useBlamed = create<{ blamed: ChainHighlights | null }>(() => ({ blamed: null }));
 
 /** Fetches the causal chain of the hovered violation into `useBlamed`. */
-export function useBlaming(isWanted: boolean): void {
-  const broken = useLab(({ invariants }) =>
+export function useBlameOnHover(isEnabled: boolean): void {
+  const violationEvents = useLab(({ invariants }) =>
     invariants.flatMap(({ brokenAtUs, brokenAtEvent }) => (brokenAtUs >= 0 ? [brokenAtEvent] : [])).join(' '),
   );
   const event = useHoveredLink(({ at }) =>
-    at && 'event' in at && broken.split(' ').includes(String(at.event)) ? at.event : undefined,
+    at && 'event' in at && violationEvents.split(' ').includes(String(at.event)) ? at.event : undefined,
   );
   useEffect(() => {
-    if (!isWanted || event === undefined) return;
-    let isTold = true;
+    if (!isEnabled || event === undefined) return;
+    let isCurrent = true;
     void controller.request('why', { about: 'event', event }).then((chain) => {
-      if (isTold && chain)
+      if (isCurrent && chain)
         useBlamed.setState({ blamed: highlightsOf(chain, useLab.getState().opened?.links ?? []) });
     });
     return () => {
-      isTold = false;
+      isCurrent = false;
       useBlamed.setState({ blamed: null });
     };
-  }, [isWanted, event]);
+  }, [isEnabled, event]);
 }

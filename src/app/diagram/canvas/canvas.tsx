@@ -25,28 +25,28 @@ import type { Clip } from '../../../protocol/messages';
 import type { Opening } from '../../../scenario/types';
 import { CanOpen, toggleCard } from '../detail/open-cards';
 import { OpenedWires } from '../detail/opened-wires';
-import { useWish } from '../detail/use-wish';
+import { useLayoutOptions } from '../detail/use-layout-options';
 import { activeClips } from '../../state/run/active-faults';
 import { select, useLab } from '../../state/run/store';
 import { LARGE_SCREEN, WIDE_SCREEN } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
 import styles from './canvas.module.css';
 import { useFitRequests } from './fit';
-import type { Picture } from '../layout/types';
+import type { Diagram } from '../layout/types';
 import { ActionBar } from './action-bar';
-import { isLinkBetween } from './aimed';
+import { isLinkBetween } from './previewed-target';
 import { Backdrop } from './backdrop';
 import { useBarPlace } from './bar-place';
-import { useBlaming } from './blamed';
+import { useBlameOnHover } from './blamed';
 import type { Box, Point } from './geometry';
-import { isPointed, nearestMessage, placeOfMenu, pointIn, thingAt } from './hit';
-import { NextLetter } from './letter';
-import type { LetterProps } from './letter/props';
+import { isFromPointer, nearestMessage, menuPosition, toLocalPoint, selectionAt } from './hit';
+import { NextMessage } from './letter';
+import type { DiagramOverlayProps } from './letter/props';
 import { chooseMessage } from './letter/choose';
 import { LinkEdgeView, type LinkEdge } from './link-edge';
 import { MessageLayer } from './message-layer';
 import { NodeCard, type CardNode } from './node-card';
-import { worstOf } from './group-summary';
+import { leastHealthy } from './group-summary';
 import { PartitionTool } from './partition';
 import { openActionMenu } from './open-menu';
 import { Faults } from './faults';
@@ -55,7 +55,7 @@ import { sceneOf, type Scene } from './scene';
 import { SideContext, useSide, type Side } from './side';
 import { useSize, type Size } from '../../../ui/use-size';
 import { useLongPress } from './use-long-press';
-import { boxesOf, usePicture } from './use-picture';
+import { boxesOf, useDiagram } from './use-diagram';
 
 const nodeTypes = { card: NodeCard };
 const edgeTypes = { link: LinkEdgeView };
@@ -74,7 +74,7 @@ interface CanvasProps {
   /** Set when cards can be expanded. `opening` is the lab's initial view, while that is shown. */
   opens?: { opening: Opening | null };
   /** Called with the diagram's layout, and the space that it was placed in. */
-  onPlaced?: (picture: Picture, room: Size) => void;
+  onPlaced?: (picture: Diagram, room: Size) => void;
 }
 
 export function Canvas({ side = 'own', ...props }: CanvasProps) {
@@ -91,12 +91,12 @@ export function Canvas({ side = 'own', ...props }: CanvasProps) {
 
 function Topology(props: Omit<CanvasProps, 'side'>) {
   const { caption, corner = null, cards = null, opens, onPlaced } = props;
-  const own = useSide() === 'own';
+  const isCurrentRun = useSide() === 'own';
   const labId = useLab((state) => state.labId);
   const room = useRef<HTMLDivElement>(null);
   const size = useSize(room);
-  const wish = useWish(cards, opens);
-  const { picture: placed, dragged, drag, drop } = usePicture(labId, size, corner, wish);
+  const options = useLayoutOptions(cards, opens);
+  const { picture: placed, dragged, drag, drop } = useDiagram(labId, size, corner, options);
   const picture = useOverlay(({ instead }) => (instead?.of === placed ? instead.picture : placed));
   const boxes = useMemo(() => boxesOf(picture), [picture]);
   useEffect(() => {
@@ -106,10 +106,10 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
   const flow = useReactFlow();
   // In a small window, touch and wheel gestures scroll the page instead of panning or zooming.
   const wide = useMedia(WIDE_SCREEN);
-  const isRoomy = useMedia(LARGE_SCREEN);
+  const isLargeScreen = useMedia(LARGE_SCREEN);
   const whole = useRef<HTMLElement>(null);
-  useWholePicture(room, size, useSize(whole));
-  useBlaming(own);
+  useViewportReset(room, size, useSize(whole));
+  useBlameOnHover(isCurrentRun);
   const { scene, nodes, edges } = useGraph(picture, dragged);
   const onNodesChange = useCallback(
     (changes: NodeChange<CardNode>[]) => {
@@ -118,14 +118,14 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
           if (change.dragging === false) drop(change.id, change.position);
           else drag({ id: change.id, ...change.position });
         } else if (change.type === 'select' && change.selected)
-          select({ kind: 'node', id: nodeBehind(picture, change.id) });
+          select({ kind: 'node', id: nodeToSelect(picture, change.id) });
       }
     },
     [drag, drop, picture],
   );
   const messageAt = (at: Point) => {
-    if (!own || !whole.current) return null;
-    const [{ x, y }, view] = [pointIn(whole.current, at), flow.getViewport()];
+    if (!isCurrentRun || !whole.current) return null;
+    const [{ x, y }, view] = [toLocalPoint(whole.current, at), flow.getViewport()];
     const found = { x: (x - view.x) / view.zoom, y: (y - view.y) / view.zoom };
     return nearestMessage(scene, found, MESSAGE_REACH / view.zoom);
   };
@@ -144,8 +144,8 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
     <section
       ref={whole}
       className={styles.canvas}
-      aria-label={own ? 'Topology' : 'Topology of the pinned run'}
-      {...(own && menus)}
+      aria-label={isCurrentRun ? 'Topology' : 'Topology of the pinned run'}
+      {...(isCurrentRun && menus)}
     >
       {caption !== undefined && <div className={styles.caption}>{caption}</div>}
       <div ref={room} className={styles.room} />
@@ -166,16 +166,16 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
           maxZoom={3}
           nodesConnectable={false}
           nodesDraggable={
-            own &&
+            isCurrentRun &&
             wide &&
             !picture.headings &&
             !picture.isSparse &&
-            !(wish.opening?.columns ?? wish.opening?.rows)
+            !(options.opening?.columns ?? options.opening?.rows)
           }
           panOnDrag={wide || picture.width > (size?.width ?? 0) + 1}
-          preventScrolling={isRoomy}
-          nodesFocusable={own}
-          edgesFocusable={own}
+          preventScrolling={isLargeScreen}
+          nodesFocusable={isCurrentRun}
+          edgesFocusable={isCurrentRun}
           nodeDragThreshold={4}
           deleteKeyCode={null}
           selectionKeyCode={null}
@@ -188,48 +188,52 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
           }}
         >
           <Backdrop picture={picture} />
-          {own && <ActionBar picture={picture} cables={scene.cables} />}
+          {isCurrentRun && <ActionBar picture={picture} cables={scene.cables} />}
         </ReactFlow>
       </div>
-      {own && (
+      {isCurrentRun && (
         <>
           {picture === placed && (
-            <MovedLetter scene={scene} boxes={boxes} picture={picture} corner={covered} />
+            <TransformedNextMessage scene={scene} boxes={boxes} picture={picture} corner={covered} />
           )}
           <Faults placed={placed} boxes={boxes} corner={covered} />
           <PartitionTool boxes={boxes} />
         </>
       )}
-      <OpenedWires picture={picture} scene={scene} opened={wish.opened} />
+      <OpenedWires picture={picture} scene={scene} opened={options.opened} />
     </section>
   );
 }
 
 /** `NextMessage` under pan and zoom. It avoids the headings, the covered corner and the action bar. */
-function MovedLetter({ picture, corner, ...props }: LetterProps & { picture: Picture; corner: Box | null }) {
+function TransformedNextMessage({
+  picture,
+  corner,
+  ...props
+}: DiagramOverlayProps & { picture: Diagram; corner: Box | null }) {
   const bar = useLab(
     ({ selection }) =>
       picture.cards.find(({ nodes }) => selection?.kind === 'node' && nodes.includes(selection.id))?.bar,
   );
-  const isAtThing = useBarPlace((place) => place.isAtThing);
+  const isAtSelection = useBarPlace((place) => place.isAtSelection);
   const avoid = useMemo(
-    () => [...(picture.headings ?? []), ...(corner ? [corner] : []), ...(bar && isAtThing ? [bar] : [])],
-    [picture, corner, bar, isAtThing],
+    () => [...(picture.headings ?? []), ...(corner ? [corner] : []), ...(bar && isAtSelection ? [bar] : [])],
+    [picture, corner, bar, isAtSelection],
   );
-  return <NextLetter {...props} avoid={avoid} transform={useStore((state) => state.transform)} />;
+  return <NextMessage {...props} avoid={avoid} transform={useStore((state) => state.transform)} />;
 }
 
 /** Handlers that open the context menu of a node, a link or a message, on a right-click or a long press. */
 function useMenus(
-  picture: Picture,
+  picture: Diagram,
   messageAt: (at: Point) => ReturnType<typeof nearestMessage>,
   paused: boolean,
 ) {
   const open = (target: Element, at: Point, message: ReturnType<typeof messageAt>): void => {
-    const found = thingAt(target, paused ? message : null) ?? message;
+    const found = selectionAt(target, paused ? message : null) ?? message;
     if (found)
       openActionMenu(
-        found.kind === 'node' ? { ...found, id: nodeBehind(picture, found.id) } : found,
+        found.kind === 'node' ? { ...found, id: nodeToSelect(picture, found.id) } : found,
         at.x,
         at.y,
       );
@@ -238,18 +242,18 @@ function useMenus(
     open(target, at, messageAt(at));
   });
   const onContextMenu = (event: MouseEvent): void => {
-    const at = placeOfMenu(event);
+    const at = menuPosition(event);
     event.preventDefault();
-    open(event.target as Element, at, isPointed(event) ? messageAt(at) : null);
+    open(event.target as Element, at, isFromPointer(event) ? messageAt(at) : null);
   };
   return { onContextMenu, ...longPress };
 }
 
 /** The node that a click on a card selects. For a group it is the least healthy member, and the group then expands. */
-function nodeBehind({ cards }: Picture, id: string): string {
+function nodeToSelect({ cards }: Diagram, id: string): string {
   const { summaries } = useLab.getState();
   const members = cards.find((card) => card.id === id)?.nodes ?? [];
-  return worstOf(members.flatMap((member) => summaries[member] ?? []))?.id ?? id;
+  return leastHealthy(members.flatMap((member) => summaries[member] ?? []))?.id ?? id;
 }
 
 function selectLink(changes: EdgeChange<LinkEdge>[]): void {
@@ -261,7 +265,7 @@ function selectLink(changes: EdgeChange<LinkEdge>[]): void {
 }
 
 /** The path of every link, and the nodes and edges in React Flow's format. */
-function useGraph(picture: Picture, dragged: ({ id: string } & Point) | null) {
+function useGraph(picture: Diagram, dragged: ({ id: string } & Point) | null) {
   const opened = useLab((state) => state.opened);
   const selection = useLab((state) => state.selection);
   const faults = useLab(useShallow(activeClips));
@@ -309,11 +313,11 @@ function faultsOn(faults: readonly Clip[], a: string, b: string): string[] {
  * Resets pan and zoom whenever the available space changes, and on `requestFit`.
  * @param outer the size including margins, which can change while the inner size stays the same
  */
-function useWholePicture(room: RefObject<HTMLElement | null>, size: Size | null, outer: Size | null) {
+function useViewportReset(room: RefObject<HTMLElement | null>, size: Size | null, outer: Size | null) {
   const { setViewport } = useReactFlow();
-  const asked = useFitRequests((requests) => requests.count);
+  const fitRequests = useFitRequests((requests) => requests.count);
   useEffect(() => {
     if (!room.current || !size) return;
     void setViewport({ x: room.current.offsetLeft, y: room.current.offsetTop, zoom: 1 });
-  }, [room, setViewport, size, outer, asked]);
+  }, [room, setViewport, size, outer, fitRequests]);
 }

@@ -1,7 +1,14 @@
 import { expect, it } from 'vitest';
 import type { SummaryView } from '../../../protocol/messages';
 import { afterNumber } from '../../../ui/format';
-import { fitsState, manyOverdue, placeOfSlots, readingOf, stateOf, tipOf } from './card-words';
+import {
+  fitsStatus,
+  stuckRequestCount,
+  placeOfSlots,
+  formatReading,
+  statusOf,
+  tooltipOf,
+} from './card-words';
 
 const server: SummaryView = {
   id: 's1',
@@ -23,7 +30,7 @@ const clients = (throughput: number, inFlight: number, waitingMs = 3_000): Summa
 });
 
 it('writes percentages without decimals, and small rates with one', () => {
-  expect([readingOf(3.37, '% hits'), readingOf(3.37, 'reads/s'), readingOf(NaN, '%')]).toEqual([
+  expect([formatReading(3.37, '% hits'), formatReading(3.37, 'reads/s'), formatReading(NaN, '%')]).toEqual([
     '3',
     '3.4',
     '–',
@@ -31,15 +38,19 @@ it('writes percentages without decimals, and small rates with one', () => {
 });
 
 it('tells of overdue requests when they are many', () => {
-  expect([clients(7, 20), clients(1, 2), clients(40, 4), clients(7, 20, 400)].map(manyOverdue)).toEqual([
-    20, 0, 0, 0,
-  ]);
+  expect([clients(7, 20), clients(1, 2), clients(40, 4), clients(7, 20, 400)].map(stuckRequestCount)).toEqual(
+    [20, 0, 0, 0],
+  );
 });
 
 it('shows the role of clients that compete for one, unless they have a fault', () => {
   const holder = { ...clients(5, 0), leads: true };
   const summaries = [clients(5, 0), holder, { ...holder, paused: true }];
-  expect(summaries.map((summary) => stateOf(summary, '')[0])).toEqual(['last 1 s', 'has the lock', 'paused']);
+  expect(summaries.map((summary) => statusOf(summary, '')[0])).toEqual([
+    'last 1 s',
+    'has the lock',
+    'paused',
+  ]);
 });
 
 it('moves the squares below the number before it leaves them out', () => {
@@ -49,11 +60,13 @@ it('moves the squares below the number before it leaves them out', () => {
 
 it('leaves a state that does not fit to the tip', () => {
   const state = 'refuses when full';
-  expect([264, 176].map((width) => fitsState({ id: 's1', level: 'line', width }, server, state))).toEqual([
+  expect([264, 176].map((width) => fitsStatus({ id: 's1', level: 'line', width }, server, state))).toEqual([
     true,
     false,
   ]);
-  expect(tipOf('Service', server, state)).toBe('Service: refuses when full. Its number: answers per second.');
+  expect(tooltipOf('Service', server, state)).toBe(
+    'Service: refuses when full. Its number: answers per second.',
+  );
 });
 
 it.each([

@@ -9,62 +9,64 @@ import { widthOf } from '../../../ui/text-width';
 import { nameWidth } from '../layout/sizes';
 import type { Card } from '../layout/types';
 import { downLabel } from '../../state/down-words';
-import { inFlightWhileStuck, windowWords } from './client-words';
+import { inFlightWhileStuck, windowLabel } from './client-words';
 
-export type CardRoom = Pick<Card, 'id' | 'level' | 'width'>;
+export type CardSpace = Pick<Card, 'id' | 'level' | 'width'>;
 
 /** Widths that mirror `node-card.module.css`. */
 const PX = { edges: 28, tileEdges: 6, glyph: 24, gap: 8, signals: 84, places: 62 };
 /** The width of numbers relative to the same text in the font of node names. */
-const TYPE = { number: 1.6, large: 1.85 };
+const FONT_SCALE = { number: 1.6, large: 1.85 };
 /**
  * A few slow requests are normal. Stuck requests are reported from `count` requests on, and only if they also amount to
  * `sec` seconds of throughput.
  */
-const MANY = { count: 3, sec: 0.5 };
+const STUCK_THRESHOLD = { count: 3, sec: 0.5 };
 
 const smallWidth = (text: string): number => widthOf(text, { size: 12 });
 /** Short numbers count as three digits, so that adjacent text does not flicker as they change. */
 const numberWidth = (text: string): number => Math.max(nameWidth(text), nameWidth('000'));
 
 /** Formats a metric with few enough digits to be readable while it changes. */
-export function readingOf(value: number | string, unit: string): string {
+export function formatReading(value: number | string, unit: string): string {
   if (typeof value === 'string') return value;
   if (unit === '% hits') return formatRatio(value / 100).replace(/\s%$/, '');
   return formatGlance(Number(value.toFixed(unit.startsWith('%') ? 0 : 1)));
 }
 
 /** The headline metric of a card with its unit, not abbreviated. */
-export function headlineWords({ headline: { value, unit } }: SummaryView): string {
+export function formatHeadline({ headline: { value, unit } }: SummaryView): string {
   const number = formatNumber(value);
   return `${number} ${afterNumber(number, unit)}`;
 }
 
 /** The number of requests that clients have in flight, when many are stuck; otherwise 0. */
-export function manyOverdue({ signals }: SummaryView): number {
+export function stuckRequestCount({ signals }: SummaryView): number {
   const count = inFlightWhileStuck(signals);
-  return count >= Math.max(MANY.count, MANY.sec * (signals?.throughput ?? 0)) ? count : 0;
+  return count >= Math.max(STUCK_THRESHOLD.count, STUCK_THRESHOLD.sec * (signals?.throughput ?? 0))
+    ? count
+    : 0;
 }
 
 /** The status line of a card: a fault if there is one, else the node's state, else its first meter. */
-export function stateOf(summary: SummaryView, fault: string): [text: string, tone: Tone] {
+export function statusOf(summary: SummaryView, fault: string): [text: string, tone: Tone] {
   if (summary.life === 'down') return [summary.died === '' ? downLabel(summary) : summary.died, 'muted'];
   if (summary.paused) return ['paused', 'chosen'];
   if (summary.isolated) return ['cut off', 'chosen'];
   if (summary.slow > 1) return [`slow ×${formatNumber(summary.slow)}`, 'chosen'];
   if (fault !== '') return [fault, 'chosen'];
-  if (manyOverdue(summary) > 0) return [`${formatRate(manyOverdue(summary))} in flight`, 'warn'];
+  if (stuckRequestCount(summary) > 0) return [`${formatRate(stuckRequestCount(summary))} in flight`, 'warn'];
   if (summary.getsOld) return ['old answers', 'warn'];
-  if (summary.signals && summary.leads === undefined) return [windowWords(summary.signals), 'muted'];
+  if (summary.signals && summary.leads === undefined) return [windowLabel(summary.signals), 'muted'];
   if (summary.chip) return [summary.chip.text, summary.chip.tone];
   const [meter] = summary.meters;
   if (!meter) return ['', 'muted'];
-  const reading = readingOf(meter.text, meter.unit);
+  const reading = formatReading(meter.text, meter.unit);
   return [`${reading} ${afterNumber(reading, `${meter.unit} ${meter.label}`.trim())}`.trim(), 'muted'];
 }
 
-export function fitsState(
-  { level, width }: CardRoom,
+export function fitsStatus(
+  { level, width }: CardSpace,
   { headline, signals }: SummaryView,
   text: string,
 ): boolean {
@@ -74,7 +76,7 @@ export function fitsState(
   if (level === 'tile')
     return Math.max(smallWidth(text), signals ? 0 : smallWidth(headline.unit)) <= width - PX.tileEdges;
   if (level !== 'line') return smallWidth(text) <= width - PX.edges;
-  const number = numberWidth(readingOf(headline.value, headline.unit)) * TYPE.number;
+  const number = numberWidth(formatReading(headline.value, headline.unit)) * FONT_SCALE.number;
   const beside = signals ? PX.signals : Math.max(number, smallWidth(headline.unit));
   return smallWidth(text) <= width - PX.edges - PX.gap - beside;
 }
@@ -82,24 +84,24 @@ export function fitsState(
 /** The width of a large number beside its unit, which may take two lines. */
 function headlineWidth(value: string, unit: string): number {
   const lines = Math.max(0.6 * smallWidth(unit), ...unit.split(' ').map(smallWidth));
-  return numberWidth(value) * TYPE.large + PX.gap + lines;
+  return numberWidth(value) * FONT_SCALE.large + PX.gap + lines;
 }
 
 /** Where the slot squares and their label fit: beside the headline metric, below it, or nowhere. */
 export function placeOfSlots(
-  { level, width }: CardRoom,
+  { level, width }: CardSpace,
   { headline: { value, unit }, slots }: SummaryView,
 ): 'beside' | 'below' | null {
   if ((level !== 'full' && level !== 'plain') || !slots) return null;
   const label = smallWidth(slots.label.replaceAll(/\d{1,2}/g, '00'));
   const free = width - PX.edges;
-  if (headlineWidth(readingOf(value, unit), unit) + Math.max(PX.places, label) <= free) return 'beside';
+  if (headlineWidth(formatReading(value, unit), unit) + Math.max(PX.places, label) <= free) return 'beside';
   return label + PX.places <= free ? 'below' : null;
 }
 
 /** Whether a headline, such as the name of a policy, needs a smaller font. */
-export function isLong({ id, level, width }: CardRoom, value: string, unit: string): boolean {
-  const number = nameWidth(value) * TYPE.number;
+export function needsSmallerFont({ id, level, width }: CardSpace, value: string, unit: string): boolean {
+  const number = nameWidth(value) * FONT_SCALE.number;
   if (level === 'tile') return number > width;
   if (level === 'grid') return number > width - PX.gap - nameWidth(id);
   if (level === 'line') return number > width - PX.edges - PX.glyph - PX.gap - nameWidth(id);
@@ -107,8 +109,8 @@ export function isLong({ id, level, width }: CardRoom, value: string, unit: stri
 }
 
 /** A card's tooltip: the node's kind, its status, and what its metrics mean. */
-export function tipOf(title: string, summary: SummaryView, state: string): string {
+export function tooltipOf(title: string, summary: SummaryView, state: string): string {
   if (summary.life === 'down') return `${title}: ${state}.`;
-  if (summary.signals) return `${title}. Throughput and error rate of the ${windowWords(summary.signals)}.`;
+  if (summary.signals) return `${title}. Throughput and error rate of the ${windowLabel(summary.signals)}.`;
   return `${title}${state === '' ? '' : `: ${state}`}. Its number: ${summary.headline.help}.`;
 }

@@ -2,7 +2,7 @@
 import type { ClientSignals as Signals } from '../../../protocol/messages';
 import { formatRate } from '../../../scenario/signal-format';
 import styles from './client-signals.module.css';
-import { errorWords } from './client-words';
+import { errorRateLabel } from './client-words';
 
 /** Throughput and error rate, the same values as in the chart. */
 export function ClientSignals({ signals }: { signals: Signals }) {
@@ -11,7 +11,7 @@ export function ClientSignals({ signals }: { signals: Signals }) {
       <span>
         <b>{formatRate(signals.throughput)}</b> req/s
       </span>{' '}
-      <span className={signals.errors > 0 ? styles.errors : undefined}>{errorWords(signals)}</span>
+      <span className={signals.errors > 0 ? styles.errors : undefined}>{errorRateLabel(signals)}</span>
     </p>
   );
 }

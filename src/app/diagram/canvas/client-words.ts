@@ -4,7 +4,7 @@ import { errorRateOf } from '../../../scenario/signals';
 import { formatRate, formatRatio } from '../../../scenario/signal-format';
 
 /** The combined signals of all clients among these nodes; undefined when there are no clients. */
-export function signalsOfAll(summaries: readonly SummaryView[]): ClientSignals | undefined {
+export function combineSignals(summaries: readonly SummaryView[]): ClientSignals | undefined {
   const [first, ...others] = summaries.flatMap(({ signals }) => signals ?? []);
   return (
     first &&
@@ -29,20 +29,20 @@ export function inFlightWhileStuck(signals: ClientSignals | undefined): number {
   return signals && signals.waitingMs >= STUCK_MS ? signals.inFlight : 0;
 }
 
-export function throughputWords({ throughput }: ClientSignals): string {
+export function throughputLabel({ throughput }: ClientSignals): string {
   return `${formatRate(throughput)} req/s`;
 }
 
-export function errorWords(signals: ClientSignals): string {
+export function errorRateLabel(signals: ClientSignals): string {
   return signals.errors > 0 ? `${formatRatio(errorRateOf(signals))} errors` : 'no errors';
 }
 
 /** A long label with throughput and error rate, and a short one with whichever matters more. */
-export function signalWordings(signals: ClientSignals): [string, string] {
-  const [throughput, errors] = [throughputWords(signals), errorWords(signals)];
+export function signalLabels(signals: ClientSignals): [string, string] {
+  const [throughput, errors] = [throughputLabel(signals), errorRateLabel(signals)];
   return [`${throughput}, ${errors}`, signals.errors > 0 ? errors : throughput];
 }
 
-export function windowWords({ windowUs }: ClientSignals): string {
+export function windowLabel({ windowUs }: ClientSignals): string {
   return `last ${windowUs / 1e6} s`;
 }

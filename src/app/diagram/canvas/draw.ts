@@ -2,15 +2,15 @@
 import { MESSAGE_STYLE, MESSAGE_STRIDE, type Traffic } from '../../../protocol/messages';
 import type { Pen } from '../../../ui/pen';
 import { formatNumber } from '../../../ui/format';
-import { curvePoint, headingOnTrack, placeOnTrack, type Curve, type Point } from './geometry';
+import { curvePoint, headingOnTrack, pointOnTrack, type Curve, type Point } from './geometry';
 import { flightKey, type ChainHighlights } from '../../state/why/highlights';
 import type { Palette } from '../../../ui/colours';
 import { drawLabels, type Label } from './link-labels';
-import { isControlOnly, labelOf, sufferingOf, type Suffering } from './link-state';
-import { middleOf, type Cable, type Scene } from './scene';
+import { isControlOnly, labelOf, linkStateOf, type LinkState } from './link-state';
+import { middleCurveOf, type Cable, type Scene } from './scene';
 
 /** What drawing needs in addition to the frame. */
-export interface View {
+export interface DrawOptions {
   palette: Palette;
   /** Smoothed messages per second, in the order of `sentCounters`. */
   rates: Float64Array;
@@ -28,7 +28,7 @@ export interface View {
    */
   replaced?: ReadonlyMap<number, boolean>;
   /** A lesson step has paused at its outcome. Beside expanded cards, messages would distract from it. */
-  isTold?: boolean;
+  isAtOutcome?: boolean;
 }
 
 /** A short animation for a dropped message, a rejection or a timeout. Its age runs from 0 to 1. */
@@ -41,49 +41,49 @@ export interface FlashView {
 const TAU = 2 * Math.PI;
 /** A link is one pixel wider each time its traffic doubles from this number of requests per second. */
 const RATE_UNIT = 10;
-const WIDEST = 5;
+const MAX_EXTRA_WIDTH = 5;
 const FAINT = 0.22;
 
 /** The line width of a link for its message rate. The legend shows the same scale. */
 export function widthOfRate(ratePerSec: number): number {
-  return 1.25 + Math.min(WIDEST, Math.log2(1 + ratePerSec / RATE_UNIT));
+  return 1.25 + Math.min(MAX_EXTRA_WIDTH, Math.log2(1 + ratePerSec / RATE_UNIT));
 }
 
 /** The opacity of an idle link in a mesh, and the messages per second at which it is fully opaque. */
 const MESH = { idle: 0.3, busyRate: 16 };
 
 /** Links of a mesh are faint unless they carry traffic, a fault or a label. */
-function strengthOf({ isInMesh }: Cable, state: Suffering, { detail }: Traffic): number {
+function meshOpacity({ isInMesh }: Cable, state: LinkState, { detail }: Traffic): number {
   const { rate, cutThere, cutBack } = state;
   if (!isInMesh || cutThere || cutBack || labelOf(state, detail === 'flow') !== '') return 1;
   return MESH.idle + (1 - MESH.idle) * Math.min(1, rate / MESH.busyRate);
 }
 
-function besideArrows(link: number, { replaced, paused, lit }: View): number {
+function opacityBesideArrows(link: number, { replaced, paused, lit }: DrawOptions): number {
   if (!replaced?.has(link) || lit) return 1;
   return paused ? 0 : FAINT;
 }
 
-export function drawLinks(context: Pen, scene: Scene, frame: Traffic, view: View): void {
+export function drawLinks(context: Pen, scene: Scene, frame: Traffic, view: DrawOptions): void {
   const flowing = frame.detail === 'flow';
   const labels: Label[] = [];
   for (const bundle of scene.bundles) {
     const [cable] = bundle;
-    const state = sufferingOf(bundle, frame, view.rates);
+    const state = linkStateOf(bundle, frame, view.rates);
     const isDead = bundle.every(({ a, b }) => view.down.has(a) || view.down.has(b));
     const links = view.lit?.links;
     const lit = links ? bundle.some(({ there, back }) => links.has(there) || links.has(back)) : null;
     const isFault = labelOf(state, false) !== '';
     const isCut = (state.cutThere || state.cutBack) && view.replaced?.get(cable.there) !== true;
-    const left = isFault || isCut ? 1 : besideArrows(cable.there, view);
-    if (left === 0) continue;
+    const opacity = isFault || isCut ? 1 : opacityBesideArrows(cable.there, view);
+    if (opacity === 0) continue;
     context.globalAlpha =
-      lit === true ? 1 : Math.min(lit === false ? 0.3 : left, strengthOf(cable, state, frame));
+      lit === true ? 1 : Math.min(lit === false ? 0.3 : opacity, meshOpacity(cable, state, frame));
     drawCable(context, cable, state, view.palette, { flowing, lit: lit === true, isDead });
     const text = labelOf(state, flowing);
     if (text === '') continue;
-    const at = curvePoint(middleOf(cable), 0.5);
-    const next = curvePoint(middleOf(cable), 0.51);
+    const at = curvePoint(middleCurveOf(cable), 0.5);
+    const next = curvePoint(middleCurveOf(cable), 0.51);
     const heading = Math.atan2(next.y - at.y, next.x - at.x);
     labels.push({ text, at, heading, isFault, isControl: isControlOnly(state), alpha: context.globalAlpha });
   }
@@ -94,12 +94,12 @@ export function drawLinks(context: Pen, scene: Scene, frame: Traffic, view: View
 function drawCable(
   context: Pen,
   cable: Cable,
-  state: Suffering,
+  state: LinkState,
   palette: Palette,
   { flowing, lit, isDead }: Record<'flowing' | 'lit' | 'isDead', boolean>,
 ): void {
   const cut = state.cutThere || state.cutBack;
-  const middle = middleOf(cable);
+  const middle = middleCurveOf(cable);
   context.lineWidth = widthOfRate(state.rate) + (lit ? 1.5 : 0);
   context.strokeStyle = lit ? palette.you : flowing && state.rate > 0 ? palette.acc : palette.link;
   if (isDead && !lit) {
@@ -138,16 +138,16 @@ function dashMiddle(context: Pen, curve: Curve, palette: Palette): void {
  * Draws a gap with a mark. It is in the middle when both directions are cut, and otherwise nearer to the end that
  * receives nothing.
  */
-function drawCut(context: Pen, curve: Curve, { cutThere, cutBack }: Suffering, palette: Palette): void {
+function drawCut(context: Pen, curve: Curve, { cutThere, cutBack }: LinkState, palette: Palette): void {
   const at = curvePoint(curve, cutThere && cutBack ? 0.5 : cutThere ? 0.64 : 0.36);
   context.fillStyle = palette.ground;
   context.beginPath();
   context.arc(at.x, at.y, 11, 0, TAU);
   context.fill();
-  cross(context, at, 5, palette.you, 2.5);
+  drawCross(context, at, 5, palette.you, 2.5);
 }
 
-function cross(context: Pen, at: Point, size: number, colour: string, width: number): void {
+function drawCross(context: Pen, at: Point, size: number, colour: string, width: number): void {
   context.strokeStyle = colour;
   context.lineWidth = width;
   context.lineCap = 'round';
@@ -161,24 +161,24 @@ function cross(context: Pen, at: Point, size: number, colour: string, width: num
 }
 
 /** The fraction of its link that a message has travelled, from 0 to 1. */
-export function shareOfWay(frame: Traffic, row: number): number {
+export function messageProgress(frame: Traffic, row: number): number {
   const base = row * MESSAGE_STRIDE;
   const sentUs = frame.messages[base + 2] ?? 0;
   const span = (frame.messages[base + 3] ?? 0) - sentUs;
   return span > 0 ? (frame.position.us - sentUs) / span : 1;
 }
 
-const LOOKS = Object.keys(MESSAGE_STYLE).length;
+const STYLE_COUNT = Object.keys(MESSAGE_STYLE).length;
 /** The minimum distance between two message marks, and the track length up to which arrowheads are omitted. */
-const APART = 10;
+const MIN_MARK_DISTANCE = 10;
 const SHORT_TRACK = 110;
 /** On a shorter track, messages would cover each other and both cards. */
-const NO_ROOM = 14;
+const MIN_TRACK_LENGTH = 14;
 /** Any closer to a card, half of a mark would be hidden under it. */
-const AT_CARD = 4;
+const CARD_CLEARANCE = 4;
 
-export function drawMessages(context: Pen, scene: Scene, frame: Traffic, view: View): void {
-  if (view.isTold && !view.lit && !view.chosen && scene.labelled?.size) return;
+export function drawMessages(context: Pen, scene: Scene, frame: Traffic, view: DrawOptions): void {
+  if (view.isAtOutcome && !view.lit && !view.chosen && scene.labelled?.size) return;
   const at = { x: 0, y: 0 };
   const rows = frame.messages.length / MESSAGE_STRIDE;
   const taken = new Map<number, number[]>();
@@ -186,34 +186,35 @@ export function drawMessages(context: Pen, scene: Scene, frame: Traffic, view: V
     const base = row * MESSAGE_STRIDE;
     const link = frame.messages[base] ?? 0;
     const track = scene.tracks[link];
-    const strength = besideArrows(link, view);
-    if (!track || strength === 0 || track.length < NO_ROOM) continue;
-    context.globalAlpha = strength;
-    const share = shareOfWay(frame, row);
-    placeOnTrack(track, share, at);
-    const look = frame.messages[base + 4] ?? 0;
+    const opacity = opacityBesideArrows(link, view);
+    if (!track || opacity === 0 || track.length < MIN_TRACK_LENGTH) continue;
+    context.globalAlpha = opacity;
+    const share = messageProgress(frame, row);
+    pointOnTrack(track, share, at);
+    const style = frame.messages[base + 4] ?? 0;
     const count = frame.messages[base + 5] ?? 1;
     const isSmall = scene.labelled?.has(link) === true;
     // Marks of the same style that would overlap are drawn once.
-    const [kind, place] = [link * LOOKS + look, share * track.length];
+    const [kind, place] = [link * STYLE_COUNT + style, share * track.length];
     const places = taken.get(kind) ?? [];
-    const isClear = Math.min(place, track.length - place) >= AT_CARD;
-    if (count > 1 || (isClear && places.every((other) => Math.abs(other - place) >= APART))) {
+    const isClear = Math.min(place, track.length - place) >= CARD_CLEARANCE;
+    if (count > 1 || (isClear && places.every((other) => Math.abs(other - place) >= MIN_MARK_DISTANCE))) {
       taken.set(kind, [...places, place]);
-      drawMark(context, at, look, count, view.palette, isSmall);
+      drawMark(context, at, style, count, view.palette, isSmall);
       if (
         view.paused &&
         !isSmall &&
         count === 1 &&
-        look !== MESSAGE_STYLE.control &&
+        style !== MESSAGE_STYLE.control &&
         track.length > SHORT_TRACK
       )
-        arrowhead(context, at, headingOnTrack(track, share), view.palette);
+        drawArrowhead(context, at, headingOnTrack(track, share), view.palette);
     }
     const { chosen } = view;
     const number = frame.messages[base + 1] ?? 0;
     const marked = chosen?.link === link && chosen.number === number;
-    if (marked || view.lit?.flights.has(flightKey(link, number)) === true) ring(context, at, view.palette);
+    if (marked || view.lit?.flights.has(flightKey(link, number)) === true)
+      drawHighlightRing(context, at, view.palette);
   }
   context.globalAlpha = 1;
 }
@@ -222,23 +223,23 @@ export function drawMessages(context: Pen, scene: Scene, frame: Traffic, view: V
 function drawMark(
   context: Pen,
   at: Point,
-  look: number,
+  style: number,
   count: number,
   palette: Palette,
   isSmall: boolean,
 ): void {
   const radius = count > 1 ? 6 + Math.min(8, Math.log2(count) * 1.4) : isSmall ? 4 : 4.6;
   context.lineWidth = isSmall ? 1.5 : 2;
-  if (look === MESSAGE_STYLE.control) {
-    disc(context, at, 2.2, palette.ink3, null);
+  if (style === MESSAGE_STYLE.control) {
+    drawDisc(context, at, 2.2, palette.ink3, null);
     return;
   }
-  if (look === MESSAGE_STYLE.failure || look === MESSAGE_STYLE.refusal) {
-    const colour = look === MESSAGE_STYLE.failure ? palette.bad : palette.warn;
-    diamond(context, at, radius + 1, colour, palette.ground);
-    if (look === MESSAGE_STYLE.refusal) bar(context, at, colour);
-  } else if (look === MESSAGE_STYLE.reply) disc(context, at, radius, palette.ground, palette.acc);
-  else disc(context, at, radius, palette.acc, null);
+  if (style === MESSAGE_STYLE.failure || style === MESSAGE_STYLE.refusal) {
+    const colour = style === MESSAGE_STYLE.failure ? palette.bad : palette.warn;
+    drawDiamond(context, at, radius + 1, colour, palette.ground);
+    if (style === MESSAGE_STYLE.refusal) drawMinus(context, at, colour);
+  } else if (style === MESSAGE_STYLE.reply) drawDisc(context, at, radius, palette.ground, palette.acc);
+  else drawDisc(context, at, radius, palette.acc, null);
   if (count > 1) {
     context.font = `650 12px ${palette.sans}`;
     context.textAlign = 'center';
@@ -248,7 +249,7 @@ function drawMark(
   }
 }
 
-function disc(context: Pen, at: Point, radius: number, fill: string, stroke: string | null): void {
+function drawDisc(context: Pen, at: Point, radius: number, fill: string, stroke: string | null): void {
   context.beginPath();
   context.arc(at.x, at.y, stroke === null ? radius : radius - 1, 0, TAU);
   context.fillStyle = fill;
@@ -258,7 +259,7 @@ function disc(context: Pen, at: Point, radius: number, fill: string, stroke: str
   context.stroke();
 }
 
-function diamond(context: Pen, at: Point, size: number, stroke: string, fill: string): void {
+function drawDiamond(context: Pen, at: Point, size: number, stroke: string, fill: string): void {
   context.beginPath();
   context.moveTo(at.x, at.y - size);
   context.lineTo(at.x + size, at.y);
@@ -271,13 +272,13 @@ function diamond(context: Pen, at: Point, size: number, stroke: string, fill: st
   context.stroke();
 }
 
-function bar(context: Pen, at: Point, colour: string): void {
+function drawMinus(context: Pen, at: Point, colour: string): void {
   context.fillStyle = colour;
   context.fillRect(at.x - 2.5, at.y - 1, 5, 2);
 }
 
 /** Shows a message's direction while the run is paused. */
-function arrowhead(context: Pen, at: Point, heading: number, palette: Palette): void {
+function drawArrowhead(context: Pen, at: Point, heading: number, palette: Palette): void {
   const [cos, sin] = [Math.cos(heading), Math.sin(heading)];
   const tip = { x: at.x + cos * 12, y: at.y + sin * 12 };
   context.strokeStyle = palette.ink2;
@@ -289,7 +290,7 @@ function arrowhead(context: Pen, at: Point, heading: number, palette: Palette): 
   context.stroke();
 }
 
-function ring(context: Pen, at: Point, palette: Palette): void {
+function drawHighlightRing(context: Pen, at: Point, palette: Palette): void {
   context.beginPath();
   context.arc(at.x, at.y, 10, 0, TAU);
   context.strokeStyle = palette.you;
@@ -301,11 +302,11 @@ function ring(context: Pen, at: Point, palette: Palette): void {
 export function drawFlash(context: Pen, flash: FlashView, palette: Palette): void {
   const { kind, at, age } = flash;
   context.globalAlpha = 1 - age;
-  if (kind === 'drop') cross(context, { x: at.x, y: at.y + age * 14 }, 5, palette.bad, 2.5);
+  if (kind === 'drop') drawCross(context, { x: at.x, y: at.y + age * 14 }, 5, palette.bad, 2.5);
   else if (kind === 'refuse') {
     const bounced = { x: at.x - 16 * age, y: at.y - 26 * Math.sin(age * Math.PI) };
-    diamond(context, bounced, 5.5, palette.warn, palette.ground);
-    bar(context, bounced, palette.warn);
+    drawDiamond(context, bounced, 5.5, palette.warn, palette.ground);
+    drawMinus(context, bounced, palette.warn);
   } else {
     context.beginPath();
     context.moveTo(at.x, at.y);
@@ -318,7 +319,7 @@ export function drawFlash(context: Pen, flash: FlashView, palette: Palette): voi
 }
 
 /** Draws the label beside a node's timeout animations. */
-export function nameTimeouts(context: Pen, at: Point, palette: Palette): void {
+export function drawTimeoutLabel(context: Pen, at: Point, palette: Palette): void {
   context.font = `550 12px ${palette.sans}`;
   context.fillStyle = palette.warn;
   context.textAlign = 'right';

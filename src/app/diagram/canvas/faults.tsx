@@ -1,9 +1,9 @@
 /** Chooses the layer that draws faults over the diagram. */
 import { lazyComponent } from '../../state/loading/lazy-component';
-import type { Picture } from '../layout/types';
+import type { Diagram } from '../layout/types';
 import { useLab } from '../../state/run/store';
 import type { Box } from './geometry';
-import { PartitionVeils } from './partition';
+import { PartitionLines } from './partition';
 
 const SketchLayer = lazyComponent(
   'The picture of faults',
@@ -18,10 +18,10 @@ export function Faults({
   boxes,
   ...props
 }: {
-  placed: Picture;
+  placed: Diagram;
   boxes: ReadonlyMap<string, Box>;
   corner: Box | null;
 }) {
   const hasCode = useLab(({ lab }) => lab?.scenario.programs !== undefined);
-  return hasCode ? <SketchLayer {...props} /> : <PartitionVeils boxes={boxes} />;
+  return hasCode ? <SketchLayer {...props} /> : <PartitionLines boxes={boxes} />;
 }

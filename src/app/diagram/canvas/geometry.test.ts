@@ -4,7 +4,7 @@ import {
   curvePath,
   curvePoint,
   headingOnTrack,
-  placeOnTrack,
+  pointOnTrack,
   sideOfLine,
   trackOf,
   type Box,
@@ -17,7 +17,7 @@ const LEFT = card(0, 0);
 const RIGHT = card(400, 60);
 
 const at = (share: number, offset = 0, a = LEFT, b = RIGHT): Point =>
-  placeOnTrack(trackOf(linkCurve(a, b), offset), share, { x: 0, y: 0 });
+  pointOnTrack(trackOf(linkCurve(a, b), offset), share, { x: 0, y: 0 });
 
 const apart = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
 
@@ -62,7 +62,7 @@ describe('the track of a link', () => {
     fc.assert(
       fc.property(roomy, ([a, b]) => {
         const track = trackOf(linkCurve(a, b), 0);
-        const places = Array.from({ length: 41 }, (_, i) => placeOnTrack(track, i / 40, { x: 0, y: 0 }));
+        const places = Array.from({ length: 41 }, (_, i) => pointOnTrack(track, i / 40, { x: 0, y: 0 }));
         const steps = places.slice(1).map((place, i) => apart(place, places[i] ?? place));
         for (const step of steps) expect(step / (track.length / 40)).toBeCloseTo(1, 1);
       }),

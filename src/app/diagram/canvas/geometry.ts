@@ -40,7 +40,7 @@ export function curvePoint({ from, controlA, controlB, to }: Curve, t: number): 
 
 /** The point halfway along curves that follow one another. */
 export function middlePoint(curves: readonly Curve[]): Point {
-  return placeOnTrack(trackOf(curves, 0), 0.5, { x: 0, y: 0 });
+  return pointOnTrack(trackOf(curves, 0), 0.5, { x: 0, y: 0 });
 }
 
 /** A path sampled at equal distances, so that messages move at constant speed without evaluating curves per frame. */
@@ -50,16 +50,16 @@ export interface Track {
   length: number;
 }
 
-const PIECES = 40;
-const FINE = 160;
+const SEGMENTS = 40;
+const SAMPLES_PER_CURVE = 160;
 
 /** Samples consecutive curves. `offset` shifts the track sideways, to separate the two directions of a link. */
 export function trackOf(curves: Curve | readonly Curve[], offset: number): Track {
   const fine = [curves]
     .flat()
     .flatMap((curve, i) =>
-      Array.from({ length: FINE + (i === 0 ? 1 : 0) }, (_, k) =>
-        curvePoint(curve, (k + (i === 0 ? 0 : 1)) / FINE),
+      Array.from({ length: SAMPLES_PER_CURVE + (i === 0 ? 1 : 0) }, (_, k) =>
+        curvePoint(curve, (k + (i === 0 ? 0 : 1)) / SAMPLES_PER_CURVE),
       ),
     );
   const last = fine.length - 1;
@@ -69,10 +69,10 @@ export function trackOf(curves: Curve | readonly Curve[], offset: number): Track
     if (a && b) lengths.push((lengths[i - 1] ?? 0) + Math.hypot(b.x - a.x, b.y - a.y));
   }
   const length = lengths[last] ?? 0;
-  const points = new Float64Array((PIECES + 1) * 2);
+  const points = new Float64Array((SEGMENTS + 1) * 2);
   let at = 0;
-  for (let piece = 0; piece <= PIECES; piece++) {
-    const wanted = (length * piece) / PIECES;
+  for (let piece = 0; piece <= SEGMENTS; piece++) {
+    const wanted = (length * piece) / SEGMENTS;
     while (at < last - 1 && (lengths[at + 1] ?? 0) < wanted) at++;
     const [a, b] = [fine[at], fine[at + 1]];
     if (!a || !b) continue;
@@ -87,9 +87,9 @@ export function trackOf(curves: Curve | readonly Curve[], offset: number): Track
 }
 
 /** The position at a fraction of the track, from 0 to 1. The result is written into `out`. */
-export function placeOnTrack({ points }: Track, share: number, out: Point): Point {
-  const at = Math.min(1, Math.max(0, share)) * PIECES;
-  const piece = Math.min(PIECES - 1, Math.floor(at));
+export function pointOnTrack({ points }: Track, share: number, out: Point): Point {
+  const at = Math.min(1, Math.max(0, share)) * SEGMENTS;
+  const piece = Math.min(SEGMENTS - 1, Math.floor(at));
   const part = at - piece;
   const x0 = points[2 * piece] ?? 0;
   const y0 = points[2 * piece + 1] ?? 0;
@@ -104,8 +104,8 @@ export function headingOnTrack(track: Track, share: number): number {
     { x: 0, y: 0 },
     { x: 0, y: 0 },
   ];
-  placeOnTrack(track, share - 0.01, a);
-  placeOnTrack(track, share + 0.01, b);
+  pointOnTrack(track, share - 0.01, a);
+  pointOnTrack(track, share + 0.01, b);
   return Math.atan2(b.y - a.y, b.x - a.x);
 }
 
@@ -118,6 +118,6 @@ export function sideOfLine(a: Point, b: Point, point: Point): number {
 }
 
 /** Tells whether two boxes overlap. */
-export function touch(a: Box, b: Box): boolean {
+export function boxesOverlap(a: Box, b: Box): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 }

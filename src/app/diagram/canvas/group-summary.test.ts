@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { SummaryView } from '../../../protocol/messages';
-import { cardSummary, worstOf } from './group-summary';
+import { cardSummary, leastHealthy } from './group-summary';
 
 const summary = (id: string, value: number, unit: string, more: Partial<SummaryView> = {}): SummaryView => ({
   id,
@@ -38,7 +38,7 @@ describe('the face of a folded group', () => {
       summary('c', 5, '/s'),
     ];
     expect(cardSummary('g', summaries)).toMatchObject({ headline: { value: 15 }, chip: { text: '1 down' } });
-    expect(worstOf(summaries)?.id).toBe('b');
+    expect(leastHealthy(summaries)?.id).toBe('b');
   });
 
   it('has no sum while the figure of a member is unknown', () => {

@@ -1,6 +1,6 @@
 /** The summary on the card of a collapsed group: its members' metrics aggregated, and their worst status. */
 import type { SummaryView } from '../../../protocol/messages';
-import { signalsOfAll } from './client-words';
+import { combineSignals } from './client-words';
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
@@ -8,7 +8,7 @@ const sum = (values: readonly number[]): number => values.reduce((total, value) 
  * Hit ratios are weighted by lookups, other percentages are averaged, and durations take the maximum. Anything else is
  * summed, so one unknown value makes the total unknown.
  */
-function combined(summaries: readonly SummaryView[], first: SummaryView): SummaryView['headline'] {
+function aggregateHeadline(summaries: readonly SummaryView[], first: SummaryView): SummaryView['headline'] {
   const { unit, help } = first.headline;
   const parts = summaries
     .filter(({ headline }) => headline.unit === unit)
@@ -27,7 +27,7 @@ function combined(summaries: readonly SummaryView[], first: SummaryView): Summar
   return { value: sum(parts), unit, help: `${help}, of all members together` };
 }
 
-function troubleOf({ life, paused, isolated, slow }: SummaryView): string {
+function faultOf({ life, paused, isolated, slow }: SummaryView): string {
   if (life === 'down') return 'down';
   if (paused) return 'paused';
   if (isolated) return 'cut off';
@@ -35,9 +35,9 @@ function troubleOf({ life, paused, isolated, slow }: SummaryView): string {
 }
 
 /** The least healthy member: one with a fault, else one with an error or a warning, else the first. */
-export function worstOf(summaries: readonly SummaryView[]): SummaryView | undefined {
+export function leastHealthy(summaries: readonly SummaryView[]): SummaryView | undefined {
   return (
-    summaries.find((summary) => troubleOf(summary) !== '') ??
+    summaries.find((summary) => faultOf(summary) !== '') ??
     summaries.find(({ chip }) => chip?.tone === 'bad') ??
     summaries.find(({ chip }) => chip?.tone === 'warn') ??
     summaries[0]
@@ -45,10 +45,10 @@ export function worstOf(summaries: readonly SummaryView[]): SummaryView | undefi
 }
 
 function chipOf(summaries: readonly SummaryView[], worst: SummaryView): SummaryView['chip'] {
-  const trouble = troubleOf(worst);
-  if (trouble !== '') {
-    const alike = summaries.filter((summary) => troubleOf(summary) === trouble).length;
-    return { text: `${alike} ${trouble}`, tone: 'bad' };
+  const fault = faultOf(worst);
+  if (fault !== '') {
+    const alike = summaries.filter((summary) => faultOf(summary) === fault).length;
+    return { text: `${alike} ${fault}`, tone: 'bad' };
   }
   const { chip } = worst;
   return chip?.tone === 'bad' || chip?.tone === 'warn'
@@ -59,10 +59,10 @@ function chipOf(summaries: readonly SummaryView[], worst: SummaryView): SummaryV
 /** @param summaries those of the nodes that the card represents */
 export function cardSummary(id: string, summaries: readonly SummaryView[]): SummaryView | undefined {
   const working = summaries.filter(({ life }) => life === 'up');
-  const [first, worst] = [working[0], worstOf(summaries)];
+  const [first, worst] = [working[0], leastHealthy(summaries)];
   if (!first || !worst || summaries.length === 1) return worst;
   // A member that is down counts too, as in the charts: its requests were lost.
-  const signals = signalsOfAll(summaries);
+  const signals = combineSignals(summaries);
   return {
     id,
     life: 'up',
@@ -71,7 +71,7 @@ export function cardSummary(id: string, summaries: readonly SummaryView[]): Summ
     paused: false,
     slow: 1,
     isolated: false,
-    headline: combined(working, first),
+    headline: aggregateHeadline(working, first),
     chip: chipOf(summaries, worst),
     meters: [],
     slots: null,

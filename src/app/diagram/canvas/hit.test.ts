@@ -3,7 +3,7 @@ import { LINK_FRAME_STRIDE, type MessageDetailLevel } from '../../../protocol/me
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import type { Box } from './geometry';
-import { nearestMessage, placeOfMenu, thingAt } from './hit';
+import { nearestMessage, menuPosition, selectionAt } from './hit';
 import { makeScene } from './scene';
 import { linkCurve } from './testing/link-curve';
 
@@ -100,23 +100,23 @@ function inside(selector: string, id: string): Element {
 
 describe('the thing an element belongs to', () => {
   it('is a node, or a link with its ends', () => {
-    expect(thingAt(inside('.react-flow__node', 's1'))).toEqual({ kind: 'node', id: 's1' });
-    expect(thingAt(inside('.react-flow__edge', 'lb s1'))).toEqual({ kind: 'link', from: 'lb', to: 's1' });
-    expect(thingAt(inside('.elsewhere', 's1'))).toBeNull();
+    expect(selectionAt(inside('.react-flow__node', 's1'))).toEqual({ kind: 'node', id: 's1' });
+    expect(selectionAt(inside('.react-flow__edge', 'lb s1'))).toEqual({ kind: 'link', from: 'lb', to: 's1' });
+    expect(selectionAt(inside('.elsewhere', 's1'))).toBeNull();
   });
 });
 
 describe('a menu', () => {
   const target = { getBoundingClientRect: () => ({ left: 10, top: 20, width: 100, height: 40 }) };
   const event = (clientX: number, clientY: number) =>
-    ({ clientX, clientY, target }) as unknown as Parameters<typeof placeOfMenu>[0];
+    ({ clientX, clientY, target }) as unknown as Parameters<typeof menuPosition>[0];
 
   it('opens at the pointer, also at the very edge of the window', () => {
-    expect(placeOfMenu(event(300, 200))).toEqual({ x: 300, y: 200 });
-    expect(placeOfMenu(event(0, 200))).toEqual({ x: 0, y: 200 });
+    expect(menuPosition(event(300, 200))).toEqual({ x: 300, y: 200 });
+    expect(menuPosition(event(0, 200))).toEqual({ x: 0, y: 200 });
   });
 
   it('opens in the middle of what has the focus when there was no pointer', () => {
-    expect(placeOfMenu(event(0, 0))).toEqual({ x: 60, y: 40 });
+    expect(menuPosition(event(0, 0))).toEqual({ x: 60, y: 40 });
   });
 });

@@ -3,15 +3,15 @@ import type { MouseEvent } from 'react';
 import { LINK_FRAME_STRIDE, MESSAGE_STRIDE } from '../../../protocol/messages';
 import { controller } from '../../state/run/controller';
 import { useLab, type Selection } from '../../state/run/store';
-import { shareOfWay } from './draw';
-import { placeOnTrack, type Point } from './geometry';
+import { messageProgress } from './draw';
+import { pointOnTrack, type Point } from './geometry';
 import type { Scene } from './scene';
 
 /**
  * The node or link that a DOM element belongs to.
  * @param message the message under the pointer, if any. It takes priority over its link
  */
-export function thingAt(element: Element, message: MessageSelection | null = null) {
+export function selectionAt(element: Element, message: MessageSelection | null = null) {
   const node = element.closest('.react-flow__node');
   const id = node?.getAttribute('data-id');
   if (typeof id === 'string') return { kind: 'node', id } as const;
@@ -25,26 +25,26 @@ export function thingAt(element: Element, message: MessageSelection | null = nul
 type MessageSelection = Extract<Selection, { kind: 'message' }>;
 
 /** The position at which a menu opens: at the pointer, or in the middle of the focused element. */
-export function placeOfMenu(event: MouseEvent): Point {
+export function menuPosition(event: MouseEvent): Point {
   if (event.clientX !== 0 || event.clientY !== 0) return { x: event.clientX, y: event.clientY };
   const bounds = (event.target as Element).getBoundingClientRect();
   return { x: bounds.left + bounds.width / 2, y: bounds.top + bounds.height / 2 };
 }
 
 /** Tells whether a menu was requested with a pointer and not with a key. */
-export function isPointed({ button, ctrlKey }: MouseEvent): boolean {
+export function isFromPointer({ button, ctrlKey }: MouseEvent): boolean {
   return button === 2 || ctrlKey;
 }
 
 /** Converts a window position to an element's own pixels. They differ on the stage page, which scales the diagram. */
-export function pointIn(element: HTMLElement, { x, y }: Point): Point {
+export function toLocalPoint(element: HTMLElement, { x, y }: Point): Point {
   const { left, top, width } = element.getBoundingClientRect();
   const scale = width / element.offsetWidth;
   return { x: (x - left) / scale, y: (y - top) / scale };
 }
 
 /** A message that crosses its link in less wall-clock time is too fast to click. */
-const LEAST_SEEN_US = 150_000;
+const MIN_CLICKABLE_US = 150_000;
 
 /**
  * The message in flight nearest to a canvas position, within `reach`. During playback only messages slow enough to
@@ -64,8 +64,8 @@ export function nearestMessage(scene: Scene, at: Point, reach: number) {
     const track = scene.tracks[link];
     const spanUs =
       (frame.messages[row * MESSAGE_STRIDE + 3] ?? 0) - (frame.messages[row * MESSAGE_STRIDE + 2] ?? 0);
-    if (!track || (isMoving && spanUs < LEAST_SEEN_US * speed)) continue;
-    placeOnTrack(track, shareOfWay(frame, row), place);
+    if (!track || (isMoving && spanUs < MIN_CLICKABLE_US * speed)) continue;
+    pointOnTrack(track, messageProgress(frame, row), place);
     const distance = Math.hypot(place.x - at.x, place.y - at.y);
     if (distance >= nearest) continue;
     nearest = distance;

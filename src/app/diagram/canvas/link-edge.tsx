@@ -3,7 +3,7 @@ import { BaseEdge, type Edge, type EdgeProps } from '@xyflow/react';
 import { memo } from 'react';
 import { classes } from '../../../ui/classes';
 import { guideFocusOf, useGuide } from '../../state/guide';
-import { isLinkBetween, useAimed } from './aimed';
+import { isLinkBetween, usePreviewedTarget } from './previewed-target';
 import { useBlamed } from './blamed';
 import styles from './canvas.module.css';
 import { curvePath, type Curve } from './geometry';
@@ -14,7 +14,7 @@ export type LinkEdge = Edge<{ curves: readonly Curve[]; links: readonly number[]
 export const LinkEdgeView = memo(function LinkEdgeView({ id, data, selected }: EdgeProps<LinkEdge>) {
   // The ends of the edge may be cards of groups; its id names the nodes.
   const [source = '', target = ''] = id.split(' ');
-  const isAimed = useAimed((aimed) => isLinkBetween(aimed.target ?? '', source, target));
+  const isAimed = usePreviewedTarget((aimed) => isLinkBetween(aimed.target ?? '', source, target));
   const isBlamed = useBlamed(({ blamed }) => data?.links.some((link) => blamed?.links.has(link)) === true);
   const isShown = useGuide((state) =>
     isLinkBetween(guideFocusOf(state)?.link?.join('->') ?? '', source, target),

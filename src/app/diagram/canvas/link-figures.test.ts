@@ -7,8 +7,8 @@ import { OFFERED } from '../../../builder/testing/random';
 import { runSystem } from '../../../labs/testing/own-system';
 import { builtIn as kinds } from '../../../scenario/parts';
 import { packLinks } from '../../../worker/frame';
-import { measureLinks, sentOn } from './link-rates';
-import { labelOf, sufferingOf } from './link-state';
+import { measureLinks, sentCounters } from './link-rates';
+import { labelOf, linkStateOf } from './link-state';
 import { makeScene } from './scene';
 import { linkCurve } from './testing/link-curve';
 
@@ -82,7 +82,7 @@ it.each(PAPER)('the links of %s', (parts, paper) => {
   const scenario = drawingOf([parts, paper]);
   const { sim, model } = runSystem(scenario, SECONDS).session;
   const links = packLinks(sim);
-  const { rates } = measureLinks(null, SECONDS * 1e6, sentOn(links));
+  const { rates } = measureLinks(null, SECONDS * 1e6, sentCounters(links));
   const cards = cardsOf(scenario).flatMap(({ name, nodes }) => nodes.map(({ id }) => [id, name] as const));
   const cardOf = new Map(cards);
   const { bundles } = makeScene(
@@ -95,7 +95,7 @@ it.each(PAPER)('the links of %s', (parts, paper) => {
     const bundle = bundles.find(([{ a, b }]) =>
       ends.every((end) => [cardOf.get(a), cardOf.get(b)].includes(end)),
     );
-    const label = bundle ? labelOf(sufferingOf(bundle, { links }, rates), true) : '';
+    const label = bundle ? labelOf(linkStateOf(bundle, { links }, rates), true) : '';
     if (typeof wanted === 'string') expect(label, link).toBe(wanted);
     // Chance decides which requests are writes: 200 ± 12 of 800.
     else

@@ -1,6 +1,6 @@
 /** Places and draws link labels (rates and faults) above all lines, avoiding cards and each other. */
 import type { Pen } from '../../../ui/pen';
-import { touch, type Box, type Point } from './geometry';
+import { boxesOverlap, type Box, type Point } from './geometry';
 import type { Palette } from '../../../ui/colours';
 
 export interface Label {
@@ -46,18 +46,19 @@ export function drawLabels(
   pen.font = `600 12px ${palette.sans}`;
   pen.textAlign = 'center';
   pen.textBaseline = 'middle';
-  const least = pen.measureText(USUAL_RATE).width;
+  const minWidth = pen.measureText(USUAL_RATE).width;
   for (const label of labels.toSorted(
     (a, b) => Number(b.isFault) - Number(a.isFault) || Number(a.isControl) - Number(b.isControl),
   )) {
     const { text, isFault, alpha } = label;
     const width = pen.measureText(text).width;
-    const asked = Math.max(width, least);
-    const places = placesBeside(label, asked);
-    const place = places.find((one) => !taken.some((other) => touch(one, other))) ?? (isFault && places[0]);
+    const reservedWidth = Math.max(width, minWidth);
+    const places = placesBeside(label, reservedWidth);
+    const place =
+      places.find((one) => !taken.some((other) => boxesOverlap(one, other))) ?? (isFault && places[0]);
     if (!place) continue;
     taken.push(place);
-    const middle = place.x + asked / 2;
+    const middle = place.x + reservedWidth / 2;
     pen.globalAlpha = alpha;
     pen.fillStyle = palette.ground;
     pen.fillRect(middle - width / 2 - PADDING, place.y, width + 2 * PADDING, HEIGHT);

@@ -17,15 +17,15 @@ export interface LinkRates {
  * Updates the rates to the time `us`. After a seek backwards, or in another run, the previous measurement does not
  * apply, so the rate is the mean since the start.
  */
-export function measureLinks(known: LinkRates | null, us: number, sent: Float64Array): LinkRates {
-  const wentBack = known !== null && (known.us - us) / 1e6 > STEP_BACK_SEC;
-  const isAnother = known?.sent.length !== sent.length || wentBack;
-  const before = isAnother
+export function measureLinks(previous: LinkRates | null, us: number, sent: Float64Array): LinkRates {
+  const wentBack = previous !== null && (previous.us - us) / 1e6 > STEP_BACK_SEC;
+  const isReset = previous?.sent.length !== sent.length || wentBack;
+  const before = isReset
     ? { us: 0, sent: new Float64Array(sent.length), rates: new Float64Array(sent.length) }
-    : known;
+    : previous;
   const seconds = (us - before.us) / 1e6;
   if (seconds <= 0) return { us, sent, rates: before.rates };
-  const weight = isAnother ? 1 : 1 - Math.exp(-seconds / RATE_SEC);
+  const weight = isReset ? 1 : 1 - Math.exp(-seconds / RATE_SEC);
   const rates = before.rates.map((rate, i) => {
     const now = Math.max(0, (sent[i] ?? 0) - (before.sent[i] ?? 0)) / seconds;
     return rate + (now - rate) * weight;
@@ -34,6 +34,6 @@ export function measureLinks(known: LinkRates | null, us: number, sent: Float64A
 }
 
 /** Two counters for each link: all messages, and those that are neither responses nor control messages. */
-export function sentOn(links: Traffic['links']): Float64Array {
+export function sentCounters(links: Traffic['links']): Float64Array {
   return links.filter((_, i) => i % LINK_FRAME_STRIDE === 1 || i % LINK_FRAME_STRIDE === 8);
 }

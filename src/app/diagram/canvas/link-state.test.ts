@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { LINK_FRAME_STRIDE } from '../../../protocol/messages';
-import { labelOf, sufferingOf } from './link-state';
+import { labelOf, linkStateOf } from './link-state';
 import { makeScene } from './scene';
 import { linkCurve } from './testing/link-curve';
 
@@ -17,7 +17,7 @@ const rates = Float64Array.of(10, 10, 13, 0, 20, 20, 23, 0, 0, 0, 5, 5);
 function stateWith(cut: readonly number[]) {
   const frame = { links: new Float64Array(links.length * LINK_FRAME_STRIDE) };
   for (const link of cut) frame.links[link * LINK_FRAME_STRIDE + 3] = 1;
-  return sufferingOf(bundles[0], frame, rates);
+  return linkStateOf(bundles[0], frame, rates);
 }
 
 describe('the line to a group', () => {
@@ -28,8 +28,8 @@ describe('the line to a group', () => {
   });
 
   it('tells its control messages only while it has no others', () => {
-    expect(labelOf({ ...stateWith([]), rate: 7, carried: 0 }, true)).toBe('7 control msg/s');
-    expect(labelOf({ ...stateWith([]), rate: 7, carried: 0.3 }, true)).toBe('');
+    expect(labelOf({ ...stateWith([]), rate: 7, payloadRate: 0 }, true)).toBe('7 control msg/s');
+    expect(labelOf({ ...stateWith([]), rate: 7, payloadRate: 0.3 }, true)).toBe('');
   });
 
   it('counts its cut links, and is cut itself only when all are', () => {

@@ -3,7 +3,7 @@ import { LINK_FRAME_STRIDE, type Traffic } from '../../../protocol/messages';
 import { formatGlance, formatNumber, formatSpan } from '../../../ui/format';
 import type { Bundle } from './scene';
 
-export interface Suffering {
+export interface LinkState {
   /** `there` is the direction from the cable's `a` to its `b`, and `back` the reverse. */
   cutThere: boolean;
   cutBack: boolean;
@@ -18,7 +18,7 @@ export interface Suffering {
   /** Messages per second, in the direction that has more. */
   rate: number;
   /** The same without responses, acknowledgements, polls and health checks. */
-  carried: number;
+  payloadRate: number;
 }
 
 const FIELD = { cut: 3, delayUs: 4, loss: 5, twice: 6, overtaken: 7 };
@@ -27,7 +27,7 @@ const FIELD = { cut: 3, delayUs: 4, loss: 5, twice: 6, overtaken: 7 };
  * Rates are summed over the links of the line, and each fault takes its worst value.
  * @param rates in the order of `sentCounters`
  */
-export function sufferingOf(bundle: Bundle, frame: Pick<Traffic, 'links'>, rates: Float64Array): Suffering {
+export function linkStateOf(bundle: Bundle, frame: Pick<Traffic, 'links'>, rates: Float64Array): LinkState {
   const read = (link: number, field: number): number =>
     link < 0 ? 0 : (frame.links[link * LINK_FRAME_STRIDE + field] ?? 0);
   const worst = (field: number): number =>
@@ -51,26 +51,26 @@ export function sufferingOf(bundle: Bundle, frame: Pick<Traffic, 'links'>, rates
     twice: worst(FIELD.twice),
     overtaken: worst(FIELD.overtaken),
     rate: total(0),
-    carried: total(1),
+    payloadRate: total(1),
   };
 }
 
 /** Below this rate, a line has carried only responses and control messages for some seconds. */
-const NONE_CARRIED = 0.02;
+const MIN_PAYLOAD_RATE = 0.02;
 
-export const isControlOnly = ({ carried }: Suffering): boolean => carried < NONE_CARRIED;
+export const isControlOnly = ({ payloadRate: carried }: LinkState): boolean => carried < MIN_PAYLOAD_RATE;
 
-function rateWords(state: Suffering): string | false {
-  const [rate, unit] = isControlOnly(state) ? [state.rate, 'control msg/s'] : [state.carried, 'msg/s'];
+function rateLabel(state: LinkState): string | false {
+  const [rate, unit] = isControlOnly(state) ? [state.rate, 'control msg/s'] : [state.payloadRate, 'msg/s'];
   return Math.round(rate) >= 1 && `${formatGlance(Math.round(rate))} ${unit}`;
 }
 
 /** @param flowing individual messages are not drawn, so the label includes their rate */
-export function labelOf(state: Suffering, flowing: boolean): string {
+export function labelOf(state: LinkState, flowing: boolean): string {
   const share = (value: number, word: string): string | false =>
     value > 0 && `${formatNumber(value * 100)} % ${word}`;
   return [
-    flowing && rateWords(state),
+    flowing && rateLabel(state),
     state.partlyCut,
     state.delayUs > 0 && `+${formatSpan(state.delayUs)}`,
     share(state.loss, 'lost'),

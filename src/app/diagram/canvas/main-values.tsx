@@ -10,7 +10,7 @@ import { useFloating } from './use-floating';
 /** They float beside the node when its action bar is there, and otherwise form a strip above the bar. */
 export function MainValues({ id }: { id: string }) {
   const details = useInspection(id);
-  const isAtThing = useBarPlace((bar) => bar.isAtThing);
+  const isAtSelection = useBarPlace((bar) => bar.isAtSelection);
   if (!details || details.texts || details.main.length === 0) return null;
   const values = (
     <dl aria-label={`State of ${id}`} data-main-values>
@@ -22,7 +22,7 @@ export function MainValues({ id }: { id: string }) {
       ))}
     </dl>
   );
-  if (isAtThing) return createPortal(<Beside id={id}>{values}</Beside>, document.body);
+  if (isAtSelection) return createPortal(<FloatingValues id={id}>{values}</FloatingValues>, document.body);
   return (
     <div className={styles.strip}>
       <b>{id}</b>
@@ -31,7 +31,7 @@ export function MainValues({ id }: { id: string }) {
   );
 }
 
-function Beside({ id, children }: { id: string; children: ReactNode }) {
+function FloatingValues({ id, children }: { id: string; children: ReactNode }) {
   const card = useRef<HTMLDivElement>(null);
   const keeps = '[data-action-bar]';
   const placed = useFloating(

@@ -3,20 +3,27 @@ import { useStoreApi } from '@xyflow/react';
 import { useEffect, useRef } from 'react';
 import { type Flash, type Frame } from '../../../protocol/messages';
 import type { Pen } from '../../../ui/pen';
-import type { Picture } from '../layout/types';
+import type { Diagram } from '../layout/types';
 import { currentLessonStep } from '../../state/lesson/store';
 import { useLab } from '../../state/run/store';
 import { useWhy } from '../../state/why/store';
-import { drawFlash, nameTimeouts, drawLinks, drawMessages, type FlashView, type View } from './draw';
+import {
+  drawFlash,
+  drawTimeoutLabel,
+  drawLinks,
+  drawMessages,
+  type FlashView,
+  type DrawOptions,
+} from './draw';
 import { fitCanvas } from '../../../ui/fit-canvas';
-import { placeOnTrack, type Box } from './geometry';
-import { shownAge } from './stillness';
+import { pointOnTrack, type Box } from './geometry';
+import { displayedFlashAge } from './reduced-motion';
 import styles from './canvas.module.css';
-import { measureLinks, sentOn, type LinkRates } from './link-rates';
+import { measureLinks, sentCounters, type LinkRates } from './link-rates';
 import { readPalette } from '../../../ui/colours';
-import { useReplaced } from './replaced';
+import { useReplacedLinks } from './replaced';
 import type { Scene } from './scene';
-import { framesOf, useDown, useSide } from './side';
+import { framesOf, useDownIds, useSide } from './side';
 import { hideTopology, showTopology } from './shown-topology';
 
 const FLASH_MS = 700;
@@ -29,7 +36,7 @@ interface LiveFlash extends Flash {
 class Painter {
   scene: Scene = { cables: [], bundles: [], tracks: [] };
   boxes: ReadonlyMap<string, Box> = new Map();
-  placed: { picture: Picture; scene: Scene } | null = null;
+  placed: { picture: Diagram; scene: Scene } | null = null;
   viewport = { x: 0, y: 0, zoom: 1 };
   palette = readPalette();
   /** Nodes that are down. */
@@ -37,14 +44,14 @@ class Painter {
   private readonly canvas: HTMLCanvasElement;
   private flashes: LiveFlash[] = [];
   private traffic: LinkRates | null = null;
-  private asked = 0;
+  private animationFrameId = 0;
   private frame: Frame | null = null;
 
   constructor(canvas: HTMLCanvasElement) {
     this.canvas = canvas;
   }
 
-  take(frame: Frame): void {
+  setFrame(frame: Frame): void {
     const nowMs = performance.now();
     this.frame = frame;
     this.measure(frame);
@@ -53,20 +60,20 @@ class Painter {
   }
 
   private measure({ links, position }: Frame): void {
-    this.traffic = measureLinks(this.traffic, position.us, sentOn(links));
+    this.traffic = measureLinks(this.traffic, position.us, sentCounters(links));
   }
 
   /** Requests one redraw in the next animation frame. */
   repaint(): void {
-    if (this.asked !== 0) return;
-    this.asked = requestAnimationFrame(() => {
-      this.asked = 0;
+    if (this.animationFrameId !== 0) return;
+    this.animationFrameId = requestAnimationFrame(() => {
+      this.animationFrameId = 0;
       this.paint();
     });
   }
 
   stop(): void {
-    cancelAnimationFrame(this.asked);
+    cancelAnimationFrame(this.animationFrameId);
   }
 
   private paint(): void {
@@ -93,7 +100,7 @@ class Painter {
     drawMessages(pen, this.scene, this.frame, this.view());
   }
 
-  private view(): View {
+  private view(): DrawOptions {
     const state = useLab.getState();
     const { selection, life } = state;
     return {
@@ -104,30 +111,34 @@ class Painter {
       down: this.down,
       zoom: this.viewport.zoom,
       lit: useWhy.getState().lit,
-      isTold: life !== 'running' && currentLessonStep(state)?.toldUs === this.frame?.position.us,
-      replaced: useReplaced.getState().links,
+      isAtOutcome: life !== 'running' && currentLessonStep(state)?.toldUs === this.frame?.position.us,
+      replaced: useReplacedLinks.getState().links,
     };
   }
 
   private paintFlashes(context: CanvasRenderingContext2D): void {
     const nowMs = performance.now();
     this.flashes = this.flashes.filter((flash) => nowMs - flash.sinceMs < FLASH_MS);
-    const named = new Set<string>();
+    const labelledNodes = new Set<string>();
     for (const flash of this.flashes) {
       const at = this.placeOf(flash);
       if (!at) continue;
-      const shown: FlashView = { kind: flash.kind, at, age: shownAge((nowMs - flash.sinceMs) / FLASH_MS) };
+      const shown: FlashView = {
+        kind: flash.kind,
+        at,
+        age: displayedFlashAge((nowMs - flash.sinceMs) / FLASH_MS),
+      };
       drawFlash(context, shown, this.palette);
-      if (flash.kind !== 'timeout' || named.has(flash.node)) continue;
-      named.add(flash.node);
-      nameTimeouts(context, at, this.palette);
+      if (flash.kind !== 'timeout' || labelledNodes.has(flash.node)) continue;
+      labelledNodes.add(flash.node);
+      drawTimeoutLabel(context, at, this.palette);
     }
     if (this.flashes.length > 0) this.repaint();
   }
 
   private placeOf(flash: Flash): { x: number; y: number } | null {
     const track = this.scene.tracks[flash.link];
-    if (track) return placeOnTrack(track, flash.along, { x: 0, y: 0 });
+    if (track) return pointOnTrack(track, flash.along, { x: 0, y: 0 });
     const box = this.boxes.get(flash.node);
     return box ? { x: box.x + box.width - 8, y: box.y - 6 } : null;
   }
@@ -139,7 +150,7 @@ export function MessageLayer({
   scene,
   boxes,
 }: {
-  picture: Picture;
+  picture: Diagram;
   scene: Scene;
   boxes: ReadonlyMap<string, Box>;
 }) {
@@ -163,20 +174,20 @@ export function MessageLayer({
       own.repaint();
     });
     observer.observe(canvas.current);
-    const themed = new MutationObserver(() => {
+    const themeObserver = new MutationObserver(() => {
       own.palette = readPalette();
       own.repaint();
     });
-    themed.observe(document.documentElement, { attributeFilter: ['data-theme'] });
-    const ends = [
+    themeObserver.observe(document.documentElement, { attributeFilter: ['data-theme'] });
+    const unsubscribers = [
       flow.subscribe(follow),
       framesOf(side).subscribe((frame) => {
-        own.take(frame);
+        own.setFrame(frame);
       }),
       useLab.subscribe((state, before) => {
         if (state.selection !== before.selection || state.life !== before.life) own.repaint();
       }),
-      ...[useWhy, useReplaced].map((store) =>
+      ...[useWhy, useReplacedLinks].map((store) =>
         store.subscribe(() => {
           own.repaint();
         }),
@@ -186,12 +197,12 @@ export function MessageLayer({
       hideTopology(own);
       own.stop();
       observer.disconnect();
-      themed.disconnect();
-      for (const end of ends) end();
+      themeObserver.disconnect();
+      for (const unsubscribe of unsubscribers) unsubscribe();
     };
   }, [flow, side]);
 
-  const down = useDown();
+  const down = useDownIds();
   useEffect(() => {
     if (!painter.current) return;
     painter.current.down = new Set(down.split(' '));

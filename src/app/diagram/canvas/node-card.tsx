@@ -14,24 +14,24 @@ import { CanOpen, toggleCard } from '../detail/open-cards';
 import { OpenedDetail } from '../detail/parts';
 import { useIsPointed } from '../../state/pointed';
 import { lazyComponent } from '../../state/loading/lazy-component';
-import type { Level, Picture } from '../layout/types';
+import type { Level, Diagram } from '../layout/types';
 import { faultLabelOf } from '../../state/run/active-faults';
 import { NONE, useLab } from '../../state/run/store';
 import { useWhy } from '../../state/why/store';
-import { useAimed } from './aimed';
+import { usePreviewedTarget } from './previewed-target';
 import { useBlamed } from './blamed';
 import {
   placeOfSlots,
-  fitsState,
-  isLong,
-  manyOverdue,
-  readingOf,
-  stateOf,
-  tipOf,
-  type CardRoom,
+  fitsStatus,
+  needsSmallerFont,
+  stuckRequestCount,
+  formatReading,
+  statusOf,
+  tooltipOf,
+  type CardSpace,
 } from './card-words';
 import { ClientSignals } from './client-signals';
-import { signalWordings } from './client-words';
+import { signalLabels } from './client-words';
 import styles from './node-card.module.css';
 import { useCardSummary, useSide } from './side';
 import { placeTag } from './tag-place';
@@ -51,15 +51,15 @@ export type CardNode = Node<
     level: Level;
     members: readonly string[];
     hasDetail: boolean;
-    picture: Picture;
+    picture: Diagram;
   },
   'card'
 >;
 
 /** Above this zoom a card also shows its node's internal state. */
-const NEAR = 1.7;
+const DETAIL_ZOOM = 1.7;
 /** A client card taller than this has its metrics below its name, even when the layout uses one-line cards. */
-const LOW = 80;
+const MAX_LINE_HEIGHT = 80;
 
 const ROLES = {
   driver: {
@@ -80,13 +80,18 @@ export const NodeCard = memo(function NodeCard({
   width = 0,
   height = 0,
 }: NodeProps<CardNode>) {
-  const own = useSide() === 'own';
+  const isCurrentRun = useSide() === 'own';
   const summary = useCardSummary(id, data.members);
   const isGroup = data.members.length > 1;
-  const fault = useLab((state) => (own ? faultLabelOf(state, id) : ''));
-  const marks = useMarks(id, data.members, own);
-  const isBlamed = useBlamed(({ blamed }) => own && data.members.some((one) => blamed?.nodes.has(one)));
-  const trouble = useLessonStepFault(own ? [id, ...data.members] : NONE, apartIn(data));
+  const fault = useLab((state) => (isCurrentRun ? faultLabelOf(state, id) : ''));
+  const marks = useHighlightClasses(id, data.members, isCurrentRun);
+  const isBlamed = useBlamed(
+    ({ blamed }) => isCurrentRun && data.members.some((one) => blamed?.nodes.has(one)),
+  );
+  const lessonFault = useLessonStepFault(
+    isCurrentRun ? [id, ...data.members] : NONE,
+    membersShownSeparately(data),
+  );
   // In a lab, a router or witness is a real machine. Only nodes from the builder's palette stand for something else.
   const role = useLab(({ spec }) => {
     const node = spec?.scenario.nodes.find((one) => one.id === id);
@@ -94,23 +99,25 @@ export const NodeCard = memo(function NodeCard({
   });
   // While a fault is active the card's status shows it, so the tag is not needed.
   const tag =
-    trouble !== '' && summary?.life === 'up' && stateOf(summary, fault)[1] !== 'chosen' ? (
-      <TroubleTag id={id} words={trouble} picture={data.picture} />
+    lessonFault !== '' && summary?.life === 'up' && statusOf(summary, fault)[1] !== 'chosen' ? (
+      <FaultTag id={id} words={lessonFault} picture={data.picture} />
     ) : (
       role && <span className={styles.role}>{ROLES[role].tag}</span>
     );
   const tip =
-    summary && data.level !== 'team' ? tipOf(data.title, summary, stateOf(summary, fault)[0]) : data.title;
-  const isNear = useStore((store) => store.transform[2] > NEAR);
-  const level = data.level === 'line' && height > LOW ? 'plain' : data.level;
+    summary && data.level !== 'team'
+      ? tooltipOf(data.title, summary, statusOf(summary, fault)[0])
+      : data.title;
+  const isNear = useStore((store) => store.transform[2] > DETAIL_ZOOM);
+  const level = data.level === 'line' && height > MAX_LINE_HEIGHT ? 'plain' : data.level;
   const room = { id, level, width };
   const mark = use(CanOpen) && data.hasDetail && !isGroup && (
-    <OpenMark id={id} isOpened={level === 'opened'} />
+    <ExpandButton id={id} isOpened={level === 'opened'} />
   );
-  const looks = classes(
+  const classNames = classes(
     styles.card,
     role && styles.standIn,
-    summary && looksOf(summary),
+    summary && conditionClasses(summary),
     selected && styles.selected,
     isBlamed && styles.blamed,
     marks,
@@ -118,14 +125,14 @@ export const NodeCard = memo(function NodeCard({
   if (level === 'opened') {
     return (
       <>
-        <div className={classes(looks, styles.opened)}>
+        <div className={classes(classNames, styles.opened)}>
           <Handles />
           <OpenedDetail
             id={id}
             members={data.members}
             glyph={data.glyph}
             {...{ fault, width, height }}
-            condition={summary ? looksOf(summary) : 'unknown'}
+            condition={summary ? conditionClasses(summary) : 'unknown'}
           />
           {mark}
         </div>
@@ -137,7 +144,7 @@ export const NodeCard = memo(function NodeCard({
     <>
       {isGroup && <span className={styles.behind} />}
       <Tip text={role ? `${ROLES[role].tip} ${tip}` : tip} isPassive>
-        <div className={looks}>
+        <div className={classNames}>
           <Handles />
           <div className={styles.words} data-level={level}>
             <header className={styles.head}>
@@ -145,14 +152,14 @@ export const NodeCard = memo(function NodeCard({
                 <GlyphMark glyph={data.glyph} />
                 {id}
               </span>
-              {summary && level !== 'team' && <State summary={summary} room={room} fault={fault} />}
+              {summary && level !== 'team' && <Status summary={summary} room={room} fault={fault} />}
             </header>
             {level === 'team' ? (
-              <Team members={data.members} />
+              <GroupHealth members={data.members} />
             ) : (
               summary && <Body summary={summary} room={room} />
             )}
-            {isNear && own && !isGroup && summary?.life !== 'down' && <NodeDetail id={id} />}
+            {isNear && isCurrentRun && !isGroup && summary?.life !== 'down' && <NodeDetail id={id} />}
           </div>
         </div>
       </Tip>
@@ -162,12 +169,12 @@ export const NodeCard = memo(function NodeCard({
   );
 });
 
-function apartIn({ level, members }: CardNode['data']): readonly string[] {
+function membersShownSeparately({ level, members }: CardNode['data']): readonly string[] {
   return level === 'opened' ? members : NONE;
 }
 
 /** Names the fault of a lesson step. Omitted when there is no room, since the chart names the fault too. */
-function TroubleTag({ id, words, picture }: { id: string; words: string; picture: Picture }) {
+function FaultTag({ id, words, picture }: { id: string; words: string; picture: Diagram }) {
   const box = useMemo(() => placeTag(picture, id, words), [picture, id, words]);
   return (
     box && (
@@ -188,7 +195,7 @@ function Handles() {
 }
 
 /** The expand or collapse button in a card's corner. The key `O` does the same, so it is not a tab stop. */
-function OpenMark({ id, isOpened }: { id: string; isOpened: boolean }) {
+function ExpandButton({ id, isOpened }: { id: string; isOpened: boolean }) {
   const label = `${isOpened ? 'Hide' : 'Show'} the inside`;
   const Icon = isOpened ? Minimize2 : Maximize2;
   return (
@@ -213,11 +220,11 @@ function OpenMark({ id, isOpened }: { id: string; isOpened: boolean }) {
 }
 
 /** The CSS classes for a node's health and role. */
-function looksOf(summary: SummaryView): string {
+function conditionClasses(summary: SummaryView): string {
   return classes(
     summary.leads === true && styles.leads,
     summary.isBlamed && styles.blamed,
-    manyOverdue(summary) > 0 && styles.overdue,
+    stuckRequestCount(summary) > 0 && styles.overdue,
     summary.life === 'down' && styles.down,
     summary.paused && styles.paused,
     summary.isolated && styles.isolated,
@@ -226,33 +233,33 @@ function looksOf(summary: SummaryView): string {
 }
 
 /** The CSS classes with which other parts of the page highlight a card. */
-function useMarks(id: string, members: readonly string[], own: boolean): string {
-  const next = useLab((state) => own && members.includes(state.step?.next?.node ?? ''));
-  const isTold = useLab(({ step }) => own && members.includes(step?.nodes?.at(0) ?? ''));
+function useHighlightClasses(id: string, members: readonly string[], isCurrentRun: boolean): string {
+  const next = useLab((state) => isCurrentRun && members.includes(state.step?.next?.node ?? ''));
+  const isStepNode = useLab(({ step }) => isCurrentRun && members.includes(step?.nodes?.at(0) ?? ''));
   const lit = useWhy((state) => state.lit && members.some((one) => state.lit?.nodes.has(one)));
   const group = useLab(({ opened }) => opened?.nodes.find((node) => node.id === id)?.group);
-  const isAbout = useLessonStepNodes().some((one) => one === id || one === group);
+  const isInLessonStep = useLessonStepNodes().some((one) => one === id || one === group);
   const isPointed = useIsPointed(id);
-  const isAimed = useAimed(({ target }) => own && members.includes(target ?? ''));
+  const isAimed = usePreviewedTarget(({ target }) => isCurrentRun && members.includes(target ?? ''));
   return classes(
     lit === null ? isAimed && styles.aimed : lit ? styles.lit : styles.unlit,
-    next ? styles.next : isTold && styles.told,
-    (isPointed || isAbout) && styles.glow,
+    next ? styles.next : isStepNode && styles.told,
+    (isPointed || isInLessonStep) && styles.glow,
   );
 }
 
 interface PartProps {
   summary: SummaryView;
-  room: CardRoom;
+  room: CardSpace;
 }
 
-function State({ summary, room, fault }: PartProps & { fault: string }) {
-  const [text, tone] = stateOf(summary, fault);
+function Status({ summary, room, fault }: PartProps & { fault: string }) {
+  const [text, tone] = statusOf(summary, fault);
   // The smallest cards show only roles and abnormal states.
   const isSmall = room.level === 'tile' || room.level === 'name';
   const isUsual = tone === 'muted' && summary.life === 'up' && summary.leads === undefined;
   // If `primary · term 2` does not fit, its first part is better than nothing.
-  const shown = [text, text.replace(/ · .*/, '')].find((words) => fitsState(room, summary, words));
+  const shown = [text, text.replace(/ · .*/, '')].find((words) => fitsStatus(room, summary, words));
   if (isSmall && isUsual) return room.level === 'name' && <SignalsLine summary={summary} room={room} />;
   if (!shown) return summary.life === 'down' && <span className="visually-hidden">{text}</span>;
   return <span className={classes(styles.state, styles[tone])}>{shown}</span>;
@@ -261,7 +268,7 @@ function State({ summary, room, fault }: PartProps & { fault: string }) {
 /** Client metrics on a card that has no room for a large number. */
 function SignalsLine({ summary, room }: PartProps) {
   const { signals } = summary;
-  const words = signals && signalWordings(signals).find((one) => fitsState(room, summary, one));
+  const words = signals && signalLabels(signals).find((one) => fitsStatus(room, summary, one));
   return (
     words && (
       <span className={classes(styles.state, signals.errors > 0 ? styles.bad : styles.muted)}>{words}</span>
@@ -272,13 +279,13 @@ function SignalsLine({ summary, room }: PartProps) {
 function Body({ summary, room }: PartProps) {
   const { headline, slots, signals } = summary;
   if (room.level === 'name') return null;
-  if (summary.life === 'down') return <Down sinceUs={summary.sinceUs} />;
+  if (summary.life === 'down') return <Downtime sinceUs={summary.sinceUs} />;
   if (signals) return <ClientSignals signals={signals} />;
-  const value = readingOf(headline.value, headline.unit);
+  const value = formatReading(headline.value, headline.unit);
   const place = placeOfSlots(room, summary);
   return (
     <div className={classes(styles.row, place === 'below' && styles.stacked)}>
-      <p className={classes(styles.headline, isLong(room, value, headline.unit) && styles.long)}>
+      <p className={classes(styles.headline, needsSmallerFont(room, value, headline.unit) && styles.long)}>
         {value}
         {headline.unit !== '' && <small> {afterNumber(value, headline.unit)}</small>}
       </p>
@@ -288,7 +295,7 @@ function Body({ summary, room }: PartProps) {
 }
 
 /** A collapsed group: how many members are up, and which are down. */
-function Team({ members }: { members: readonly string[] }) {
+function GroupHealth({ members }: { members: readonly string[] }) {
   const up = useLab((state) => members.filter((id) => state.summaries[id]?.life === 'up').join(' '));
   const working = new Set(up.split(' '));
   const down = members.filter((id) => !working.has(id));
@@ -303,7 +310,7 @@ function Team({ members }: { members: readonly string[] }) {
 }
 
 /** The time since a node went down, rounded so that it stays readable during playback. */
-function Down({ sinceUs }: { sinceUs: number }) {
+function Downtime({ sinceUs }: { sinceUs: number }) {
   const tenths = useLab((state) => Math.max(0, Math.round((state.position.us - sinceUs) / 100_000)));
   return (
     <div className={styles.row}>

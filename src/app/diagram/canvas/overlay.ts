@@ -1,11 +1,11 @@
 /** A store through which a lazy-loaded layer, such as the failure sketch, overrides what the diagram shows. */
 import { create } from 'zustand';
 import type { Mark } from '../widgets/marks';
-import type { Picture } from '../layout/types';
+import type { Diagram } from '../layout/types';
 
 interface Overlay {
   /** A layout to show in place of the layout `of`. */
-  instead: { of: Picture; picture: Picture } | null;
+  instead: { of: Diagram; picture: Diagram } | null;
   /** What the layer has drawn, for image export. */
   marks: readonly Mark[];
 }

@@ -7,14 +7,14 @@ export function middleOf(box: Box): Point {
 
 const MARGIN = 6;
 const LINE_REACH = 420;
-const LEAST_GAP = 40;
+const MIN_GAP = 40;
 
 /**
- * The line between the sides of a partition, and the areas to tint. `isLevel` means that the line is horizontal.
+ * The line between the sides of a partition, and the areas to tint. `isHorizontal` means that the line is horizontal.
  * @param target the sides, as in `a,b|c`
  * @returns null unless both sides have a visible node
  */
-export function cutOf(target: string, boxes: ReadonlyMap<string, Box>) {
+export function partitionLineOf(target: string, boxes: ReadonlyMap<string, Box>) {
   const sides = target.split('|').map((side) =>
     side
       .split(',')
@@ -30,17 +30,17 @@ export function cutOf(target: string, boxes: ReadonlyMap<string, Box>) {
   const [left, right] = one.x < other.x ? [one, other] : [other, one];
   if (upper.y + upper.height > lower.y && left.x + left.width < right.x) {
     const x = (left.x + left.width + right.x) / 2;
-    return { line: { x1: x, y1: all.y, x2: x, y2: all.y + all.height }, tinted: [], isLevel: false };
+    return { line: { x1: x, y1: all.y, x2: x, y2: all.y + all.height }, tinted: [], isHorizontal: false };
   }
   if (upper.y + upper.height > lower.y)
     return {
-      line: dividing(a.map(middleOf), b.map(middleOf)),
+      line: separatingLine(a.map(middleOf), b.map(middleOf)),
       tinted: fewer.map((box) => boundsOf([box])),
-      isLevel: false,
+      isHorizontal: false,
     };
   const y = (upper.y + upper.height + lower.y) / 2;
   const line = { x1: all.x, y1: y, x2: all.x + all.width, y2: y };
-  return { line, tinted: [{ ...all, height: y - all.y }], isLevel: true };
+  return { line, tinted: [{ ...all, height: y - all.y }], isHorizontal: true };
 }
 
 function boundsOf(side: readonly Box[]): { x: number; y: number; width: number; height: number } {
@@ -54,7 +54,7 @@ function boundsOf(side: readonly Box[]): { x: number; y: number; width: number; 
 /**
  * A line between two groups, in the middle of the widest gap between them.
  */
-function dividing(
+function separatingLine(
   a: readonly Point[],
   b: readonly Point[],
 ): { x1: number; y1: number; x2: number; y2: number } {
@@ -74,7 +74,7 @@ function dividing(
   const half = (Math.max(...a.map(along)) + Math.min(...b.map(along))) / 2;
   const middle = { x: from.x + half * ux, y: from.y + half * uy };
   // If no straight line separates the sides, draw none: it would mislead. The tint and the cut links remain.
-  const reach = gapAt(best) > LEAST_GAP ? LINE_REACH : 0;
+  const reach = gapAt(best) > MIN_GAP ? LINE_REACH : 0;
   const [dx, dy] = [-uy * reach, ux * reach];
   return { x1: middle.x - dx, y1: middle.y - dy, x2: middle.x + dx, y2: middle.y + dy };
 }

@@ -5,8 +5,8 @@ import { testedLabs } from '../../../labs/testing/open-lab';
 import { buildModel } from '../../../scenario/build';
 import { builtIn, loadAllParts } from '../../../scenario/parts';
 import { describeRun } from '../../../worker/opened';
-import { pictureNodes } from '../layout/first';
-import { withHidden } from './partition-sides';
+import { diagramNodes } from '../layout/lay-out-diagram';
+import { assignHiddenNodes } from './partition-sides';
 
 async function firstPicture(id: string) {
   const lab = await loadLab(id);
@@ -14,11 +14,11 @@ async function firstPicture(id: string) {
   const { nodes, links } = describeRun(buildModel(builtIn, lab.scenario), []);
   const absent = nodes.filter(({ present }) => !present).map((node) => node.id);
   const wish = { cards: lab.opening?.cards ?? null, opening: null, opened: [], absent };
-  const drawn = pictureNodes(lab, nodes, wish).filter(({ present }) => present);
+  const drawn = diagramNodes(lab, nodes, wish).filter(({ present }) => present);
   const ids = drawn.map((node) => node.id);
   const cut = (left: readonly string[]) => {
     const right = ids.filter((one) => !left.includes(one));
-    const [a, b] = withHidden([left, right], nodes, links);
+    const [a, b] = assignHiddenNodes([left, right], nodes, links);
     const crosses = (from: string, to: string): boolean => a.includes(from) && b.includes(to);
     const open = links.filter(({ from, to }) => !crosses(from, to) && !crosses(to, from));
     const reached = new Set(left);

@@ -7,7 +7,11 @@ type Weights = [number, number];
 type Sides = readonly [readonly string[], readonly string[]];
 
 /** @param drawn the visible nodes on each side of the line */
-export function withHidden(drawn: Sides, nodes: readonly Node[], links: RunDescription['links']): Sides {
+export function assignHiddenNodes(
+  drawn: Sides,
+  nodes: readonly Node[],
+  links: RunDescription['links'],
+): Sides {
   const sideOf = new Map<string, Side>();
   for (const side of [0, 1] as const) for (const id of drawn[side]) sideOf.set(id, side);
   const hidden = nodes.filter(({ id }) => !sideOf.has(id));
@@ -16,9 +20,9 @@ export function withHidden(drawn: Sides, nodes: readonly Node[], links: RunDescr
     neighbours.get(from)?.add(to);
     neighbours.get(to)?.add(from);
   }
-  const count = (isMeant: (node: Node) => boolean): Weights => {
+  const count = (matches: (node: Node) => boolean): Weights => {
     const on = (side: Side): number =>
-      nodes.filter((one) => isMeant(one) && drawn[side].includes(one.id)).length;
+      nodes.filter((one) => matches(one) && drawn[side].includes(one.id)).length;
     return [on(0), on(1)];
   };
   const servers = count(({ isSource }) => !isSource);
@@ -46,9 +50,10 @@ export function withHidden(drawn: Sides, nodes: readonly Node[], links: RunDescr
     const round = hidden.filter(({ id }) => !sideOf.has(id)).map((one) => [one.id, choose(one)] as const);
     for (const [id, side] of round) if (side !== null) sideOf.set(id, side);
   }
-  const along = (side: Side): string[] => hidden.map(({ id }) => id).filter((id) => sideOf.get(id) === side);
+  const hiddenOn = (side: Side): string[] =>
+    hidden.map(({ id }) => id).filter((id) => sideOf.get(id) === side);
   return [
-    [...along(0), ...drawn[0]],
-    [...along(1), ...drawn[1]],
+    [...hiddenOn(0), ...drawn[0]],
+    [...hiddenOn(1), ...drawn[1]],
   ];
 }

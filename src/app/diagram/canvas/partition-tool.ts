@@ -4,15 +4,15 @@ import { create } from 'zustand';
 interface Tool {
   armed: boolean;
   /** The number of diagrams on screen on which a line can be drawn. */
-  pictures: number;
+  diagrams: number;
 }
 
-export const usePartitionTool = create<Tool>(() => ({ armed: false, pictures: 0 }));
+export const usePartitionTool = create<Tool>(() => ({ armed: false, diagrams: 0 }));
 
 /** Registers a diagram on which a line can be drawn. @returns a function that unregisters it */
-export function offerPicture(): () => void {
+export function registerDiagram(): () => void {
   const add = (more: number): void => {
-    usePartitionTool.setState(({ pictures }) => ({ pictures: pictures + more }));
+    usePartitionTool.setState(({ diagrams }) => ({ diagrams: diagrams + more }));
   };
   add(1);
   return () => {

@@ -5,12 +5,12 @@ import { partition } from '../../state/actions/actions';
 import { controller } from '../../state/run/controller';
 import { activeClips } from '../../state/run/active-faults';
 import { notify, useLab } from '../../state/run/store';
-import { useAimed } from './aimed';
+import { usePreviewedTarget } from './previewed-target';
 import styles from './canvas.module.css';
 import { sideOfLine, type Box, type Point } from './geometry';
-import { cutOf, middleOf } from './partition-line';
-import { withHidden } from './partition-sides';
-import { disarmPartition, offerPicture, usePartitionTool } from './partition-tool';
+import { partitionLineOf, middleOf } from './partition-line';
+import { assignHiddenNodes } from './partition-sides';
+import { disarmPartition, registerDiagram, usePartitionTool } from './partition-tool';
 
 /**
  * Lets the user draw a line that splits the nodes. The line may cross the whole canvas or only run between the nodes.
@@ -24,7 +24,7 @@ export function PartitionTool({ boxes }: { boxes: ReadonlyMap<string, Box> }) {
     ({ opened }) =>
       boxes.size > 1 && opened?.nodes.some(({ id, isSource }) => !isSource && boxes.has(id)) === true,
   );
-  useEffect(() => (hasSides ? offerPicture() : undefined), [hasSides]);
+  useEffect(() => (hasSides ? registerDiagram() : undefined), [hasSides]);
   if (!armed) return null;
 
   const local = (event: PointerEvent): Point => {
@@ -35,15 +35,15 @@ export function PartitionTool({ boxes }: { boxes: ReadonlyMap<string, Box> }) {
     setLine(null);
     disarmPartition();
     if (!line) return;
-    const inPicture = ({ x, y }: Point): Point => ({ x: (x - panX) / zoom, y: (y - panY) / zoom });
-    const [a, b] = [inPicture(line.from), inPicture(local(event))];
+    const toDiagramPoint = ({ x, y }: Point): Point => ({ x: (x - panX) / zoom, y: (y - panY) / zoom });
+    const [a, b] = [toDiagramPoint(line.from), toDiagramPoint(local(event))];
     const [left, right] = split(boxes, a, b);
     if (Math.hypot(b.x - a.x, b.y - a.y) < 20 || left.length === 0 || right.length === 0) {
       notify('A partition needs nodes on both sides of its line.', 'warn');
       return;
     }
     const { opened } = useLab.getState();
-    partition(...withHidden([left, right], opened?.nodes ?? [], opened?.links ?? []));
+    partition(...assignHiddenNodes([left, right], opened?.nodes ?? [], opened?.links ?? []));
   };
   return (
     <div
@@ -79,11 +79,11 @@ export function PartitionTool({ boxes }: { boxes: ReadonlyMap<string, Box> }) {
 }
 
 /** Longer than any window: the infinite line splits the nodes, not only the segment that was drawn. */
-const BEYOND = 4000;
+const EXTENSION = 4000;
 
 function extended(a: Point, b: Point): { x1: number; y1: number; x2: number; y2: number } {
   const size = Math.hypot(b.x - a.x, b.y - a.y) || 1;
-  const [dx, dy] = [((b.x - a.x) / size) * BEYOND, ((b.y - a.y) / size) * BEYOND];
+  const [dx, dy] = [((b.x - a.x) / size) * EXTENSION, ((b.y - a.y) / size) * EXTENSION];
   return { x1: a.x - dx, y1: a.y - dy, x2: b.x + dx, y2: b.y + dy };
 }
 
@@ -96,13 +96,13 @@ function split(boxes: ReadonlyMap<string, Box>, a: Point, b: Point): [string[], 
 }
 
 /** Shows the active partitions, and previews that of a suggested action as a dotted line. A click heals one. */
-export function PartitionVeils({ boxes, isNamed }: Omit<VeilProps, 'target'>) {
+export function PartitionLines({ boxes, isNamed }: Omit<PartitionLineProps, 'target'>) {
   const transform = useStore((store) => store.transform);
   const clips = useLab((state) => state.clips);
   const position = useLab((state) => state.position);
   const open = activeClips({ clips, position }).filter(({ input }) => input.action === 'partition');
-  const aimed = useAimed(({ target }) => target ?? '');
-  const planned = cutOf(aimed, boxes);
+  const aimed = usePreviewedTarget(({ target }) => target ?? '');
+  const planned = partitionLineOf(aimed, boxes);
   const [x, y, zoom] = transform;
   return (
     <svg
@@ -113,24 +113,24 @@ export function PartitionVeils({ boxes, isNamed }: Omit<VeilProps, 'target'>) {
       <g transform={`translate(${x} ${y}) scale(${zoom})`}>
         {planned && <line className={styles.partitionReach} {...planned.line} />}
         {open.map(({ input }) => (
-          <Veil key={input.id} target={input.target} boxes={boxes} isNamed={isNamed} />
+          <PartitionLine key={input.id} target={input.target} boxes={boxes} isNamed={isNamed} />
         ))}
       </g>
     </svg>
   );
 }
 
-interface VeilProps {
+interface PartitionLineProps {
   target: string;
   boxes: ReadonlyMap<string, Box>;
   /** Label the line whatever its direction, and omit the tint. */
   isNamed?: boolean;
 }
 
-function Veil({ target, boxes, isNamed }: VeilProps) {
-  const cut = cutOf(target, boxes);
+function PartitionLine({ target, boxes, isNamed }: PartitionLineProps) {
+  const cut = partitionLineOf(target, boxes);
   if (!cut) return null;
-  const { line, tinted, isLevel } = cut;
+  const { line, tinted, isHorizontal: isLevel } = cut;
   const holes = [...boxes.values()].map(
     ({ x, y, width, height }) => `M${[x, y].join()}h${[width, 'v', height, 'h', -width].join('')}z`,
   );

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { touch, type Box, type Point } from './geometry';
+import { boxesOverlap, type Box, type Point } from './geometry';
 import { centreOf, placeCard } from './place-card';
 
 const CARD = { width: 172, height: 102 };
@@ -15,7 +15,7 @@ function wireOf(a: Box, b: Box): Point[] {
   return Array.from({ length: 201 }, (_, i) => ({
     x: from.x + ((to.x - from.x) * i) / 200,
     y: from.y + ((to.y - from.y) * i) / 200,
-  })).filter((point) => ![a, b].some((box) => touch(box, { ...point, width: 0, height: 0 })));
+  })).filter((point) => ![a, b].some((box) => boxesOverlap(box, { ...point, width: 0, height: 0 })));
 }
 
 describe('the place of a letter', () => {
@@ -29,7 +29,7 @@ describe('the place of a letter', () => {
   it('moves along its wire to leave another node free', () => {
     const [a, b, other] = [node(40, 180), node(740, 180), node(390, 180)];
     const placed = placeCard(CARD, { room: ROOM, wire: wireOf(a, b), ends: [a, b], others: [other] });
-    expect(touch(placed, other)).toBe(false);
+    expect(boxesOverlap(placed, other)).toBe(false);
   });
 
   it('is beside a short wire, with a tie from the middle of the wire', () => {
@@ -44,10 +44,10 @@ describe('the place of a letter', () => {
       [0, 0.5, 1].map((down) => node(across * (room.width - 120), down * (room.height - 80))),
     );
     for (const a of places) {
-      for (const b of places.filter((other) => !touch(a, other))) {
+      for (const b of places.filter((other) => !boxesOverlap(a, other))) {
         const others = places.filter((other) => other !== a && other !== b);
         const placed = placeCard(CARD, { room, wire: wireOf(a, b), ends: [a, b], others });
-        expect([touch(placed, a), touch(placed, b)]).toEqual([false, false]);
+        expect([boxesOverlap(placed, a), boxesOverlap(placed, b)]).toEqual([false, false]);
         expect(Math.min(placed.x, room.width - placed.x - CARD.width)).toBeGreaterThanOrEqual(0);
         expect(Math.min(placed.y, room.height - placed.y - CARD.height)).toBeGreaterThanOrEqual(0);
       }
@@ -57,7 +57,7 @@ describe('the place of a letter', () => {
   it('is at the one end that is drawn', () => {
     const end = node(700, 20);
     const placed = placeCard(CARD, { room: ROOM, wire: [centreOf(end)], ends: [end], others: [] });
-    expect(touch(placed, end)).toBe(false);
-    expect(touch(placed, { x: 680, y: 0, width: 160, height: 120 })).toBe(true);
+    expect(boxesOverlap(placed, end)).toBe(false);
+    expect(boxesOverlap(placed, { x: 680, y: 0, width: 160, height: 120 })).toBe(true);
   });
 });

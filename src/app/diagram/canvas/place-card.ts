@@ -14,7 +14,7 @@ export interface Surroundings {
   keepsTips?: boolean;
 }
 
-export interface Placed extends Box {
+export interface PlacedCard extends Box {
   /** A leader line from the link to the card; null when the card is on its link, or a node is in the way. */
   tie: readonly [Point, Point] | null;
 }
@@ -35,7 +35,7 @@ export function centreOf({ x, y, width, height }: Box): Point {
   return { x: x + width / 2, y: y + height / 2 };
 }
 
-function apart(a: Point, b: Point): number {
+function distance(a: Point, b: Point): number {
   return Math.hypot(a.x - b.x, a.y - b.y);
 }
 
@@ -43,11 +43,11 @@ function clamp(value: number, least: number, most: number): number {
   return Math.max(least, Math.min(most, value));
 }
 
-export function nearestIn({ x, y, width, height }: Box, to: Point): Point {
+export function nearestPointIn({ x, y, width, height }: Box, to: Point): Point {
   return { x: clamp(to.x, x, x + width), y: clamp(to.y, y, y + height) };
 }
 
-function covered(card: Box, boxes: readonly Box[]): number {
+function coveredArea(card: Box, boxes: readonly Box[]): number {
   let area = 0;
   for (const { x, y, width, height } of boxes) {
     const across = Math.min(card.x + card.width + CLEAR, x + width) - Math.max(card.x - CLEAR, x);
@@ -60,12 +60,12 @@ function covered(card: Box, boxes: readonly Box[]): number {
 function crosses([from, to]: readonly [Point, Point], boxes: readonly Box[]): boolean {
   return [0.3, 0.5, 0.7].some((share) => {
     const point = { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
-    return boxes.some((box) => apart(nearestIn(box, point), point) === 0);
+    return boxes.some((box) => distance(nearestPointIn(box, point), point) === 0);
   });
 }
 
 /** The candidate coordinates along one axis. */
-function steps(room: number, card: number): number[] {
+function candidateOffsets(room: number, card: number): number[] {
   const free = Math.max(0, room - card);
   const edge = Math.min(CLEAR, free / 2);
   const count = Math.max(1, Math.ceil((free - 2 * edge) / GRID));
@@ -76,24 +76,24 @@ function steps(room: number, card: number): number[] {
 export function placeCard(
   { width, height }: Size,
   { room, wire, ends, others, keepsTips = true }: Surroundings,
-): Placed {
+): PlacedCard {
   const middle = wire[wire.length >> 1] ?? centreOf({ x: 0, y: 0, ...room });
   const [tail = middle, head = middle] = [wire.at(0), wire.at(-1)];
-  const ys = steps(room.height, height);
+  const ys = candidateOffsets(room.height, height);
   let [best, least] = [{ x: 0, y: 0, width, height }, Infinity];
-  for (const x of steps(room.width, width)) {
+  for (const x of candidateOffsets(room.width, width)) {
     for (const y of ys) {
       const card = { x, y, width, height };
-      const gap = (point: Point): number => apart(nearestIn(card, point), point);
-      let cost = apart(centreOf(card), middle) + COST.tie * gap(middle);
+      const gap = (point: Point): number => distance(nearestPointIn(card, point), point);
+      let cost = distance(centreOf(card), middle) + COST.tie * gap(middle);
       if (cost >= least) continue;
       if (keepsTips)
         cost += COST.tip * (Math.max(0, 1 - gap(tail) / TAIL) / 2 + Math.max(0, 1 - gap(head) / HEAD));
-      cost += COST.end * covered(card, ends) + COST.other * covered(card, others);
+      cost += COST.end * coveredArea(card, ends) + COST.other * coveredArea(card, others);
       if (cost < least) [best, least] = [card, cost];
     }
   }
-  const isOnWire = wire.some((point) => apart(nearestIn(best, point), point) === 0);
-  const tie = [middle, nearestIn(best, middle)] as const;
+  const isOnWire = wire.some((point) => distance(nearestPointIn(best, point), point) === 0);
+  const tie = [middle, nearestPointIn(best, middle)] as const;
   return { ...best, tie: isOnWire || crosses(tie, [...ends, ...others]) ? null : tie };
 }

@@ -2,4 +2,4 @@
 import { create } from 'zustand';
 
 /** Maps the index of each replaced link to whether one of its arrows shows a lost message. */
-export const useReplaced = create<{ links: ReadonlyMap<number, boolean> }>(() => ({ links: new Map() }));
+export const useReplacedLinks = create<{ links: ReadonlyMap<number, boolean> }>(() => ({ links: new Map() }));

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { placeOnTrack, type Box } from './geometry';
+import { pointOnTrack, type Box } from './geometry';
 import { makeScene } from './scene';
 import { linkCurve } from './testing/link-curve';
 
@@ -32,13 +32,13 @@ describe('the scene', () => {
 
   it('has the track of each link at its index, from sender to receiver', () => {
     const ends = tracks.map((track) =>
-      track ? [0, 1].map((share) => Math.round(placeOnTrack(track, share, { x: 0, y: 0 }).x)) : null,
+      track ? [0, 1].map((share) => Math.round(pointOnTrack(track, share, { x: 0, y: 0 }).x)) : null,
     );
     expect(ends).toEqual([[100, 300], [300, 100], [400, 600], null]);
   });
 
   it('keeps the two ways of a cable apart, and near it', () => {
-    const ys = tracks.slice(0, 2).map((track) => (track ? placeOnTrack(track, 0.5, { x: 0, y: 0 }).y : NaN));
+    const ys = tracks.slice(0, 2).map((track) => (track ? pointOnTrack(track, 0.5, { x: 0, y: 0 }).y : NaN));
     expect(ys).toEqual([54, 46]);
     expect(cables[0]?.curves[0]?.from).toEqual({ x: 100, y: 50 });
   });

@@ -1,6 +1,6 @@
 /** Turns a layout into what the message layer draws: a cable for each linked pair of nodes, a track for each link. */
 import type { RunDescription } from '../../../protocol/messages';
-import type { Picture } from '../layout/types';
+import type { Diagram } from '../layout/types';
 import { trackOf, type Box, type Curve, type Track } from './geometry';
 
 /** A drawn link with both of its directions. */
@@ -32,7 +32,7 @@ export interface Scene {
 }
 
 /** The offset of each direction's messages from the middle of the cable. */
-export const LANE = 4;
+export const TRACK_OFFSET = 4;
 /** A link is part of a mesh when one of its ends has this many links, and the other has more. */
 const MESH_LINKS = 3;
 
@@ -42,7 +42,7 @@ const MESH_LINKS = 3;
  */
 export function makeScene(
   links: RunDescription['links'],
-  ways: Picture['ways'],
+  ways: Diagram['ways'],
   groups: ReadonlyMap<string, string> = new Map(),
 ): Scene {
   const cables = new Map<string, Cable>();
@@ -52,7 +52,7 @@ export function makeScene(
     const known = cables.get(`${to} ${from}`);
     if (known) known.back = index;
     else cables.set(`${from} ${to}`, { a: from, b: to, curves, there: index, back: -1 });
-    return trackOf(curves, LANE);
+    return trackOf(curves, TRACK_OFFSET);
   });
   const all = [...cables.values()];
   const endsOf = ({ a, b }: Cable): string[] => [a, b].map((id) => groups.get(id) ?? id);
@@ -74,7 +74,7 @@ export function makeScene(
 /** The scene of a computed layout. */
 export function sceneOf(
   links: RunDescription['links'],
-  { ways, cards, frames, lines, isSparse }: Picture,
+  { ways, cards, frames, lines, isSparse }: Diagram,
 ): Scene {
   const grids = frames.filter(({ shape }) => shape !== 'ring');
   const covered = [...cards, ...grids.map((frame) => ({ ...frame, id: frame.group }))];
@@ -92,7 +92,7 @@ export function sceneOf(
 }
 
 /** The middle curve of a cable, which carries its label and fault marks. */
-export function middleOf({ curves }: Cable): Curve {
+export function middleCurveOf({ curves }: Cable): Curve {
   const [first] = curves;
   if (!first) throw new Error('A cable has at least one curve.');
   return curves[curves.length >> 1] ?? first;

@@ -1,6 +1,6 @@
 /** A registry of the topology diagram that is on screen, for image export. */
 import type { Pen } from '../../../ui/pen';
-import type { Picture } from '../layout/types';
+import type { Diagram } from '../layout/types';
 import type { Box } from './geometry';
 import type { Palette } from '../../../ui/colours';
 import type { Scene } from './scene';
@@ -8,7 +8,7 @@ import type { Scene } from './scene';
 /** The boxes of the cards, the colours, and the functions that draw the rest of the topology. */
 export interface TopologyView {
   readonly boxes: ReadonlyMap<string, Box>;
-  readonly placed: { picture: Picture; scene: Scene } | null;
+  readonly placed: { picture: Diagram; scene: Scene } | null;
   readonly palette: Palette;
   cardElements: () => Iterable<Element>;
   drawInto: (pen: Pen) => void;

@@ -44,7 +44,7 @@ function useIds(life: SummaryView['life']): string {
 }
 
 /** Ids of the nodes that are not part of the system at the moment. */
-export const useAbsent = (): string => useIds('absent');
+export const useAbsentIds = (): string => useIds('absent');
 
 /** Ids of the nodes that are down. */
-export const useDown = (): string => useIds('down');
+export const useDownIds = (): string => useIds('down');

@@ -1,7 +1,7 @@
 /** Positions the tag that names a lesson step's fault: on an edge of its card, clear of links and other cards. */
 import { widthOf } from '../../../ui/text-width';
-import type { Picture } from '../layout/types';
-import { curvePoint, touch, type Box, type Curve } from './geometry';
+import type { Diagram } from '../layout/types';
+import { curvePoint, boxesOverlap, type Box, type Curve } from './geometry';
 
 const HEIGHT = 17;
 const PADDING = 9;
@@ -9,20 +9,25 @@ const PADDING = 9;
 const INSIDE = 5;
 const CORNER = 14;
 /** The clearance around a link, since message dots travel beside it. */
-const WIRE = 8;
-const PIECES = 16;
+const LINK_CLEARANCE = 8;
+const SEGMENTS = 16;
 
 function boxesAlong(curve: Curve): Box[] {
-  return Array.from({ length: PIECES }, (_, i) => {
-    const [a, b] = [curvePoint(curve, i / PIECES), curvePoint(curve, (i + 1) / PIECES)];
-    const [x, y] = [Math.min(a.x, b.x) - WIRE, Math.min(a.y, b.y) - WIRE];
-    return { x, y, width: Math.abs(a.x - b.x) + 2 * WIRE, height: Math.abs(a.y - b.y) + 2 * WIRE };
+  return Array.from({ length: SEGMENTS }, (_, i) => {
+    const [a, b] = [curvePoint(curve, i / SEGMENTS), curvePoint(curve, (i + 1) / SEGMENTS)];
+    const [x, y] = [Math.min(a.x, b.x) - LINK_CLEARANCE, Math.min(a.y, b.y) - LINK_CLEARANCE];
+    return {
+      x,
+      y,
+      width: Math.abs(a.x - b.x) + 2 * LINK_CLEARANCE,
+      height: Math.abs(a.y - b.y) + 2 * LINK_CLEARANCE,
+    };
   });
 }
 
 /** @returns the tag's box relative to the card; null when every position would cover something or be clipped */
 export function placeTag(
-  { cards, lines, headings = [], width: room, height }: Omit<Picture, 'frames' | 'ways' | 'pans'>,
+  { cards, lines, headings = [], width: room, height }: Omit<Diagram, 'frames' | 'ways' | 'pans'>,
   id: string,
   words: string,
 ): Box | null {
@@ -41,6 +46,6 @@ export function placeTag(
       }),
     )
     .filter(({ y }) => y >= 0 && y + HEIGHT <= height)
-    .find((one) => !taken.some((other) => touch(one, other)));
+    .find((one) => !taken.some((other) => boxesOverlap(one, other)));
   return place ? { ...place, x: place.x - card.x, y: place.y - card.y } : null;
 }

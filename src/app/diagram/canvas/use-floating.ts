@@ -1,13 +1,13 @@
 /** Positions a floating card over the page, avoiding DOM elements as they are currently laid out. */
 import { useLayoutEffect, useState, type RefObject } from 'react';
 import type { Box, Point } from './geometry';
-import { centreOf, placeCard, type Placed } from './place-card';
+import { centreOf, placeCard, type PlacedCard } from './place-card';
 
 /** The position is polled, because pan, zoom, scrolling and layout changes give no common notification. */
-const EVERY_MS = 120;
+const POLL_MS = 120;
 const NODES = '.react-flow__node, [data-node]';
 
-export interface About {
+export interface FloatingAnchor {
   /** Ids of the nodes that must stay uncovered. */
   nodes: readonly string[];
   /** The card's anchor point; by default it is midway between the nodes. */
@@ -31,7 +31,7 @@ function elementOf(id: string): Element | null {
   return document.querySelector(`[aria-label="Ring"] ${own}`) ?? document.querySelector(own);
 }
 
-function measure(card: HTMLElement, { nodes, at, liesOn, keeps, isInView }: About) {
+function measure(card: HTMLElement, { nodes, at, liesOn, keeps, isInView }: FloatingAnchor) {
   // The stage page scales the diagram up, so the card is scaled with it.
   const scale = Number(document.querySelector('[data-scale]')?.getAttribute('data-scale') ?? 1);
   card.style.setProperty('--scale', String(Math.max(1, scale)));
@@ -58,12 +58,15 @@ function measure(card: HTMLElement, { nodes, at, liesOn, keeps, isInView }: Abou
  * The card's position in the window; null until it is measured.
  * @param getAnchor called before each measurement
  */
-export function useFloating(card: RefObject<HTMLElement | null>, ask: () => About): Placed | null {
-  const [placed, setPlaced] = useState<Placed | null>(null);
+export function useFloating(
+  card: RefObject<HTMLElement | null>,
+  getAnchor: () => FloatingAnchor,
+): PlacedCard | null {
+  const [placed, setPlaced] = useState<PlacedCard | null>(null);
   useLayoutEffect(() => {
     let known = '';
     const place = (): void => {
-      const found = card.current && measure(card.current, ask());
+      const found = card.current && measure(card.current, getAnchor());
       if (!found || JSON.stringify(found) === known) return;
       known = JSON.stringify(found);
       const inWindow = <P extends Point>(one: P): P => ({
@@ -75,10 +78,10 @@ export function useFloating(card: RefObject<HTMLElement | null>, ask: () => Abou
       setPlaced({ ...inWindow(box), tie: tie && [inWindow(tie[0]), inWindow(tie[1])] });
     };
     place();
-    const timer = setInterval(place, EVERY_MS);
+    const timer = setInterval(place, POLL_MS);
     return () => {
       clearInterval(timer);
     };
-  }, [card, ask]);
+  }, [card, getAnchor]);
   return placed;
 }

@@ -3,19 +3,19 @@ import { useMemo, useRef, type PointerEvent } from 'react';
 import type { Point } from './geometry';
 
 const HOLD_MS = 500;
-const SLIP = 8;
+const MAX_MOVE_PX = 8;
 
 /** Event handlers that detect a long press, as opposed to a tap or a drag. */
 export function useLongPress(onPress: (target: Element, at: Point) => void) {
   const held = useRef<{ timer: ReturnType<typeof setTimeout>; at: Point } | null>(null);
   return useMemo(() => {
-    const giveUp = (): void => {
+    const cancel = (): void => {
       if (held.current) clearTimeout(held.current.timer);
       held.current = null;
     };
     return {
       onPointerDown: (event: PointerEvent) => {
-        giveUp();
+        cancel();
         if (event.pointerType !== 'touch' || !event.isPrimary) return;
         const at = { x: event.clientX, y: event.clientY };
         const target = event.target as Element;
@@ -27,10 +27,10 @@ export function useLongPress(onPress: (target: Element, at: Point) => void) {
       },
       onPointerMove: (event: PointerEvent) => {
         const from = held.current?.at;
-        if (from && Math.hypot(event.clientX - from.x, event.clientY - from.y) > SLIP) giveUp();
+        if (from && Math.hypot(event.clientX - from.x, event.clientY - from.y) > MAX_MOVE_PX) cancel();
       },
-      onPointerUp: giveUp,
-      onPointerCancel: giveUp,
+      onPointerUp: cancel,
+      onPointerCancel: cancel,
     };
   }, [onPress]);
 }

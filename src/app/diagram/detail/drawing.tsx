@@ -1,5 +1,5 @@
 /** Renders marks, the drawing primitives of widgets, as SVG elements. */
-import type { Leg, Mark, Shape } from '../widgets/marks';
+import type { PathSegment, Mark, Shape } from '../widgets/marks';
 import { USUAL_SIZE } from '../../../ui/text-width';
 import styles from './detail.module.css';
 
@@ -7,7 +7,7 @@ const n = (value: number): string => String(Math.round(value * 10) / 10);
 const colour = (ink?: string): string => (ink === undefined ? 'none' : `var(--${ink})`);
 
 function pathOf({ legs, isClosed }: Shape): string {
-  const step = (leg: Leg, i: number): string =>
+  const step = (leg: PathSegment, i: number): string =>
     (i === 0 ? 'M' : leg.length > 2 ? 'C' : 'L') + leg.map(n).join(' ');
   return legs.map(step).join('') + (isClosed ? 'Z' : '');
 }

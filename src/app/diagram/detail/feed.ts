@@ -2,32 +2,37 @@
 import { useEffect } from 'react';
 import { create } from 'zustand';
 import type { DetailsRequest, DetailsView } from '../../../protocol/messages';
-import { hasDrawers, loadDrawers } from '../widgets/drawers';
+import { areRenderersLoaded, loadRenderers } from '../widgets/renderers';
 import { loadAndRun } from '../../state/loading/on-demand';
 import { useLab } from '../../state/run/store';
 import { useWorkerQuery } from '../../state/run/use-worker-query';
 import { useWhy } from '../../state/why/store';
 
 /** The polling interval. Marks animate to their new positions over a slightly longer time. */
-const EVERY_MS = 140;
+const POLL_MS = 140;
 
 export const useDetails = create<{ details: DetailsView | null }>(() => ({ details: null }));
 
 /** The last response is kept while the run is rebuilt, so that no card is empty in between. */
-export function useFeed(cards: DetailsRequest['cards']): void {
+export function useDetailsPolling(cards: DetailsRequest['cards']): void {
   const names = useLab(({ lab }) => lab?.names);
   const labId = useLab((state) => state.labId);
   const asked = useWhy(({ request }) => request ?? undefined);
-  const details = useWorkerQuery('details', { cards, names: names ?? {}, asked }, EVERY_MS);
+  const details = useWorkerQuery('details', { cards, names: names ?? {}, asked }, POLL_MS);
   useEffect(() => {
     if (!details) return;
     let isNewest = true;
     const show = (): void => {
       if (isNewest) useDetails.setState({ details });
     };
-    if (hasDrawers(details)) show();
+    if (areRenderersLoaded(details)) show();
     else
-      void loadAndRun('An instrument', () => loadDrawers(details), show, 'An instrument could not be drawn.');
+      void loadAndRun(
+        'An instrument',
+        () => loadRenderers(details),
+        show,
+        'An instrument could not be drawn.',
+      );
     return () => {
       isNewest = false;
     };

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { disc, group, ORIGIN } from '../widgets/marks';
-import { glided } from './glide';
+import { interpolateMarks } from './glide';
 
 const dot = [disc(ORIGIN, 3, { fill: 'acc' })];
 const at = (key: string, x: number, marks = dot) => group(key, { x, y: 0 }, marks);
@@ -8,15 +8,15 @@ const at = (key: string, x: number, marks = dot) => group(key, { x, y: 0 }, mark
 it('moves a group from where it was, also inside another, and puts a new one in its place at once', () => {
   const before = [at('a', 0), group('outer', ORIGIN, [at('b', 10)])];
   const after = [at('new', 7), at('a', 100), group('outer', ORIGIN, [at('b', 50)])];
-  expect(glided(before, after, 0.25)).toEqual([
+  expect(interpolateMarks(before, after, 0.25)).toEqual([
     at('new', 7),
     at('a', 25),
     group('outer', ORIGIN, [at('b', 20)]),
   ]);
-  expect(glided(before, after, 1)).toBe(after);
+  expect(interpolateMarks(before, after, 1)).toBe(after);
 });
 
 it('tells by the same list that nothing moves', () => {
   const after = [at('a', 5), ...dot];
-  expect(glided([at('a', 5)], after, 0.5)).toBe(after);
+  expect(interpolateMarks([at('a', 5)], after, 0.5)).toBe(after);
 });

@@ -10,13 +10,17 @@ function groupsOf(marks: readonly Mark[]): Map<Group['key'], Group> {
  * @param share the progress, from 0 to 1
  * @returns `after` itself when nothing moves
  */
-export function glided(before: readonly Mark[], after: readonly Mark[], share: number): readonly Mark[] {
+export function interpolateMarks(
+  before: readonly Mark[],
+  after: readonly Mark[],
+  share: number,
+): readonly Mark[] {
   if (share >= 1) return after;
   const known = groupsOf(before);
   const marks = after.map((mark) => {
     const old = mark.is === 'group' && known.get(mark.key);
     if (!old) return mark;
-    const inner = glided(old.marks, mark.marks, share);
+    const inner = interpolateMarks(old.marks, mark.marks, share);
     if (old.x === mark.x && old.y === mark.y && inner === mark.marks) return mark;
     return {
       ...mark,

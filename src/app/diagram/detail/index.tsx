@@ -5,12 +5,12 @@ import type { Glyph, DetailsRequest, DetailsView } from '../../../protocol/messa
 import { classes } from '../../../ui/classes';
 import { GlyphMark } from '../../../ui/glyph';
 import { cardSummary } from '../canvas/group-summary';
-import { useReplaced } from '../canvas/replaced';
-import type { Picture } from '../layout/types';
-import { replacedLinks, sayArrow } from '../widgets/arrows';
+import { useReplacedLinks } from '../canvas/replaced';
+import type { Diagram } from '../layout/types';
+import { replacedLinks, describeArrow } from '../widgets/arrows';
 import type { Scene } from '../canvas/scene';
 import type { Size } from '../../../ui/use-size';
-import { drawDetail, drawPhone, headY, sayDetail } from '../widgets/card';
+import { drawDetail, drawPhone, headY, describeDetail } from '../widgets/card';
 import type { Mark } from '../widgets/marks';
 import { drawWires } from '../widgets/wires';
 import { useLab } from '../../state/run/store';
@@ -18,8 +18,8 @@ import { replayRequest } from '../../state/why/ask-why';
 import { useWhy } from '../../state/why/store';
 import { Drawing } from './drawing';
 import { requestAt } from './hit';
-import { Painted } from './painted';
-import { useFeed, useDetails } from './feed';
+import { PaintedMarks } from './painted';
+import { useDetailsPolling, useDetails } from './feed';
 import styles from './detail.module.css';
 
 export interface OpenedCardProps extends Size {
@@ -32,10 +32,10 @@ export interface OpenedCardProps extends Size {
   condition: string;
 }
 
-const NOTHING: DetailsView = { nowUs: 0, cards: {}, wires: [], arrows: [] };
+const NO_DETAILS: DetailsView = { nowUs: 0, cards: {}, wires: [], arrows: [] };
 
 /** The first click on a card selects it. After that, a click on a request's row starts its *Why?* replay. */
-function askAboutRow(
+function replayClickedRequest(
   event: MouseEvent<SVGSVGElement>,
   marks: readonly Mark[],
   members: readonly string[],
@@ -51,7 +51,7 @@ function askAboutRow(
 
 /** The content of an expanded card. It renders when the details change, not on every update of the summary. */
 export const OpenedDetail = memo(function OpenedDetail({ id, members, glyph, ...card }: OpenedCardProps) {
-  const details = useDetails((state) => state.details) ?? NOTHING;
+  const details = useDetails((state) => state.details) ?? NO_DETAILS;
   const isRunning = useLab(({ life }) => life === 'running');
   const summary = cardSummary(
     id,
@@ -59,9 +59,9 @@ export const OpenedDetail = memo(function OpenedDetail({ id, members, glyph, ...
   );
   if (!summary) return null;
   // When all members are down the summary is that of one of them, but the detail is still the group's.
-  const ask = { ...card, summary: members.length > 1 ? { ...summary, id } : summary, details };
-  const phone = drawPhone(ask);
-  const marks = phone ?? drawDetail(ask);
+  const cardInput = { ...card, summary: members.length > 1 ? { ...summary, id } : summary, details };
+  const phone = drawPhone(cardInput);
+  const marks = phone ?? drawDetail(cardInput);
   return (
     <>
       {!phone && (
@@ -69,23 +69,23 @@ export const OpenedDetail = memo(function OpenedDetail({ id, members, glyph, ...
           <GlyphMark glyph={glyph} size={17} />
         </span>
       )}
-      {isRunning && <Painted marks={marks} width={card.width} height={card.height} />}
+      {isRunning && <PaintedMarks marks={marks} width={card.width} height={card.height} />}
       <svg
         className={styles.drawing}
         width={card.width}
         height={card.height}
         aria-hidden="true"
         data-inside={id}
-        data-loading={details === NOTHING || undefined}
+        data-loading={details === NO_DETAILS || undefined}
         onClick={(event) => {
-          askAboutRow(event, marks, members);
+          replayClickedRequest(event, marks, members);
         }}
         data-phone={phone ? '' : undefined}
       >
         {!isRunning && <Drawing marks={marks} />}
       </svg>
       <div className="visually-hidden">
-        {sayDetail(ask).map(([sentence, ...entries], i) => (
+        {describeDetail(cardInput).map(([sentence, ...entries], i) => (
           <div key={i}>
             <p>{sentence}</p>
             {entries.length > 0 && (
@@ -105,29 +105,29 @@ export const OpenedDetail = memo(function OpenedDetail({ id, members, glyph, ...
 export interface WiresProps {
   cards: DetailsRequest['cards'];
   scene: Scene;
-  room: Picture;
+  room: Diagram;
 }
 
 /** Polls for the details of the expanded cards, and draws the items and arrows on their links. */
 export function Wires({ cards, scene, room }: WiresProps) {
-  useFeed(cards);
-  const { wires, arrows } = useDetails(({ details }) => details) ?? NOTHING;
+  useDetailsPolling(cards);
+  const { wires, arrows } = useDetails(({ details }) => details) ?? NO_DETAILS;
   const links = useLab(({ opened }) => opened?.links);
   const nodes = useLab(({ opened }) => opened?.nodes);
   // At high speed the links show their rates here instead.
   const isFlow = useLab(({ detail }) => detail === 'flow');
-  const hasLetter = useLab(({ step }) => Boolean(step?.next?.letter));
-  const followed = isFlow || hasLetter ? [] : arrows;
+  const hasNextMessage = useLab(({ step }) => Boolean(step?.next?.letter));
+  const followed = isFlow || hasNextMessage ? [] : arrows;
   const replaced = JSON.stringify(replacedLinks(followed, room.cards, nodes ?? [], links ?? []));
   useEffect(() => {
-    useReplaced.setState({ links: new Map(JSON.parse(replaced) as [number, boolean][]) });
+    useReplacedLinks.setState({ links: new Map(JSON.parse(replaced) as [number, boolean][]) });
     return () => {
-      useReplaced.setState({ links: new Map() });
+      useReplacedLinks.setState({ links: new Map() });
     };
   }, [replaced]);
   if (!links || isFlow) return null;
   // The next-message card is on the links too, and needs the space.
-  const shown = wires.filter(({ isOnIt }) => !(isOnIt && hasLetter));
+  const shown = wires.filter(({ isOnIt }) => !(isOnIt && hasNextMessage));
   return (
     <ViewportPortal>
       <svg className={classes(styles.drawing, styles.wires)} width={1} height={1} aria-hidden="true">
@@ -136,7 +136,7 @@ export function Wires({ cards, scene, room }: WiresProps) {
       {followed.length > 0 && (
         <ol className="visually-hidden" aria-label="Messages of the followed case">
           {followed.map((arrow, i) => (
-            <li key={i}>{sayArrow(arrow)}</li>
+            <li key={i}>{describeArrow(arrow)}</li>
           ))}
         </ol>
       )}

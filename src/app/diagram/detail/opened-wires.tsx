@@ -1,13 +1,13 @@
 /** Mounts the layer that draws on the links of expanded cards. */
 import type { OpenedCard } from '../../../scenario/types';
 import type { Scene } from '../canvas/scene';
-import { openedNodes } from '../layout/first';
-import type { Picture } from '../layout/types';
+import { openedNodes } from '../layout/lay-out-diagram';
+import type { Diagram } from '../layout/types';
 import { NONE, useLab } from '../../state/run/store';
 import { Wires } from './parts';
 
 interface OpenedWiresProps {
-  picture: Picture;
+  picture: Diagram;
   scene: Scene;
   opened: readonly OpenedCard[];
 }

@@ -4,28 +4,28 @@ import { useEffect, useRef } from 'react';
 import { readTokens } from '../../../ui/colours';
 import { pixelRatioOf } from '../../../ui/fit-canvas';
 import type { Size } from '../../../ui/use-size';
-import { prefersStillness } from '../canvas/stillness';
+import { prefersReducedMotion } from '../canvas/reduced-motion';
 import type { Mark } from '../widgets/marks';
 import { drawMarks, type Tokens } from '../widgets/paint';
-import { glided } from './glide';
+import { interpolateMarks } from './glide';
 import styles from './detail.module.css';
 
 /** Slightly longer than the interval between drawings, so that marks never stop between two. */
 const GLIDE_MS = 160;
 
-let known = { theme: '', values: new Map<string, string>() };
+let tokenCache = { theme: '', values: new Map<string, string>() };
 
 /** Reading a theme token makes the browser compute styles, so each is cached per theme. */
 const tokens: Tokens = (name) => {
   const { theme = '' } = document.documentElement.dataset;
-  if (known.theme !== theme) known = { theme, values: new Map() };
-  const value = known.values.get(name) ?? readTokens()(name);
-  known.values.set(name, value);
+  if (tokenCache.theme !== theme) tokenCache = { theme, values: new Map() };
+  const value = tokenCache.values.get(name) ?? readTokens()(name);
+  tokenCache.values.set(name, value);
   return value;
 };
 
 /** Used instead of SVG during playback, because animating SVG elements would cost a browser layout in every frame. */
-export function Painted({ marks, width, height }: Size & { marks: readonly Mark[] }) {
+export function PaintedMarks({ marks, width, height }: Size & { marks: readonly Mark[] }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const shown = useRef(marks);
   const zoom = useStore(({ transform }) => transform[2]);
@@ -37,17 +37,17 @@ export function Painted({ marks, width, height }: Size & { marks: readonly Mark[
     if (own.width !== size.width || own.height !== size.height) Object.assign(own, size);
     pen.setTransform(size.width / width, 0, 0, size.height / height, 0, 0);
     pen.lineJoin = 'round';
-    const [before, sinceMs] = [prefersStillness() ? marks : shown.current, performance.now()];
-    let asked = 0;
+    const [before, sinceMs] = [prefersReducedMotion() ? marks : shown.current, performance.now()];
+    let animationFrameId = 0;
     const paint = (): void => {
-      shown.current = glided(before, marks, (performance.now() - sinceMs) / GLIDE_MS);
+      shown.current = interpolateMarks(before, marks, (performance.now() - sinceMs) / GLIDE_MS);
       pen.clearRect(0, 0, width, height);
       drawMarks(pen, shown.current, tokens);
-      if (shown.current !== marks) asked = requestAnimationFrame(paint);
+      if (shown.current !== marks) animationFrameId = requestAnimationFrame(paint);
     };
     paint();
     return () => {
-      cancelAnimationFrame(asked);
+      cancelAnimationFrame(animationFrameId);
     };
   }, [marks, width, height, zoom]);
   return <canvas ref={canvas} className={styles.drawing} style={{ width, height }} aria-hidden="true" />;

@@ -1,25 +1,25 @@
 /** Renders plain data, such as the state of a node, as a tree or as verbatim text. */
 import type { Plain } from '../../../protocol/messages';
 import styles from './plain-tree.module.css';
-import { entriesOf, leaf, wordsOf } from './plain-words';
+import { entriesOf, formatLeaf, formatFieldName } from './plain-words';
 
 const ITEMS_SHOWN = 24;
 
 /** Plain data as a tree of names and values. The first `depth` levels are open. */
 export function PlainTree({ value, depth = 3 }: { value: Plain; depth?: number }) {
-  if (value === null || typeof value !== 'object') return <span>{leaf('', value)}</span>;
+  if (value === null || typeof value !== 'object') return <span>{formatLeaf('', value)}</span>;
   const entries = entriesOf(value);
   if (entries.length === 0) return <span className={styles.empty}>empty</span>;
   return (
     <dl className={styles.tree}>
       {entries.slice(0, ITEMS_SHOWN).map(([name, item]) => (
         <div key={name} className={styles.row}>
-          <dt>{wordsOf(name)}</dt>
+          <dt>{formatFieldName(name)}</dt>
           <dd>
             {typeof item === 'object' && item !== null && depth > 1 ? (
               <PlainTree value={item} depth={depth - 1} />
             ) : (
-              leaf(name, item)
+              formatLeaf(name, item)
             )}
           </dd>
         </div>

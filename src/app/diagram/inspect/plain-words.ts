@@ -16,7 +16,7 @@ export function entriesOf(value: Plain): [string, Plain][] {
  * The name of a field in words: `failureRatio` becomes *failure ratio*. The name of a header field, such as
  * `Retry-After`, stays.
  */
-export function wordsOf(name: string): string {
+export function formatFieldName(name: string): string {
   if (/^[A-Z].*-|^RateLimit$/.test(name)) return name;
   return name
     .replace(/(?<=[a-z])(?=[A-Z])/g, ' ')
@@ -24,7 +24,7 @@ export function wordsOf(name: string): string {
     .replace(/ (us|ms)$/, '');
 }
 
-export function leaf(name: string, value: Plain): string {
+export function formatLeaf(name: string, value: Plain): string {
   if (value === null || value === undefined) return '–';
   if (typeof value === 'object') return `${entriesOf(value).length} items`;
   if (typeof value === 'number' && name.endsWith('Us')) return formatMoment(value);
@@ -33,14 +33,14 @@ export function leaf(name: string, value: Plain): string {
 
 /** The main values of a node, one short row each. A collection shows only its first item. */
 export function mainRows(main: NodeDetails['main']): [name: string, value: string][] {
-  return main.map(([name, value]) => [wordsOf(name), shortText(name, value)]);
+  return main.map(([name, value]) => [formatFieldName(name), shortText(name, value)]);
 }
 
 function shortText(name: string, value: Plain): string {
   if (typeof value === 'boolean') return value ? 'yes' : 'no';
   if (value === '' || value === null || value === undefined) return 'none';
   if (typeof value !== 'object')
-    return leaf(name, value).replace(/(?<=[a-z])[A-Z](?=[a-z])/g, (big) => ` ${big.toLowerCase()}`);
+    return formatLeaf(name, value).replace(/(?<=[a-z])[A-Z](?=[a-z])/g, (big) => ` ${big.toLowerCase()}`);
   const [first, ...others] = entriesOf(value);
   if (!first) return 'none';
   const text = Array.isArray(value) ? shortText('', first[1]) : `${first[0]}: ${shortText(...first)}`;

@@ -1,7 +1,7 @@
 /** Positions the slots within each lane (a column or row of the layout) so that links are as straight as possible. */
 import { membersAt, type Route, type Slot } from './slots';
 import { spread } from './spread';
-import type { Body } from './things';
+import type { Body } from './bodies';
 
 export interface Lane {
   slots: readonly Slot[];
@@ -34,11 +34,11 @@ function offsetIn({ slots, bodies, isRow }: Lane, slot: Slot, ids: readonly stri
 }
 
 /** Moves the slots of a lane as close to their preferred centres as they can get without overlapping. */
-function settle(lane: Lane, wishes: readonly number[], middles: Map<Slot, number>): void {
+function settle(lane: Lane, preferred: readonly number[], middles: Map<Slot, number>): void {
   const lengths = lengthsOf(lane);
   const half = (i: number): number => (lengths[i] ?? 0) / 2;
   const apart = lane.gaps.map((gap, i) => half(i) + gap + half(i + 1));
-  const found = spread(wishes, apart, lane.low + half(0), lane.high - half(lane.slots.length - 1));
+  const found = spread(preferred, apart, lane.low + half(0), lane.high - half(lane.slots.length - 1));
   for (const [i, slot] of lane.slots.entries()) middles.set(slot, found[i] ?? 0);
 }
 
@@ -91,8 +91,8 @@ export function alignLanes(
   const near = neighboursOf(lanes, routes);
   const middles = new Map<Slot, number>();
   for (const lane of lanes) {
-    const wishes = lane.slots.map(() => centre);
-    settle(lane, wishes, middles);
+    const preferred = lane.slots.map(() => centre);
+    settle(lane, preferred, middles);
   }
   const fullest = lanes.reduce(
     (best, lane, i) => (fullness(lane) > fullness(lanes[best] ?? lane) ? i : best),
@@ -102,22 +102,22 @@ export function alignLanes(
     .map((lane, i) => ({ lane, far: Math.abs(i - fullest) }))
     .filter(({ far }) => far > 0)
     .sort((a, b) => a.far - b.far);
-  const wishesOf = (slot: Slot): number[] =>
+  const preferredCentresOf = (slot: Slot): number[] =>
     (near.get(slot) ?? []).map((other) => (middles.get(other.slot) ?? 0) + other.offset);
   for (let round = 0; round < ROUNDS; round++) {
     for (const { lane } of others) {
-      const wishes = lane.slots.map((slot) => {
-        const at = wishesOf(slot);
+      const preferred = lane.slots.map((slot) => {
+        const at = preferredCentresOf(slot);
         return at.length > 0 ? sum(at) / at.length : (middles.get(slot) ?? 0);
       });
-      settle(lane, wishes, middles);
+      settle(lane, preferred, middles);
     }
   }
   for (const { lane } of others) {
     const [slot] = lane.slots;
     if (!slot || lane.slots.length > 1) continue;
     const now = middles.get(slot) ?? 0;
-    const straight = wishesOf(slot).find((at) => Math.abs(at - now) < NEARLY_STRAIGHT);
+    const straight = preferredCentresOf(slot).find((at) => Math.abs(at - now) < NEARLY_STRAIGHT);
     if (straight !== undefined) settle(lane, [straight], middles);
   }
   return middles;

@@ -2,16 +2,16 @@
 import type { Box } from '../canvas/geometry';
 import type { Groups } from './groups';
 import type { Lanes } from './lanes';
-import { LEVELS, type Detail } from './sizes';
+import { LEVELS, type SizeClass } from './sizes';
 import type { Slot, Slots } from './slots';
 import type { LayoutStep } from './steps';
-import type { Body } from './things';
-import type { PictureNode, Room } from './types';
+import type { Body } from './bodies';
+import type { DiagramNode, LayoutSpace } from './types';
 
-export interface Attempt {
+export interface LayoutAttempt {
   /** All nodes of the lab, present or not. */
-  nodes: readonly PictureNode[];
-  room: Room;
+  nodes: readonly DiagramNode[];
+  room: LayoutSpace;
   groups: Groups;
   lanes: Lanes;
   slots: Slots;
@@ -19,12 +19,12 @@ export interface Attempt {
 }
 
 /** A slot's content, and its box in the diagram. */
-export interface Stood extends Box {
+export interface PlacedBody extends Box {
   body: Body;
 }
 
 export interface Arrangement {
-  stood: ReadonlyMap<Slot, Stood>;
+  placed: ReadonlyMap<Slot, PlacedBody>;
   /** Where each lane begins and ends: its left and right edge for a column, its top and bottom for a row. */
   edges: readonly (readonly [begin: number, end: number])[];
   width: number;
@@ -38,7 +38,7 @@ export interface Fit {
   place: () => Arrangement;
 }
 
-export function cardBody({ id }: PictureNode, detail: Detail, width: number, height: number): Body {
+export function cardBody({ id }: DiagramNode, detail: SizeClass, width: number, height: number): Body {
   return { parts: [{ id, level: LEVELS[detail], nodes: [id], x: 0, y: 0, width, height }], width, height };
 }
 
@@ -49,7 +49,7 @@ const TURN = 2 * Math.PI;
  * members, present or not, so that none moves when another joins. A ring whose members have different outside links
  * rotates with the lanes.
  */
-export function ringAngles({ nodes, room, lanes, groups }: Attempt, { key, members }: Slot): number[] {
+export function ringAngles({ nodes, room, lanes, groups }: LayoutAttempt, { key, members }: Slot): number[] {
   const places = nodes.filter(({ group }) => group === key).map(({ at }) => at);
   const mean = (values: readonly number[]): number =>
     values.reduce((all, value) => all + value, 0) / places.length;

@@ -1,12 +1,12 @@
 /** Finds room for the action bar next to a card. */
-import { touch, type Box } from '../canvas/geometry';
-import type { Room } from './types';
+import { boxesOverlap, type Box } from '../canvas/geometry';
+import type { LayoutSpace } from './types';
 
 /** `widths`: that of the whole bar, and the minimum reserved width, which the bar may overflow. */
 export const BAR = { widths: [288, 176] as const, height: 36, gap: 5 };
 
 /** Below or above the card, clear of other cards and of the system buttons; null when there is no room. */
-export function barFor(card: Box, others: readonly Box[], room: Room): Box | null {
+export function placeActionBar(card: Box, others: readonly Box[], room: LayoutSpace): Box | null {
   if (room.isPhone) return null;
   const corner = room.corner ?? { width: 0, height: 0 };
   const taken = [...others, { ...corner, x: 0, y: room.height - corner.height }];
@@ -19,7 +19,7 @@ export function barFor(card: Box, others: readonly Box[], room: Room): Box | nul
       for (const x of starts) {
         // Leave the same gap to the next card as to the bar's own.
         const space = { x, y: y - BAR.gap, width, height: BAR.height + 2 * BAR.gap };
-        if (!taken.some((other) => touch(space, other))) return { x, y, width, height: BAR.height };
+        if (!taken.some((other) => boxesOverlap(space, other))) return { x, y, width, height: BAR.height };
       }
     }
   }

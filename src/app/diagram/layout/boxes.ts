@@ -1,20 +1,21 @@
 /** Helpers for rectangles, and for choosing among candidate positions. */
 import type { Box, Point } from '../canvas/geometry';
 
-export const grown = ({ x, y, width, height }: Box, by: number): Box => ({
+export const inflateBox = ({ x, y, width, height }: Box, by: number): Box => ({
   x: x - by,
   y: y - by,
   width: width + 2 * by,
   height: height + 2 * by,
 });
 
-export const holds = (box: Box, { x, y }: Point): boolean =>
+export const containsPoint = (box: Box, { x, y }: Point): boolean =>
   x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
 
-export const contains = (outer: Box, inner: Box): boolean =>
-  holds(outer, inner) && holds(outer, { x: inner.x + inner.width, y: inner.y + inner.height });
+export const containsBox = (outer: Box, inner: Box): boolean =>
+  containsPoint(outer, inner) &&
+  containsPoint(outer, { x: inner.x + inner.width, y: inner.y + inner.height });
 
-export function joined(a: Box, b: Box): Box {
+export function unionOfBoxes(a: Box, b: Box): Box {
   const [x, y] = [Math.min(a.x, b.x), Math.min(a.y, b.y)];
   return {
     x,

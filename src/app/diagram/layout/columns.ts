@@ -1,12 +1,19 @@
 /** The left-to-right layout, in which lanes are columns that span the available width. */
 import { alignLanes } from './align';
-import { cardBody, ringAngles, type Arrangement, type Attempt, type Fit, type Stood } from './arrange';
+import {
+  cardBody,
+  ringAngles,
+  type Arrangement,
+  type LayoutAttempt,
+  type Fit,
+  type PlacedBody,
+} from './arrange';
 import { BAR } from './bars';
-import { SOURCE_HEIGHTS, cardSize, type Detail } from './sizes';
+import { SOURCE_HEIGHTS, cardSize, type SizeClass } from './sizes';
 import { areLinked, type Route, type Slot } from './slots';
 import type { LayoutStep } from './steps';
-import { gridBody, openBody, ringBody, teamBody, type Body } from './things';
-import type { PictureNode } from './types';
+import { gridBody, openBody, ringBody, teamBody, type Body } from './bodies';
+import type { DiagramNode } from './types';
 
 interface Column {
   slots: readonly Slot[];
@@ -14,11 +21,11 @@ interface Column {
   gaps: readonly number[];
   /** The minimum width, and the preferred width, which is used if links stay long enough. */
   width: number;
-  wish: number;
+  preferredWidth: number;
   /** Single cards are never wider, however wide a group beside them is. */
   widestCard: number;
   /** The height with minimum gaps. */
-  needs: number;
+  minHeight: number;
   low: number;
   high: number;
 }
@@ -27,7 +34,7 @@ const GAPS = { withBar: BAR.height + 2 * BAR.gap, linked: 28, least: 8, most: 72
 /** Room for the outline of a selected card. */
 const INSET = 12;
 /** The height of an empty slot through which links pass. */
-const PASSING = 12;
+const EMPTY_SLOT_HEIGHT = 12;
 /** Messages are easy to see on links of this length. */
 const LONG_LINK = 88;
 /** The width reserved for each other lane and its links when a ring is sized. */
@@ -40,15 +47,15 @@ const LEAST_LINK = { full: 80, other: 44 };
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
-const detailOf = ({ detail, sourceDetail }: LayoutStep, { isSource }: PictureNode): Detail =>
+const detailOf = ({ detail, sourceDetail }: LayoutStep, { isSource }: DiagramNode): SizeClass =>
   isSource ? sourceDetail : detail;
 
-const isPassing = ({ members }: Slot): boolean => members.length === 0;
+const isEmptySlot = ({ members }: Slot): boolean => members.length === 0;
 
-function bodyOf(attempt: Attempt, slot: Slot, sourceHeight: number, height: number): Body {
+function bodyOf(attempt: LayoutAttempt, slot: Slot, sourceHeight: number, height: number): Body {
   const { room, slots, step } = attempt;
   const [first] = slot.members;
-  if (!first) return { parts: [], width: 0, height: PASSING };
+  if (!first) return { parts: [], width: 0, height: EMPTY_SLOT_HEIGHT };
   if (slot.fold === 'grid') return gridBody(slot.members, room);
   if (slot.fold === 'open') return openBody(slot.members, room, step.detail);
   if (slot.fold === 'team') return teamBody(slot.key, slot.members, false);
@@ -62,25 +69,32 @@ function bodyOf(attempt: Attempt, slot: Slot, sourceHeight: number, height: numb
   return cardBody(first, detailOf(step, first), size.width, size.height);
 }
 
-function leastGaps({ slots: { routes }, step }: Attempt, column: readonly Slot[]): number[] {
+function leastGaps({ slots: { routes }, step }: LayoutAttempt, column: readonly Slot[]): number[] {
   return column.slice(1).map((slot, i) => {
     const before = column[i] ?? slot;
-    if (isPassing(slot) || isPassing(before)) return step.hasBars ? (GAPS.withBar - PASSING) / 2 : GAPS.least;
+    if (isEmptySlot(slot) || isEmptySlot(before))
+      return step.hasBars ? (GAPS.withBar - EMPTY_SLOT_HEIGHT) / 2 : GAPS.least;
     if (step.hasBars) return GAPS.withBar;
     return areLinked(routes, before, slot) ? GAPS.linked : GAPS.least;
   });
 }
 
 /** Measures a column. Traffic sources stay tall enough for two large metrics while there is room. */
-function columnOf(attempt: Attempt, slots: readonly Slot[], lane: number, low: number, high: number): Column {
+function columnOf(
+  attempt: LayoutAttempt,
+  slots: readonly Slot[],
+  lane: number,
+  low: number,
+  high: number,
+): Column {
   const { lanes } = attempt.slots;
   const gaps = leastGaps(attempt, slots);
   const rings = slots.filter(({ fold }) => fold === 'ring').length;
-  const measure = (sourceHeight: number): { bodies: Body[]; needs: number } => {
+  const measure = (sourceHeight: number): { bodies: Body[]; minHeight: number } => {
     const known = slots.map((slot) => (slot.fold === 'ring' ? null : bodyOf(attempt, slot, sourceHeight, 0)));
     const free = high - low - sum(gaps) - sum(known.map((body) => body?.height ?? 0));
     const bodies = slots.map((slot, i) => known[i] ?? bodyOf(attempt, slot, sourceHeight, free / rings));
-    return { bodies, needs: sum(bodies.map(({ height }) => height)) + sum(gaps) };
+    return { bodies, minHeight: sum(bodies.map(({ height }) => height)) + sum(gaps) };
   };
   const sources = slots.filter(({ fold, members: [node] }) => !fold && node?.isSource).length;
   const mayBeHigh = sources > 0 && (attempt.step.detail !== 'line' || sources <= MOST_HIGH_BESIDE_LINES);
@@ -88,26 +102,26 @@ function columnOf(attempt: Attempt, slots: readonly Slot[], lane: number, low: n
   const taken = sum(gaps.map((gap) => Math.max(0, GAPS.withBar - gap)));
   let best = measure(mayBeHigh ? SOURCE_HEIGHTS[0] : 0);
   for (const height of mayBeHigh ? [...SOURCE_HEIGHTS.slice(1), 0] : [])
-    if (best.needs + taken > high - low) best = measure(height);
+    if (best.minHeight + taken > high - low) best = measure(height);
   const isOuter = lane === 0 || lane === lanes.length - 1;
   const width = Math.max(0, ...best.bodies.map((body) => body.width));
-  const wishes = slots.flatMap(({ fold, members: [node] }) =>
-    fold || !node ? [] : [cardSize(node, detailOf(attempt.step, node), 0, isOuter).wish],
+  const preferredWidths = slots.flatMap(({ fold, members: [node] }) =>
+    fold || !node ? [] : [cardSize(node, detailOf(attempt.step, node), 0, isOuter).preferredWidth],
   );
   return {
     slots,
     ...best,
     gaps,
     width,
-    wish: Math.max(width, ...wishes),
-    widestCard: Math.max(0, ...wishes),
+    preferredWidth: Math.max(width, ...preferredWidths),
+    widestCard: Math.max(0, ...preferredWidths),
     low,
     high,
   };
 }
 
 /** Whether there is a single lane with a link that must curve around one of its cards. */
-function hasArc({ slots: { lanes, routes } }: Attempt): boolean {
+function hasArc({ slots: { lanes, routes } }: LayoutAttempt): boolean {
   const [lane = [], ...others] = lanes;
   const spanOf = ({ slots }: Route): number => {
     const places = slots.map((slot) => lane.indexOf(slot));
@@ -117,15 +131,18 @@ function hasArc({ slots: { lanes, routes } }: Attempt): boolean {
 }
 
 /** The left and right edge of each column. Columns grow towards their preferred width while links stay long. */
-function across(attempt: Attempt, columns: readonly Column[]): { edges: [number, number][]; width: number } {
+function columnEdges(
+  attempt: LayoutAttempt,
+  columns: readonly Column[],
+): { edges: [number, number][]; width: number } {
   const { room, step } = attempt;
   const left = hasArc(attempt) ? BESIDE_ARC : 0;
   const links = columns.length - 1;
   const least = sum(columns.map(({ width }) => width));
-  const more = sum(columns.map(({ wish }) => wish)) - least;
+  const more = sum(columns.map(({ preferredWidth }) => preferredWidth)) - least;
   const spare = room.width - left - least - links * LONG_LINK;
   const share = more > 0 ? Math.max(0, Math.min(1, spare / more)) : 0;
-  const widths = columns.map(({ width, wish }) => width + share * (wish - width));
+  const widths = columns.map(({ width, preferredWidth }) => width + share * (preferredWidth - width));
   const free = room.width - sum(widths);
   const link = Math.max(
     step.detail === 'full' ? LEAST_LINK.full : LEAST_LINK.other,
@@ -141,23 +158,23 @@ function across(attempt: Attempt, columns: readonly Column[]): { edges: [number,
 }
 
 /** Distributes spare height among the gaps. */
-function widened({ gaps, slots, needs, low, high }: Column): number[] {
-  const more = Math.max(0, high - low - needs) / Math.max(1, gaps.length);
+function widenedGaps({ gaps, slots, minHeight, low, high }: Column): number[] {
+  const more = Math.max(0, high - low - minHeight) / Math.max(1, gaps.length);
   return gaps.map((gap, i) => {
-    const passes = [slots[i], slots[i + 1]].some((slot) => slot && isPassing(slot));
-    return Math.max(gap, Math.min(passes ? (GAPS.most - PASSING) / 2 : GAPS.most, gap + more));
+    const passes = [slots[i], slots[i + 1]].some((slot) => slot && isEmptySlot(slot));
+    return Math.max(gap, Math.min(passes ? (GAPS.most - EMPTY_SLOT_HEIGHT) / 2 : GAPS.most, gap + more));
   });
 }
 
 function placeColumns(
-  { room, slots, step }: Attempt,
+  { room, slots, step }: LayoutAttempt,
   columns: readonly Column[],
   found: { edges: readonly [number, number][]; width: number },
 ): Arrangement {
   const { edges } = found;
-  const lanes = columns.map((column) => ({ ...column, isRow: false, gaps: widened(column) }));
+  const lanes = columns.map((column) => ({ ...column, isRow: false, gaps: widenedGaps(column) }));
   const middles = alignLanes(lanes, slots.routes, room.height / 2);
-  const stood = new Map<Slot, Stood>();
+  const placed = new Map<Slot, PlacedBody>();
   for (const [lane, column] of columns.entries()) {
     const [begin, end] = edges[lane] ?? [0, 0];
     for (const [i, slot] of column.slots.entries()) {
@@ -168,28 +185,33 @@ function placeColumns(
       const body = slot.fold || !node ? known : cardBody(node, detailOf(step, node), width, known.height);
       const spare = end - begin - body.width;
       const x = begin + (lane === 0 ? 0 : lane === columns.length - 1 ? spare : spare / 2);
-      stood.set(slot, { ...body, body, x, y: (middles.get(slot) ?? 0) - body.height / 2 });
+      placed.set(slot, { ...body, body, x, y: (middles.get(slot) ?? 0) - body.height / 2 });
     }
   }
-  return { stood, edges, width: Math.max(found.width, room.width), height: room.height + tooHigh(columns) };
+  return {
+    placed,
+    edges,
+    width: Math.max(found.width, room.width),
+    height: room.height + heightOverflow(columns),
+  };
 }
 
-const tooHigh = (columns: readonly Column[]): number =>
-  Math.max(0, ...columns.map(({ needs, low, high }) => needs - (high - low)));
+const heightOverflow = (columns: readonly Column[]): number =>
+  Math.max(0, ...columns.map(({ minHeight, low, high }) => minHeight - (high - low)));
 
-export function fitColumns(attempt: Attempt): Fit {
+export function fitColumns(attempt: LayoutAttempt): Fit {
   const { room, slots } = attempt;
   const corner = room.corner ?? { width: 0, height: 0 };
   const above = room.height - Math.max(INSET, corner.height);
   const measured = slots.lanes.map((lane, i) =>
     columnOf(attempt, lane, i, INSET, i === 0 ? above : room.height - INSET),
   );
-  const first = across(attempt, measured);
+  const first = columnEdges(attempt, measured);
   const columns = measured.map((column, i) => {
     const begin = first.edges[i]?.[0] ?? 0;
     return i > 0 && begin < corner.width ? columnOf(attempt, column.slots, i, INSET, above) : column;
   });
-  const found = across(attempt, columns);
-  const excess = tooHigh(columns) + Math.max(0, found.width - room.width);
+  const found = columnEdges(attempt, columns);
+  const excess = heightOverflow(columns) + Math.max(0, found.width - room.width);
   return { excess, place: () => placeColumns(attempt, columns, found) };
 }

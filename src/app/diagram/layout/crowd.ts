@@ -2,10 +2,10 @@
  * A grid layout for many fully connected nodes. Messages travel in straight lines, and only the links between adjacent
  * cells are drawn.
  */
-import { barFor } from './bars';
+import { placeActionBar } from './bars';
 import { borderTowards, middleOf, straight } from './curves';
-import type { Part } from './things';
-import type { Picture, PictureLink, PictureNode, Room } from './types';
+import type { CardBox } from './bodies';
+import type { Diagram, DiagramLink, DiagramNode, LayoutSpace } from './types';
 
 const INSET = 10;
 const CELL = { width: 96, height: 42, gap: 4 };
@@ -14,10 +14,10 @@ const SIDE = { tile: 124, opened: 186, height: 84, gap: 8 };
 /** Places the nodes `ids` in the grid. Other nodes and expanded cards go beside it, or above it on a phone. */
 export function placeCrowd(
   ids: readonly string[],
-  nodes: readonly PictureNode[],
-  links: readonly PictureLink[],
-  room: Room,
-): Picture {
+  nodes: readonly DiagramNode[],
+  links: readonly DiagramLink[],
+  room: LayoutSpace,
+): Diagram {
   const { isPhone } = room;
   const present = nodes.filter((node) => node.present);
   const aside = present.filter(({ id, opened }) => opened ?? !ids.includes(id));
@@ -32,7 +32,7 @@ export function placeCrowd(
   const [across, down] = [(room.width - left) / columns, isPhone ? pitch : Math.max(pitch, free / rows)];
   const { width } = CELL;
   const excess = isPhone ? 0 : Math.max(0, rows * pitch - free);
-  const parts = present.map((node): Part => {
+  const parts = present.map((node): CardBox => {
     const { id, opened } = node;
     const [i, k] = [ids.indexOf(id), aside.indexOf(node)];
     if (k < 0) {
@@ -44,7 +44,7 @@ export function placeCrowd(
     const y = INSET + k * (SIDE.height + SIDE.gap) + (isPhone ? 0 : Math.max(0, free - high) / 2);
     return { id, level: opened ? 'opened' : 'tile', nodes: [id], x, y, width: wide, height: SIDE.height };
   });
-  const lines: Picture['lines'][number][] = [];
+  const lines: Diagram['lines'][number][] = [];
   const ways = links.map(({ from, to }) => {
     const [a, b] = [from, to].map((end) => parts.find(({ id }) => id === end));
     if (!a || !b) return null;
@@ -53,9 +53,9 @@ export function placeCrowd(
     if (from < to && a.level === b.level && steps < 1.5) lines.push({ ends: [from, to], curves });
     return curves;
   });
-  const others = (part: Part): Part[] => parts.filter((other) => other !== part);
+  const others = (part: CardBox): CardBox[] => parts.filter((other) => other !== part);
   return {
-    cards: parts.map((part) => ({ ...part, bar: barFor(part, others(part), room) })),
+    cards: parts.map((part) => ({ ...part, bar: placeActionBar(part, others(part), room) })),
     frames: [],
     lines,
     ways,

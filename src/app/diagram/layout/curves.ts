@@ -17,19 +17,19 @@ export function straight(from: Point, to: Point): Curve {
 }
 
 /** An S-curve that leaves and arrives horizontally, as between two columns. */
-export function level(from: Point, to: Point): Curve {
+export function horizontalCurve(from: Point, to: Point): Curve {
   const x = (from.x + to.x) / 2;
   return { from, controlA: { x, y: from.y }, controlB: { x, y: to.y }, to };
 }
 
 /** A curve that swings out to the right by `reach` and comes back. */
-export function aside(from: Point, to: Point, reach: number): Curve {
+export function sideArc(from: Point, to: Point, reach: number): Curve {
   const x = Math.max(from.x, to.x) + reach;
   return { from, controlA: { x, y: from.y }, controlB: { x, y: to.y }, to };
 }
 
 /** A quadratic curve with the control point `towards`. */
-export function bent(from: Point, to: Point, towards: Point): Curve {
+export function quadraticCurve(from: Point, to: Point, towards: Point): Curve {
   const pulled = (end: Point): Point => ({
     x: end.x + ((towards.x - end.x) * 2) / 3,
     y: end.y + ((towards.y - end.y) * 2) / 3,
@@ -37,7 +37,7 @@ export function bent(from: Point, to: Point, towards: Point): Curve {
   return { from, controlA: pulled(from), controlB: pulled(to), to };
 }
 
-export const reversed = (curves: readonly Curve[]): Curve[] =>
+export const reverseCurves = (curves: readonly Curve[]): Curve[] =>
   curves
     .map(({ from, controlA, controlB, to }) => ({
       from: to,
@@ -48,12 +48,12 @@ export const reversed = (curves: readonly Curve[]): Curve[] =>
     .reverse();
 
 /** Swaps x and y, to convert between the column and row layouts. */
-export const turned = ({ from, controlA, controlB, to }: Curve): Curve => {
+export const transposeCurve = ({ from, controlA, controlB, to }: Curve): Curve => {
   const turn = ({ x, y }: Point): Point => ({ x: y, y: x });
   return { from: turn(from), controlA: turn(controlA), controlB: turn(controlB), to: turn(to) };
 };
 
-export const turnedBox = ({ x, y, width, height }: Box): Box => ({
+export const transposeBox = ({ x, y, width, height }: Box): Box => ({
   x: y,
   y: x,
   width: height,

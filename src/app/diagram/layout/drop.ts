@@ -1,6 +1,6 @@
 /** Converts the position at which a card was dropped to scenario coordinates. Only their order affects the layout. */
 import type { Point } from '../canvas/geometry';
-import type { Card, PictureNode } from './types';
+import type { Card, DiagramNode } from './types';
 
 /** A card dropped nearer than this to the middle of a lane joins it. */
 const REACH = 0.75;
@@ -11,11 +11,11 @@ type Axis = 0 | 1;
  * A position in scenario coordinates: in the lane of a nearby card, between the cards above and below; or, with no lane
  * near, between or beside the lanes.
  */
-export function orderOfDrop(
+export function dropPosition(
   id: string,
   point: Point,
   cards: readonly Card[],
-  nodes: readonly PictureNode[],
+  nodes: readonly DiagramNode[],
 ): Point {
   const own = cards.find((card) => card.nodes.includes(id));
   const at = new Map(nodes.map((node) => [node.id, node.at]));

@@ -1,10 +1,10 @@
 /** A layout for a few fully connected nodes: rows of cards that face each other, with the links between the rows. */
 import type { Curve } from '../canvas/geometry';
-import { barFor } from './bars';
-import { bent, isClear, middleOf, reversed, straight } from './curves';
-import { betweenMembers, type RingPlan } from './ring-lines';
-import type { Part } from './things';
-import type { Picture, PictureLink, PictureNode, Room } from './types';
+import { placeActionBar } from './bars';
+import { quadraticCurve, isClear, middleOf, reverseCurves, straight } from './curves';
+import { pathBetweenMembers, type RingPlan } from './ring-lines';
+import type { CardBox } from './bodies';
+import type { Diagram, DiagramLink, DiagramNode, LayoutSpace } from './types';
 
 const INSET = 10;
 const CLOSED = { width: 124, height: 76 };
@@ -15,38 +15,42 @@ const GAP = 36;
  * The path of a link. Neighbours in a row are joined by an arc, which leaves room for a message card. On a phone,
  * distant cards are joined through the aisle between the two columns.
  */
-function wayOf(ring: RingPlan, from: string, to: string, isPhone: boolean): Curve[] {
+function linkPath(ring: RingPlan, from: string, to: string, isPhone: boolean): Curve[] {
   const [a, b, centre] = [ring.cards.get(from), ring.cards.get(to), middleOf(ring.ellipse)];
   if (!a || !b) return [];
   const isPair = a.y === b.y && a.width === b.width;
   if (!isPhone && isPair && a.y + a.height < centre.y && Math.abs(a.x - b.x) < a.width + 4 * GAP) {
     const [x, y, reach] = [(a.x + b.x + a.width) / 2, a.y + a.height, (b.x - a.x) * 0.46];
     return [
-      bent({ x: x - reach, y }, { x: x + reach, y }, { x, y: y + Math.min(3 * GAP, 1.4 * (centre.y - y)) }),
+      quadraticCurve(
+        { x: x - reach, y },
+        { x: x + reach, y },
+        { x, y: y + Math.min(3 * GAP, 1.4 * (centre.y - y)) },
+      ),
     ];
   }
-  const direct = betweenMembers(ring, from, to);
+  const direct = pathBetweenMembers(ring, from, to);
   const others = [...ring.cards.values()].filter((one) => one !== a && one !== b);
   if (!isPhone || direct.every((curve) => isClear(curve, others))) return direct;
-  const door = (card: typeof a) => ({
+  const innerEdgeOf = (card: typeof a) => ({
     x: card.x < centre.x ? card.x + card.width : card.x,
     y: middleOf(card).y,
   });
   const turn = Math.sign(b.y - a.y) * GAP;
   const [p, q] = [
-    { x: centre.x, y: door(a).y + turn },
-    { x: centre.x, y: door(b).y - turn },
+    { x: centre.x, y: innerEdgeOf(a).y + turn },
+    { x: centre.x, y: innerEdgeOf(b).y - turn },
   ];
-  return [straight(door(a), p), straight(p, q), straight(q, door(b))];
+  return [straight(innerEdgeOf(a), p), straight(p, q), straight(q, innerEdgeOf(b))];
 }
 
 /** @returns null unless the rows hold exactly the nodes that are present */
 export function placeFacing(
   given: readonly (readonly string[])[],
-  nodes: readonly PictureNode[],
-  links: readonly PictureLink[],
-  room: Room,
-): Picture | null {
+  nodes: readonly DiagramNode[],
+  links: readonly DiagramLink[],
+  room: LayoutSpace,
+): Diagram | null {
   const ids = given.flat();
   if (ids.length === 0 || nodes.some(({ id, present }) => present !== ids.includes(id))) return null;
   const rows = room.isPhone ? ids.flatMap((_, i) => (i % 2 === 0 ? [ids.slice(i, i + 2)] : [])) : given;
@@ -62,7 +66,7 @@ export function placeFacing(
   const most = Math.max(...rows.map((row) => row.length));
   const wide = Math.min(OPENED.width, (room.width + GAP) / most - GAP);
   const parts = rows.flatMap((row, r) =>
-    row.map((id, i): Part => {
+    row.map((id, i): CardBox => {
       const isOpened = nodes.some((node) => node.id === id && node.opened);
       const { width, height } = isOpened ? { width: wide, height: high } : CLOSED;
       const share = row.length === most && most > 1 ? i / (most - 1) : (i + 0.5) / row.length;
@@ -78,11 +82,13 @@ export function placeFacing(
     cards: new Map(parts.map((part) => [part.id, part])),
   };
   const ways = links.map(({ from, to }) =>
-    from < to ? wayOf(ring, from, to, room.isPhone) : reversed(wayOf(ring, to, from, room.isPhone)),
+    from < to
+      ? linkPath(ring, from, to, room.isPhone)
+      : reverseCurves(linkPath(ring, to, from, room.isPhone)),
   );
-  const others = (part: Part): Part[] => parts.filter((other) => other !== part);
+  const others = (part: CardBox): CardBox[] => parts.filter((other) => other !== part);
   return {
-    cards: parts.map((part) => ({ ...part, bar: barFor(part, others(part), room) })),
+    cards: parts.map((part) => ({ ...part, bar: placeActionBar(part, others(part), room) })),
     frames: [],
     lines: links.flatMap(({ from, to }, i) =>
       from < to ? { ends: [from, to] as const, curves: ways[i] ?? [] } : [],

@@ -1,40 +1,40 @@
 /** Collapses groups to one card each. A collapsed group is laid out as one node, so it has every level of detail. */
-import type { Picture, PictureLink, PictureNode } from './types';
+import type { Diagram, DiagramLink, DiagramNode } from './types';
 
 /** @param place lays out the remaining nodes, and keeps the order of the links */
 export function placeFolded(
-  nodes: readonly PictureNode[],
-  links: readonly PictureLink[],
+  nodes: readonly DiagramNode[],
+  links: readonly DiagramLink[],
   folded: readonly string[],
-  place: (nodes: readonly PictureNode[], links: readonly PictureLink[]) => Picture,
-): Picture {
+  place: (nodes: readonly DiagramNode[], links: readonly DiagramLink[]) => Diagram,
+): Diagram {
   const members = new Map(
     folded
       .map((group) => [group, nodes.filter((node) => node.group === group && node.present)] as const)
       .filter(([, present]) => present.length > 1),
   );
   const cardOf = new Map(nodes.map(({ id, group = '' }) => [id, members.has(group) ? group : id]));
-  const left = nodes.flatMap((node): PictureNode[] => {
+  const remaining = nodes.flatMap((node): DiagramNode[] => {
     const { group = '' } = node;
     const present = members.get(group);
     if (!present) return [node];
     return node === present[0] ? [{ ...node, id: group, at: middleOf(present) }] : [];
   });
   const ends = links.map(({ from, to }) => ({ from: cardOf.get(from) ?? from, to: cardOf.get(to) ?? to }));
-  const isBetween = ({ from, to }: PictureLink): boolean => from !== to;
-  const picture = place(left, ends.filter(isBetween));
+  const isBetween = ({ from, to }: DiagramLink): boolean => from !== to;
+  const diagram = place(remaining, ends.filter(isBetween));
   let next = 0;
   return {
-    ...picture,
-    cards: picture.cards.map((card) => ({
+    ...diagram,
+    cards: diagram.cards.map((card) => ({
       ...card,
       nodes: members.get(card.id)?.map(({ id }) => id) ?? card.nodes,
     })),
-    ways: ends.map((link) => (isBetween(link) ? (picture.ways[next++] ?? null) : null)),
+    ways: ends.map((link) => (isBetween(link) ? (diagram.ways[next++] ?? null) : null)),
   };
 }
 
-function middleOf(nodes: readonly PictureNode[]): PictureNode['at'] {
+function middleOf(nodes: readonly DiagramNode[]): DiagramNode['at'] {
   const mean = (axis: 0 | 1): number => nodes.reduce((sum, { at }) => sum + at[axis], 0) / nodes.length;
   return [mean(0), mean(1)];
 }

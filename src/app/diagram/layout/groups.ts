@@ -1,5 +1,5 @@
 /** Classifies node groups by how their members are linked, to decide which can be drawn as one unit. */
-import type { PictureLink, PictureNode } from './types';
+import type { DiagramLink, DiagramNode } from './types';
 
 export interface Groups {
   /** Fully connected groups of three or more, which are drawn as a ring. */
@@ -15,7 +15,7 @@ export interface Groups {
 /** Ids of the nodes at the other end of a node's links. */
 export type Neighbours = ReadonlyMap<string, ReadonlySet<string>>;
 
-export function neighboursOf(nodes: readonly PictureNode[], links: readonly PictureLink[]): Neighbours {
+export function neighboursOf(nodes: readonly DiagramNode[], links: readonly DiagramLink[]): Neighbours {
   const near = new Map(nodes.map(({ id }) => [id, new Set<string>()]));
   for (const { from, to } of links) {
     near.get(from)?.add(to);
@@ -24,7 +24,7 @@ export function neighboursOf(nodes: readonly PictureNode[], links: readonly Pict
   return near;
 }
 
-export function findGroups(nodes: readonly PictureNode[], near: Neighbours, open: readonly string[]): Groups {
+export function findGroups(nodes: readonly DiagramNode[], near: Neighbours, open: readonly string[]): Groups {
   const members = new Map<string, string[]>();
   for (const { id, group } of nodes) if (group) members.set(group, [...(members.get(group) ?? []), id]);
   const rings = new Set<string>();

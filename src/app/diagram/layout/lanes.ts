@@ -3,16 +3,16 @@
  * nodes are present nor on the available space, so no card changes lanes when a node joins or a panel opens.
  */
 import type { Groups } from './groups';
-import type { PictureLink, PictureNode } from './types';
+import type { DiagramLink, DiagramNode } from './types';
 
-export interface Spot {
+export interface LanePosition {
   lane: number;
   /** The sort key within the lane. */
   order: number;
 }
 
 export interface Lanes {
-  spots: ReadonlyMap<string, Spot>;
+  spots: ReadonlyMap<string, LanePosition>;
   /** The lanes were derived from the scenario's y coordinates instead of x. */
   isTurned: boolean;
 }
@@ -34,19 +34,19 @@ interface Proposal {
 /** Nodes closer than this to the first node of a lane join that lane. */
 const LANE_WIDTH = 100;
 /** More cards than this make a lane crowded. */
-const ROOMY = 5;
+const MAX_UNCROWDED = 5;
 /** More lanes than this make the links short. */
 const FEW_LANES = 4;
 /** The weight of the other coordinate, which breaks ties from left to right or from top to bottom. */
 const TIE = 1e-6;
 /** At most this many members of a group count towards crowding, since a group can be collapsed. */
-const TEAM_COUNTS = 4;
+const MAX_COUNTED_MEMBERS = 4;
 
 const mean = (values: readonly number[]): number =>
   values.reduce((sum, value) => sum + value, 0) / values.length;
 
-function unitsOf(nodes: readonly PictureNode[], rings: ReadonlySet<string>): Map<string, Unit> {
-  const members = new Map<string, PictureNode[]>();
+function unitsOf(nodes: readonly DiagramNode[], rings: ReadonlySet<string>): Map<string, Unit> {
+  const members = new Map<string, DiagramNode[]>();
   for (const node of nodes) {
     const key = node.group && rings.has(node.group) ? `ring ${node.group}` : node.id;
     members.set(key, [...(members.get(key) ?? []), node]);
@@ -66,7 +66,7 @@ function unitsOf(nodes: readonly PictureNode[], rings: ReadonlySet<string>): Map
 }
 
 /** Proposes lanes from the scenario's coordinates along one axis. */
-function byPlace(units: readonly Unit[], axis: 'x' | 'y'): Proposal {
+function lanesByPosition(units: readonly Unit[], axis: 'x' | 'y'): Proposal {
   const starts: number[] = [];
   for (const at of units.map((unit) => unit[axis]).sort((a, b) => a - b))
     if (at - (starts.at(-1) ?? -Infinity) >= LANE_WIDTH) starts.push(at);
@@ -84,7 +84,10 @@ function byPlace(units: readonly Unit[], axis: 'x' | 'y'): Proposal {
  * Proposes lanes by longest-path layering: each node comes after its callers, and a node without callers just before
  * its nearest callee. Null when the calls form a cycle.
  */
-function byAsking(units: readonly Unit[], edges: readonly (readonly [Unit, Unit])[]): Proposal | null {
+function lanesByCallDepth(
+  units: readonly Unit[],
+  edges: readonly (readonly [Unit, Unit])[],
+): Proposal | null {
   const lanes = new Map(units.map((unit) => [unit, 0]));
   const laneOf = (unit: Unit): number => lanes.get(unit) ?? 0;
   let isSettled = false;
@@ -97,10 +100,10 @@ function byAsking(units: readonly Unit[], edges: readonly (readonly [Unit, Unit]
     }
   }
   if (!isSettled) return null;
-  const asked = new Set(edges.map(([, b]) => b));
+  const callees = new Set(edges.map(([, b]) => b));
   for (const unit of units) {
-    const asks = edges.filter(([a]) => a === unit).map(([, b]) => laneOf(b));
-    if (!asked.has(unit) && asks.length > 0) lanes.set(unit, Math.min(...asks) - 1);
+    const calleeLanes = edges.filter(([a]) => a === unit).map(([, b]) => laneOf(b));
+    if (!callees.has(unit) && calleeLanes.length > 0) lanes.set(unit, Math.min(...calleeLanes) - 1);
   }
   return { lanes, order: 'y' };
 }
@@ -129,14 +132,14 @@ function costOf(
     const here = units.filter((unit) => laneOf(unit) === lane);
     const groups = new Map<string, number>();
     for (const { group } of here) groups.set(group, (groups.get(group) ?? 0) + 1);
-    return [...groups.values()].reduce((sum, size) => sum + Math.min(TEAM_COUNTS, size), 0);
+    return [...groups.values()].reduce((sum, size) => sum + Math.min(MAX_COUNTED_MEMBERS, size), 0);
   });
-  const torn = [...teams].map(
+  const splits = [...teams].map(
     (team) => new Set(units.filter(({ group }) => group === team).map(laneOf)).size - 1,
   );
   const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
-  const crowd = Math.max(0, Math.max(...sizes) - ROOMY) + Math.max(0, sizes.length - FEW_LANES);
-  return sum([...links.values()]) + sum(torn) + crowd;
+  const crowd = Math.max(0, Math.max(...sizes) - MAX_UNCROWDED) + Math.max(0, sizes.length - FEW_LANES);
+  return sum([...links.values()]) + sum(splits) + crowd;
 }
 
 /** The lane with the fewest cards, the last one on a tie. Nodes without links go there. */
@@ -146,8 +149,8 @@ function emptiestOf(taken: readonly number[]): number {
 }
 
 export function findLanes(
-  nodes: readonly PictureNode[],
-  links: readonly PictureLink[],
+  nodes: readonly DiagramNode[],
+  links: readonly DiagramLink[],
   groups: Groups,
 ): Lanes {
   const unitOf = unitsOf(nodes, groups.rings);
@@ -162,14 +165,16 @@ export function findLanes(
   }
   const linked = units.filter((unit) => edges.some((edge) => edge.includes(unit)));
   const known = linked.length > 0 ? linked : units;
-  const proposals = [byPlace(known, 'x'), byPlace(known, 'y'), byAsking(known, edges)].filter(
-    (proposal) => proposal !== null,
-  );
+  const proposals = [
+    lanesByPosition(known, 'x'),
+    lanesByPosition(known, 'y'),
+    lanesByCallDepth(known, edges),
+  ].filter((proposal) => proposal !== null);
   const costs = proposals.map((proposal) => costOf(proposal, edges, groups.teams));
   const best = proposals[costs.indexOf(Math.min(...costs))];
   const lanes = new Map(best?.lanes);
   for (const unit of units) if (!lanes.has(unit)) lanes.set(unit, emptiestOf([...lanes.values()]));
-  const spots = new Map<string, Spot>();
+  const spots = new Map<string, LanePosition>();
   for (const { id, at } of nodes) {
     const unit = unitOf.get(id);
     if (!best || !unit) continue;
@@ -182,8 +187,8 @@ export function findLanes(
 }
 
 /** @param given ids of nodes or groups, lane by lane */
-export function givenLanes(nodes: readonly PictureNode[], given: readonly (readonly string[])[]): Lanes {
-  const spots = nodes.map(({ id, group = id, at }): [string, Spot] => {
+export function givenLanes(nodes: readonly DiagramNode[], given: readonly (readonly string[])[]): Lanes {
+  const spots = nodes.map(({ id, group = id, at }): [string, LanePosition] => {
     const lane = Math.max(
       0,
       given.findIndex((ids) => ids.includes(id) || ids.includes(group)),

@@ -4,10 +4,19 @@
  */
 import type { Box, Curve, Point } from '../canvas/geometry';
 import type { Arrangement } from './arrange';
-import { aside, isClear, level, middleOf, reversed, straight, turned, turnedBox } from './curves';
-import { betweenMembers, toMember, type RingPlan } from './ring-lines';
+import {
+  sideArc,
+  isClear,
+  horizontalCurve,
+  middleOf,
+  reverseCurves,
+  straight,
+  transposeCurve,
+  transposeBox,
+} from './curves';
+import { pathBetweenMembers, pathToMember, type RingPlan } from './ring-lines';
 import { type Route, type Slot, type Slots } from './slots';
-import type { Line, PictureLink } from './types';
+import type { Line, DiagramLink } from './types';
 
 /** The point at which a line leaves its card's lane, and the curves from the card to that point. */
 interface Port {
@@ -15,7 +24,7 @@ interface Port {
   curves: readonly Curve[];
 }
 
-interface Drawing {
+interface RoutingContext {
   slots: Slots;
   edges: Arrangement['edges'];
   boxes: ReadonlyMap<Slot, Box>;
@@ -26,7 +35,7 @@ interface Drawing {
 }
 
 /** A line, and the paths of all links that it represents. */
-interface Drawn {
+interface RoutedLine {
   line: Line;
   ways: { from: string; to: string; curves: readonly Curve[] }[];
 }
@@ -43,12 +52,12 @@ const CORNER = 22;
 
 const NOWHERE: Box = { x: 0, y: 0, width: 0, height: 0 };
 
-const boxOf = ({ boxes }: Drawing, slot: Slot): Box => boxes.get(slot) ?? NOWHERE;
+const boxOf = ({ boxes }: RoutingContext, slot: Slot): Box => boxes.get(slot) ?? NOWHERE;
 
 /** The y at which a line meets a slot. An expanded card takes that of a smaller neighbour, so the line is straight. */
-function heightAt(drawing: Drawing, slot: Slot, next?: Slot): number {
-  const box = boxOf(drawing, slot);
-  const other = next && boxOf(drawing, next);
+function heightAt(context: RoutingContext, slot: Slot, next?: Slot): number {
+  const box = boxOf(context, slot);
+  const other = next && boxOf(context, next);
   if (!slot.members[0]?.opened || !other || other.height >= box.height) return middleOf(box).y;
   const { y } = middleOf(other);
   const nearest = Math.max(box.y + CORNER, Math.min(box.y + box.height - CORNER, y));
@@ -56,9 +65,9 @@ function heightAt(drawing: Drawing, slot: Slot, next?: Slot): number {
   return nearest === y || next.members[0]?.opened ? nearest : middleOf(box).y;
 }
 
-function portOf(drawing: Drawing, slot: Slot, side: Side, member: string | null, next?: Slot): Port {
-  const edge = drawing.edges[slot.lane]?.[side === 'left' ? 0 : 1] ?? 0;
-  const ring = drawing.rings.get(slot);
+function portOf(context: RoutingContext, slot: Slot, side: Side, member: string | null, next?: Slot): Port {
+  const edge = context.edges[slot.lane]?.[side === 'left' ? 0 : 1] ?? 0;
+  const ring = context.rings.get(slot);
   const sideOf = (box: Box): Point => ({
     x: side === 'left' ? box.x : box.x + box.width,
     y: middleOf(box).y,
@@ -68,99 +77,103 @@ function portOf(drawing: Drawing, slot: Slot, side: Side, member: string | null,
     return { at, curves: Math.abs(from.x - edge) > 0.5 ? [straight(from, at)] : [] };
   };
   const card = member ? ring?.cards.get(member) : undefined;
-  if (!ring || !card) return leave({ ...sideOf(boxOf(drawing, slot)), y: heightAt(drawing, slot, next) });
+  if (!ring || !card) return leave({ ...sideOf(boxOf(context, slot)), y: heightAt(context, slot, next) });
   const direct = leave(sideOf(card));
   const others = [...ring.cards.values()].filter((box) => box !== card);
   if (direct.curves.every((curve) => isClear(curve, others))) return direct;
-  const way = toMember(ring, side, card);
+  const way = pathToMember(ring, side, card);
   if (!way?.[0]) return direct;
   const port = leave(way[0].from);
-  return { at: port.at, curves: [...reversed(way), ...port.curves] };
+  return { at: port.at, curves: [...reverseCurves(way), ...port.curves] };
 }
 
 /** The curves from lane to lane. They are horizontal where they cross an intermediate lane. */
-function between(drawing: Drawing, from: Point, passed: readonly Slot[], to: Point): Curve[] {
+function acrossLanes(context: RoutingContext, from: Point, passed: readonly Slot[], to: Point): Curve[] {
   const curves: Curve[] = [];
   let at = from;
   for (const slot of passed) {
-    const [begin, end] = drawing.edges[slot.lane] ?? [0, 0];
-    const { y } = middleOf(boxOf(drawing, slot));
-    curves.push(level(at, { x: begin, y }), straight({ x: begin, y }, { x: end, y }));
+    const [begin, end] = context.edges[slot.lane] ?? [0, 0];
+    const { y } = middleOf(boxOf(context, slot));
+    curves.push(horizontalCurve(at, { x: begin, y }), straight({ x: begin, y }, { x: end, y }));
     at = { x: end, y };
   }
-  return [...curves, level(at, to)];
+  return [...curves, horizontalCurve(at, to)];
 }
 
 /** The curves between two slots of one lane: straight if they are adjacent, otherwise around the cards between. */
-function withinLane(drawing: Drawing, a: Slot, b: Slot, members: Members): Curve[] {
-  const lane = drawing.slots.lanes[a.lane] ?? [];
-  const [boxA, boxB] = [boxOf(drawing, a), boxOf(drawing, b)];
+function withinLane(context: RoutingContext, a: Slot, b: Slot, members: Members): Curve[] {
+  const lane = context.slots.lanes[a.lane] ?? [];
+  const [boxA, boxB] = [boxOf(context, a), boxOf(context, b)];
   if (Math.abs(lane.indexOf(a) - lane.indexOf(b)) === 1) {
     const [upper, lower] = boxA.y < boxB.y ? [boxA, boxB] : [boxB, boxA];
     const x = middleOf(upper.width < lower.width ? upper : lower).x;
     const curve = straight({ x, y: upper.y + upper.height }, { x, y: lower.y });
-    return upper === boxA ? [curve] : reversed([curve]);
+    return upper === boxA ? [curve] : reverseCurves([curve]);
   }
-  const hasRoom = !!a.members[0]?.opened && boxA.x + boxA.width + drawing.swing <= drawing.width + 1;
-  const isLast = a.lane === drawing.slots.lanes.length - 1 && !hasRoom;
+  const hasRoom = !!a.members[0]?.opened && boxA.x + boxA.width + context.swing <= context.width + 1;
+  const isLast = a.lane === context.slots.lanes.length - 1 && !hasRoom;
   const side = isLast ? 'left' : 'right';
-  const from = portOf(drawing, a, side, members[0]);
-  const to = portOf(drawing, b, side, members[1]);
-  const swing = isLast ? -drawing.swing : drawing.swing;
-  return [...from.curves, aside(from.at, to.at, swing), ...reversed(to.curves)];
+  const from = portOf(context, a, side, members[0]);
+  const to = portOf(context, b, side, members[1]);
+  const swing = isLast ? -context.swing : context.swing;
+  return [...from.curves, sideArc(from.at, to.at, swing), ...reverseCurves(to.curves)];
 }
 
-function curvesOf(drawing: Drawing, slots: readonly Slot[], members: Members): Curve[] {
+function curvesOf(context: RoutingContext, slots: readonly Slot[], members: Members): Curve[] {
   const [first, last] = [slots[0], slots.at(-1)];
   if (!first || !last) return [];
-  if (first.lane === last.lane) return withinLane(drawing, first, last, members);
-  const from = portOf(drawing, first, 'right', members[0], slots[1]);
-  const to = portOf(drawing, last, 'left', members[1], slots.at(-2));
-  return [...from.curves, ...between(drawing, from.at, slots.slice(1, -1), to.at), ...reversed(to.curves)];
+  if (first.lane === last.lane) return withinLane(context, first, last, members);
+  const from = portOf(context, first, 'right', members[0], slots[1]);
+  const to = portOf(context, last, 'left', members[1], slots.at(-2));
+  return [
+    ...from.curves,
+    ...acrossLanes(context, from.at, slots.slice(1, -1), to.at),
+    ...reverseCurves(to.curves),
+  ];
 }
 
 /** The lines of a route: one for all its links, but one for each member of a ring. */
-function alongRoute(drawing: Drawing, { slots, pairs }: Route): Drawn[] {
+function alongRoute(context: RoutingContext, { slots, pairs }: Route): RoutedLine[] {
   const [first, last] = [slots[0], slots.at(-1)];
   if (!first || !last) return [];
-  const drawn = new Map<string, Drawn>();
+  const drawn = new Map<string, RoutedLine>();
   for (const [a, b] of pairs) {
-    const members: Members = [drawing.rings.has(first) ? a : null, drawing.rings.has(last) ? b : null];
+    const members: Members = [context.rings.has(first) ? a : null, context.rings.has(last) ? b : null];
     const ends = [members[0] ?? first.key, members[1] ?? last.key] as const;
     const key = ends.join('|');
-    const known = drawn.get(key) ?? { line: { ends, curves: curvesOf(drawing, slots, members) }, ways: [] };
+    const known = drawn.get(key) ?? { line: { ends, curves: curvesOf(context, slots, members) }, ways: [] };
     drawn.set(key, known);
     known.ways.push({ from: a, to: b, curves: known.line.curves });
   }
   return [...drawn.values()];
 }
 
-function withinRings({ rings }: Drawing, links: readonly PictureLink[]): Drawn[] {
+function withinRings({ rings }: RoutingContext, links: readonly DiagramLink[]): RoutedLine[] {
   return [...rings.values()].flatMap((ring) => {
     const seen = new Set<string>();
-    return links.flatMap(({ from, to }): Drawn[] => {
+    return links.flatMap(({ from, to }): RoutedLine[] => {
       if (!ring.cards.has(from) || !ring.cards.has(to) || seen.has(`${to}|${from}`)) return [];
       seen.add(`${from}|${to}`);
-      const curves = betweenMembers(ring, from, to);
+      const curves = pathBetweenMembers(ring, from, to);
       return [{ line: { ends: [from, to], curves }, ways: [{ from, to, curves }] }];
     });
   });
 }
 
 /** @returns the lines, and the path of each link by its index */
-export function drawLines(
-  { stood, edges, width }: Arrangement,
+export function routeLines(
+  { placed, edges, width }: Arrangement,
   slots: Slots,
-  links: readonly PictureLink[],
+  links: readonly DiagramLink[],
   isPhone: boolean,
 ): { lines: Line[]; ways: (readonly Curve[] | null)[] } {
-  const see = (box: Box): Box => (isPhone ? turnedBox(box) : box);
+  const toColumnSpace = (box: Box): Box => (isPhone ? transposeBox(box) : box);
   const boxes = new Map<Slot, Box>();
   const rings = new Map<Slot, RingPlan>();
-  for (const [slot, { body, x, y, width, height }] of stood) {
+  for (const [slot, { body, x, y, width, height }] of placed) {
     const shifted = (box: Box): Box =>
-      see({ x: box.x + x, y: box.y + y, width: box.width, height: box.height });
-    boxes.set(slot, see({ x, y, width, height }));
+      toColumnSpace({ x: box.x + x, y: box.y + y, width: box.width, height: box.height });
+    boxes.set(slot, toColumnSpace({ x, y, width, height }));
     if (slot.fold === 'ring' && body.frame)
       rings.set(slot, {
         ellipse: shifted(body.frame),
@@ -168,19 +181,20 @@ export function drawLines(
       });
   }
   const swing = isPhone ? SWING.row : SWING.column;
-  const drawing: Drawing = { slots, edges, boxes, rings, swing, width: isPhone ? 0 : width };
+  const context: RoutingContext = { slots, edges, boxes, rings, swing, width: isPhone ? 0 : width };
   const drawn = [
-    ...slots.routes.flatMap((route) => alongRoute(drawing, route)),
-    ...withinRings(drawing, links),
+    ...slots.routes.flatMap((route) => alongRoute(context, route)),
+    ...withinRings(context, links),
   ];
-  const show = (curves: readonly Curve[]): readonly Curve[] => (isPhone ? curves.map(turned) : curves);
+  const fromColumnSpace = (curves: readonly Curve[]): readonly Curve[] =>
+    isPhone ? curves.map(transposeCurve) : curves;
   const ways = new Map<string, readonly Curve[]>();
   for (const way of drawn.flatMap((one) => one.ways)) {
-    ways.set(`${way.from}|${way.to}`, show(way.curves));
-    ways.set(`${way.to}|${way.from}`, show(reversed(way.curves)));
+    ways.set(`${way.from}|${way.to}`, fromColumnSpace(way.curves));
+    ways.set(`${way.to}|${way.from}`, fromColumnSpace(reverseCurves(way.curves)));
   }
   return {
-    lines: drawn.map(({ line }) => ({ ...line, curves: show(line.curves) })),
+    lines: drawn.map(({ line }) => ({ ...line, curves: fromColumnSpace(line.curves) })),
     ways: links.map(({ from, to }) => ways.get(`${from}|${to}`) ?? null),
   };
 }

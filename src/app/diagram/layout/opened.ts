@@ -1,11 +1,11 @@
 /** The layout when some cards are expanded ("opened"). The other cards shrink, and the expanded ones share the rest. */
 import { alignLanes, type Lane } from './align';
-import type { Arrangement, Stood } from './arrange';
-import { levelsOf } from './levels';
+import type { Arrangement, PlacedBody } from './arrange';
+import { rowSpacing } from './levels';
 import { nameWidth } from './sizes';
 import { areLinked, type Slot, type Slots } from './slots';
-import type { Body } from './things';
-import type { Level, PictureNode, Room } from './types';
+import type { Body } from './bodies';
+import type { Level, DiagramNode, LayoutSpace } from './types';
 
 export interface OpenedFit {
   arrangement: Arrangement;
@@ -14,16 +14,16 @@ export interface OpenedFit {
 }
 
 /** The level of detail of the cards that are not expanded. */
-export type Small = Extract<Level, 'tile' | 'name'>;
+export type SmallLevel = Extract<Level, 'tile' | 'name'>;
 
 const INSET = 12;
-const PASSING = 8;
+const EMPTY_SLOT_SIZE = 8;
 const ABOVE_LANES = 28;
 const HEIGHTS = { tile: 76, name: 40, line: 46 };
 /** A tile with name, state, number and unit keeps clear of its edges at this height. */
 const ROOMY_TILE = 92;
 /** Minimum sizes of an expanded card. `inChain` is the width where three or more are side by side. */
-const LEAST = { width: 220, inChain: 156, height: 38, besideName: 90 };
+const MIN_SIZE = { width: 220, inChain: 156, height: 38, besideName: 90 };
 /** The minimum and preferred length of links. Those of an expanded card are longer, because they carry items. */
 const LINKS = { opened: [56, 148], chain: [44, 148], other: [32, 64], none: [6, 20] } as const;
 const ARC = { width: 40, from: 1000 };
@@ -32,14 +32,14 @@ const PHONE = { share: 400, least: 104, most: 220, gap: 30, apart: 48, tiles: 6 
 const MANY = { cards: 4, height: 68, gap: 14 };
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
-const openedIn = ({ members }: Slot): PictureNode['opened'] => members[0]?.opened;
+const openedIn = ({ members }: Slot): DiagramNode['opened'] => members[0]?.opened;
 
 /** From this many collapsed cards in a column on, they are one-line cards instead of tiles. */
 const LIST = { from: 6, width: 176 };
-const isList = (slots: readonly Slot[], small: Small): boolean =>
+const isList = (slots: readonly Slot[], small: SmallLevel): boolean =>
   small === 'tile' && slots.filter(({ members }) => members.length > 0).length >= LIST.from;
 
-function smallWidth({ id, isSource }: PictureNode, small: Small): number {
+function smallWidth({ id, isSource }: DiagramNode, small: SmallLevel): number {
   return Math.max(small === 'name' ? 84 : isSource ? 128 : 108, nameWidth(id) + (small === 'name' ? 40 : 16));
 }
 
@@ -52,16 +52,20 @@ function bodyOf({ members: [node] }: Slot, level: Level, width: number, height: 
 }
 
 /** Divides a width in proportion to `shares`. A part below its minimum gets that minimum, at the others' expense. */
-function sharedOut(width: number, shares: readonly number[], least: readonly number[]): number[] {
+function divideWidth(width: number, shares: readonly number[], least: readonly number[]): number[] {
   const parts = shares.map((share) => share && (width * share) / sum(shares));
   const narrow = parts.findIndex((part, i) => shares[i] && part < (least[i] ?? 0));
   if (narrow < 0) return parts;
   const kept = least[narrow] ?? 0;
-  return sharedOut(width - kept, shares.with(narrow, 0), least).with(narrow, kept);
+  return divideWidth(width - kept, shares.with(narrow, 0), least).with(narrow, kept);
 }
 
 /** The widths of the lanes, and of the links between them. */
-function across({ lanes, routes }: Slots, room: Room, small: Small): { widths: number[]; links: number[] } {
+function laneWidths(
+  { lanes, routes }: Slots,
+  room: LayoutSpace,
+  small: SmallLevel,
+): { widths: number[]; links: number[] } {
   const shares = lanes.map((lane) => Math.max(0, ...lane.map((slot) => openedIn(slot)?.wide ?? 0)));
   const least = lanes.map((lane, i) =>
     shares[i]
@@ -78,24 +82,24 @@ function across({ lanes, routes }: Slots, room: Room, small: Small): { widths: n
       [lanes[i], lane].every((side) => slots.some((slot) => side?.includes(slot))),
     );
     // Cards that reach an expanded one through hidden nodes have no link to it, but its arrows need the same room.
-    const asking = isJoined || shares[i] ? (lanes[i] ?? []) : lane;
-    const apart = Math.max(0, ...asking.map((slot) => openedIn(slot)?.apart ?? 0));
+    const spacingSlots = isJoined || shares[i] ? (lanes[i] ?? []) : lane;
+    const apart = Math.max(0, ...spacingSlots.map((slot) => openedIn(slot)?.apart ?? 0));
     if (apart > 0) return [atOpened[0], apart] as const;
     return !isJoined ? LINKS.none : shares[i] || shares[i + 1] ? atOpened : LINKS.other;
   });
   const free = room.width - sum(least) - sum(ranges.map(([short]) => short));
   const more = sum(ranges.map(([short, long]) => long - short));
-  const narrowest = count > 2 ? LEAST.inChain : LEAST.width;
+  const narrowest = count > 2 ? MIN_SIZE.inChain : MIN_SIZE.width;
   // Links grow only once the expanded cards have about half of the width.
-  const kept = Math.max(room.width * 0.56, LEAST.width * count);
+  const kept = Math.max(room.width * 0.56, MIN_SIZE.width * count);
   const spare = Math.max(0, Math.min(1, (free - kept) / Math.max(1, more), room.width / 1216));
-  const opened = sharedOut(
+  const opened = divideWidth(
     free - spare * more,
     shares,
     lanes.map((lane) =>
       Math.max(
         narrowest,
-        ...lane.map(({ members: [node] }) => (node?.opened ? nameWidth(node.id) + LEAST.besideName : 0)),
+        ...lane.map(({ members: [node] }) => (node?.opened ? nameWidth(node.id) + MIN_SIZE.besideName : 0)),
       ),
     ),
   );
@@ -110,12 +114,14 @@ function columnOf(
   slots: readonly Slot[],
   width: number,
   high: number,
-  small: Small,
+  small: SmallLevel,
 ): Lane {
   const shares = sum(slots.map((slot) => openedIn(slot)?.high ?? 0));
   const level = shares > 0 || isList(slots, small) ? 'line' : small;
   const closed = level === 'tile' && high >= slots.length * ROOMY_TILE * 1.2 ? ROOMY_TILE : HEIGHTS[level];
-  const fixed = slots.map((slot) => (openedIn(slot) ? 0 : slot.members.length > 0 ? closed : PASSING));
+  const fixed = slots.map((slot) =>
+    openedIn(slot) ? 0 : slot.members.length > 0 ? closed : EMPTY_SLOT_SIZE,
+  );
   const isCrowded = slots.length > 4 || (slots.filter(openedIn).length > 3 && high <= 340);
   const isRoomy = shares > 0 && slots.length <= 3 && high > 400;
   const least = slots
@@ -127,7 +133,7 @@ function columnOf(
   const free = high - INSET - sum(fixed) - sum(least);
   const bodies = slots.map((slot, i) => {
     const share = openedIn(slot)?.high;
-    if (share) return bodyOf(slot, 'opened', width, Math.max(LEAST.height, (free * share) / shares));
+    if (share) return bodyOf(slot, 'opened', width, Math.max(MIN_SIZE.height, (free * share) / shares));
     return bodyOf(slot, level, Math.min(width, 280), fixed[i] ?? 0);
   });
   const wider = shares > 0 ? 0 : Math.max(0, Math.min(56, free / Math.max(1, least.length)));
@@ -135,53 +141,57 @@ function columnOf(
 }
 
 /** The margin right of the last lane, for a line that must curve around one of its cards. */
-function besideLast({ lanes, routes }: Slots, room: Room): number {
+function rightMargin({ lanes, routes }: Slots, room: LayoutSpace): number {
   const last = lanes.at(-1) ?? [];
   const passes = last.some((slot, i) => last.slice(i + 2).some((other) => areLinked(routes, slot, other)));
   return passes && room.width >= ARC.from ? ARC.width : 0;
 }
 
 /** Aligns collapsed cards with the rows of the expanded card to their right, if they fit. */
-function toLevels({ slots, bodies, high }: Lane, middles: Map<Slot, number>): void {
+function alignWithRows({ slots, bodies, high }: Lane, middles: Map<Slot, number>): void {
   const cards = slots.filter(({ members }) => members.length > 0);
-  const { first, pitch } = levelsOf(cards.length, high - INSET);
+  const { first, pitch } = rowSpacing(cards.length, high - INSET);
   if (cards.some(openedIn) || bodies.some(({ height }) => height > pitch)) return;
   for (const slot of slots)
     middles.set(slot, INSET + (cards.includes(slot) ? first + cards.indexOf(slot) * pitch : ABOVE_LANES));
 }
 
 /** The layout with lanes as columns. All of them end above the system buttons. */
-export function openedColumns(slots: Slots, room: Room, small: Small): OpenedFit {
+export function openedColumns(slots: Slots, room: LayoutSpace, small: SmallLevel): OpenedFit {
   const high = room.height - Math.max(INSET / 2, room.corner?.height ?? 0);
-  const { widths, links } = across(slots, { ...room, width: room.width - besideLast(slots, room) }, small);
+  const { widths, links } = laneWidths(
+    slots,
+    { ...room, width: room.width - rightMargin(slots, room) },
+    small,
+  );
   const lanes = slots.lanes.map((lane, i) => columnOf(slots, lane, widths[i] ?? 0, high, small));
   const middles = alignLanes(lanes, slots.routes, (INSET + high) / 2);
   for (const [i, lane] of lanes.entries())
-    if (lanes[i + 1]?.slots.some((slot) => openedIn(slot)?.hasLanes)) toLevels(lane, middles);
+    if (lanes[i + 1]?.slots.some((slot) => openedIn(slot)?.hasLanes)) alignWithRows(lane, middles);
   const edges = widths.map((width, i): [number, number] => {
     const begin = sum(widths.slice(0, i)) + sum(links.slice(0, i));
     return [begin, begin + width];
   });
-  const stood = new Map<Slot, Stood>();
+  const placed = new Map<Slot, PlacedBody>();
   for (const [lane, column] of lanes.entries())
     for (const [i, body] of column.bodies.entries()) {
       const slot = column.slots[i];
       const x = (edges[lane]?.[0] ?? 0) + ((widths[lane] ?? 0) - body.width) / 2;
-      if (slot) stood.set(slot, { ...body, body, x, y: (middles.get(slot) ?? 0) - body.height / 2 });
+      if (slot) placed.set(slot, { ...body, body, x, y: (middles.get(slot) ?? 0) - body.height / 2 });
     }
   const needs = lanes.map(({ bodies, gaps }) => sum(bodies.map(({ height }) => height)) + sum(gaps));
   const [tooHigh, width] = [Math.max(0, Math.max(...needs) - high + INSET), sum(widths) + sum(links)];
-  const arrangement = { stood, edges, width: Math.max(width, room.width), height: room.height + tooHigh };
+  const arrangement = { placed, edges, width: Math.max(width, room.width), height: room.height + tooHigh };
   return { arrangement, excess: tooHigh + Math.max(0, width - room.width) };
 }
 
-function rowOf(slots: readonly Slot[], room: Room, openedHeight: (share: number) => number): Lane {
+function rowOf(slots: readonly Slot[], room: LayoutSpace, openedHeight: (share: number) => number): Lane {
   const gaps = slots.slice(1).map(() => PHONE.tiles);
   const cards = slots.filter(({ members }) => members.length > 0).length;
-  const free = room.width - sum(gaps) - (slots.length - cards) * PASSING;
+  const free = room.width - sum(gaps) - (slots.length - cards) * EMPTY_SLOT_SIZE;
   const bodies = slots.map((slot) => {
     const [share, node] = [openedIn(slot)?.high, slot.members[0]];
-    if (!node) return bodyOf(slot, 'name', PASSING, 0);
+    if (!node) return bodyOf(slot, 'name', EMPTY_SLOT_SIZE, 0);
     if (share) return bodyOf(slot, 'opened', free, openedHeight(share));
     return bodyOf(slot, 'name', Math.max(nameWidth(node.id) + 8, Math.min(150, free / cards)), HEIGHTS.name);
   });
@@ -189,7 +199,7 @@ function rowOf(slots: readonly Slot[], room: Room, openedHeight: (share: number)
 }
 
 /** The layout with lanes as rows, for a phone. An expanded card has a row to itself. */
-export function openedRows(slots: Slots, room: Room): OpenedFit {
+export function openedRows(slots: Slots, room: LayoutSpace): OpenedFit {
   const shares = sum(slots.lanes.flat().map((slot) => openedIn(slot)?.high ?? 0));
   const closed = slots.lanes.filter((lane) => !lane.some(openedIn)).length;
   const isMany = slots.lanes.flat().filter(openedIn).length > MANY.cards;
@@ -202,14 +212,14 @@ export function openedRows(slots: Slots, room: Room): OpenedFit {
     Math.max(isMany ? MANY.height * share : PHONE.least, Math.min(PHONE.most, (free * share) / shares));
   const lanes = slots.lanes.map((lane) => rowOf(lane, room, heightOf));
   const middles = alignLanes(lanes, slots.routes, room.width / 2);
-  const [stood, edges] = [new Map<Slot, Stood>(), [] as [number, number][]];
+  const [placed, edges] = [new Map<Slot, PlacedBody>(), [] as [number, number][]];
   for (const row of lanes) {
     const height = Math.max(...row.bodies.map((body) => body.height));
     const y = (edges.at(-1)?.[1] ?? INSET / 2 - gap) + gap;
     edges.push([y, y + height]);
     for (const [i, body] of row.bodies.entries()) {
       const slot = row.slots[i];
-      if (slot) stood.set(slot, { ...body, body, x: (middles.get(slot) ?? 0) - body.width / 2, y });
+      if (slot) placed.set(slot, { ...body, body, x: (middles.get(slot) ?? 0) - body.width / 2, y });
     }
   }
   const width = Math.max(
@@ -217,7 +227,7 @@ export function openedRows(slots: Slots, room: Room): OpenedFit {
     ...lanes.map(({ bodies, gaps }) => sum(bodies.map((one) => one.width)) + sum(gaps)),
   );
   return {
-    arrangement: { stood, edges, width, height: (edges.at(-1)?.[1] ?? 0) + INSET / 2 },
+    arrangement: { placed, edges, width, height: (edges.at(-1)?.[1] ?? 0) + INSET / 2 },
     excess: width - room.width,
   };
 }

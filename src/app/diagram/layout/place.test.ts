@@ -9,13 +9,13 @@ import { describe, expect, it } from 'vitest';
 import { labEntries, loadLab } from '../../../labs/index';
 import { loadKinds, nodeKinds } from '../../../nodes/index';
 import type { Lab, Scenario } from '../../../scenario/types';
-import { placePicture } from './place';
+import { placeDiagram } from './place';
 import { drawSheet, type Drawn } from './testing/draw';
 import { flawsOf } from './testing/flaws';
-import type { Picture, PictureLink, PictureNode, Room } from './types';
+import type { Diagram, DiagramLink, DiagramNode, LayoutSpace } from './types';
 
 const corner = { width: 340, height: 46 };
-const ROOMS: Readonly<Record<string, Room>> = {
+const ROOMS: Readonly<Record<string, LayoutSpace>> = {
   '1440×900': { width: 1216, height: 504, isPhone: false, corner },
   '1440×900 beside a tool': { width: 1040, height: 504, isPhone: false, corner },
   '1280×720': { width: 1152, height: 380, isPhone: false, corner },
@@ -35,7 +35,7 @@ for (const { id } of labEntries) {
 }
 await loadKinds([...scenarios.values()].flatMap(({ nodes }) => nodes.map(({ kind }) => kind)));
 
-const nodesOf = (scenario: Scenario, isPresent: (id: string) => boolean): PictureNode[] =>
+const nodesOf = (scenario: Scenario, isPresent: (id: string) => boolean): DiagramNode[] =>
   scenario.nodes.map(({ id, kind, group, at }) => ({
     id,
     group,
@@ -45,7 +45,7 @@ const nodesOf = (scenario: Scenario, isPresent: (id: string) => boolean): Pictur
   }));
 
 /** Both ways of each link, as a running lab has them. */
-const linksOf = ({ links }: Scenario): PictureLink[] =>
+const linksOf = ({ links }: Scenario): DiagramLink[] =>
   links.flatMap(({ between: [from, to] }) => [
     { from, to },
     { from: to, to: from },
@@ -74,11 +74,11 @@ const membersOf = ({ nodes }: Scenario): Map<string, string[]> => {
   return members;
 };
 
-function show(id: string, room: string, isPresent?: (id: string) => boolean): Picture {
+function show(id: string, room: string, isPresent?: (id: string) => boolean): Diagram {
   const scenario = scenarios.get(id);
   if (!scenario) throw new Error(`There is no lab called ${id}.`);
   const [[, opening]] = casesOf(scenario);
-  return placePicture(nodesOf(scenario, isPresent ?? opening), linksOf(scenario), ROOMS[room], labs.get(id));
+  return placeDiagram(nodesOf(scenario, isPresent ?? opening), linksOf(scenario), ROOMS[room], labs.get(id));
 }
 
 describe('every lab', () => {
@@ -89,7 +89,7 @@ describe('every lab', () => {
     for (const [id, scenario] of scenarios) {
       for (const [members, isPresent] of casesOf(scenario)) {
         const nodes = nodesOf(scenario, isPresent);
-        const picture = placePicture(nodes, linksOf(scenario), room, labs.get(id));
+        const picture = placeDiagram(nodes, linksOf(scenario), room, labs.get(id));
         const title = `${id}, ${members}`;
         if (picture.pans) pans.push(title);
         flaws.push(...flawsOf(picture, room, membersOf(scenario)).map((flaw) => `${title}: ${flaw}`));
@@ -122,7 +122,7 @@ describe('an opened group', () => {
         const wanted = lab.opening?.cards?.flatMap((card) => groups.get(card) ?? [card]);
         const isPresent = (node: string): boolean => isThere(node) && (wanted?.includes(node) ?? true);
         for (const group of folded.filter((one) => groups.get(one)?.some(isPresent))) {
-          const picture = placePicture(nodesOf(scenario, isPresent), linksOf(scenario), room, lab, [group]);
+          const picture = placeDiagram(nodesOf(scenario, isPresent), linksOf(scenario), room, lab, [group]);
           const members = groups.get(group)?.filter(isPresent);
           expect(picture.frames).toContainEqual(
             expect.objectContaining({ group, shape: 'open', nodes: members }),
@@ -138,7 +138,7 @@ describe('an opened group', () => {
 
 describe('the first picture of every lab', () => {
   /** A view takes its share of the width and a gap, and both end above the quiet buttons. */
-  const beside = (room: Room, share: number): Room =>
+  const beside = (room: LayoutSpace, share: number): LayoutSpace =>
     room.isPhone || share === 0
       ? room
       : { width: (room.width - 40) * (1 - share), height: room.height - corner.height, isPhone: false };
@@ -158,7 +158,7 @@ describe('the first picture of every lab', () => {
         const wanted = opening.cards?.flatMap((card) => groups.get(card) ?? [card]);
         for (const [i, [members, isPresent]] of casesOf(scenario).entries()) {
           const nodes = nodesOf(scenario, (node) => isPresent(node) && (wanted?.includes(node) ?? true));
-          const picture = placePicture(nodes, linksOf(scenario), room, lab);
+          const picture = placeDiagram(nodes, linksOf(scenario), room, lab);
           const found = flawsOf(picture, room, groups);
           if (picture.pans) found.push('it pans');
           if (i === 0 && picture.cards.some(({ level }) => level === 'team'))
@@ -220,14 +220,14 @@ describe('load balancing', () => {
 });
 
 describe('where the user has put cards', () => {
-  const moved = (places: Readonly<Record<string, [number, number]>>): Picture => {
+  const moved = (places: Readonly<Record<string, [number, number]>>): Diagram => {
     const scenario = scenarios.get('load-balancing');
     if (!scenario) throw new Error('Load balancing is gone.');
     const nodes = scenario.nodes.map((node) => ({ ...node, at: places[node.id] ?? node.at }));
     const [[, opening]] = casesOf(scenario);
-    return placePicture(nodesOf({ ...scenario, nodes }, opening), linksOf(scenario), ROOMS['1440×900']);
+    return placeDiagram(nodesOf({ ...scenario, nodes }, opening), linksOf(scenario), ROOMS['1440×900']);
   };
-  const idsFrom = ({ cards }: Picture, axis: 'x' | 'y'): string[] =>
+  const idsFrom = ({ cards }: Diagram, axis: 'x' | 'y'): string[] =>
     [...cards].sort((a, b) => a[axis] - b[axis]).map(({ id }) => id);
 
   it('their order within a lane stays, not their pixels', () => {
@@ -262,7 +262,7 @@ describe('any system', () => {
   it.each(rooms)('has no two cards over one another at %s', (_name, room) => {
     fc.assert(
       fc.property(systems, ({ places, groups, ends }) => {
-        const nodes = places.map((at, i): PictureNode => ({
+        const nodes = places.map((at, i): DiagramNode => ({
           id: `n${i}`,
           group: groups[i],
           at,
@@ -270,7 +270,7 @@ describe('any system', () => {
           present: true,
         }));
         const links = ends.flatMap(([a, b]) => (a === b ? [] : [{ from: `n${a}`, to: `n${b}` }]));
-        const picture = placePicture(nodes, links, room);
+        const picture = placeDiagram(nodes, links, room);
         const flaws = flawsOf(picture, room, new Map());
         expect(flaws.filter((flaw) => flaw.includes(' covers ') || flaw.includes('torn'))).toEqual([]);
         expect(picture.cards.flatMap((card) => card.nodes).sort()).toEqual(nodes.map(({ id }) => id).sort());
@@ -287,7 +287,7 @@ it.each([
   const scenario = scenarios.get(id);
   if (!scenario) throw new Error(`There is no lab called ${id}.`);
   const nodes = nodesOf(scenario, (node) => lane.includes(node));
-  const { cards, pans } = placePicture(nodes, linksOf(scenario), {
+  const { cards, pans } = placeDiagram(nodes, linksOf(scenario), {
     width: 246,
     height: 336,
     isPhone: false,

@@ -10,44 +10,51 @@
  */
 import type { Lab } from '../../../scenario/types';
 import type { Arrangement, Fit } from './arrange';
-import { barFor } from './bars';
+import { placeActionBar } from './bars';
 import { fitColumns } from './columns';
 import { placeFolded } from './fold';
 import { findGroups, neighboursOf, type Groups } from './groups';
 import { findLanes, givenLanes, type Lanes } from './lanes';
-import { drawLines } from './lines';
-import { openedColumns, openedRows, type Small } from './opened';
+import { routeLines } from './lines';
+import { openedColumns, openedRows, type SmallLevel } from './opened';
 import { fitRows } from './rows';
 import { findSlots, type Slots } from './slots';
 import { placeStacks } from './stacks';
 import { stepsFor, type LayoutStep } from './steps';
-import type { Card, Frame, Picture, PictureLink, PictureNode, Room } from './types';
+import type { Card, Frame, Diagram, DiagramLink, DiagramNode, LayoutSpace } from './types';
 
 /** The overflow in pixels that is tolerated as rounding error. */
-const FITS = 0.5;
+const FIT_TOLERANCE = 0.5;
 
-const NOTHING: Omit<Picture, 'ways'> = { cards: [], frames: [], lines: [], width: 0, height: 0, pans: false };
+const EMPTY_DIAGRAM: Omit<Diagram, 'ways'> = {
+  cards: [],
+  frames: [],
+  lines: [],
+  width: 0,
+  height: 0,
+  pans: false,
+};
 
 /** @param open the collapsible groups that currently show their members */
-export function placePicture(
-  nodes: readonly PictureNode[],
-  links: readonly PictureLink[],
-  room: Room,
+export function placeDiagram(
+  nodes: readonly DiagramNode[],
+  links: readonly DiagramLink[],
+  room: LayoutSpace,
   { stacks = [], folded = [] }: Pick<Lab, 'stacks' | 'folded'> = {},
   open: readonly string[] = [],
-): Picture {
+): Diagram {
   const closed = folded.filter((group) => !open.includes(group));
   if (nodes.some(({ opened, present }) => opened && present)) return placeOpened(nodes, links, room, closed);
-  return placeFolded(nodes, links, closed, (left, ends) => {
-    const present = left.filter((node) => node.present);
-    return placeStacks(stacks, present, ends, room) ?? placeLanes(left, ends, room, open);
+  return placeFolded(nodes, links, closed, (remaining, ends) => {
+    const present = remaining.filter((node) => node.present);
+    return placeStacks(stacks, present, ends, room) ?? placeLanes(remaining, ends, room, open);
   });
 }
 
 function lanesOf(
-  nodes: readonly PictureNode[],
-  links: readonly PictureLink[],
-  room: Room,
+  nodes: readonly DiagramNode[],
+  links: readonly DiagramLink[],
+  room: LayoutSpace,
   groups: Groups,
 ): Lanes {
   const given = room.lane ? [room.lane] : room.columns;
@@ -56,17 +63,17 @@ function lanesOf(
 
 /** Beside expanded cards the others are tiles. If they do not fit, groups collapse, and then cards show only names. */
 function placeOpened(
-  nodes: readonly PictureNode[],
-  links: readonly PictureLink[],
-  room: Room,
+  nodes: readonly DiagramNode[],
+  links: readonly DiagramLink[],
+  room: LayoutSpace,
   folded: readonly string[],
-): Picture {
+): Diagram {
   if (nodes.some(({ opened }) => opened?.isSpare)) return placeSpare(nodes, links, room, folded);
   const isClosed = (group: string): boolean => !nodes.some((node) => node.group === group && node.opened);
   const groups = [...new Set(nodes.flatMap(({ group }) => group ?? []))].filter(isClosed);
-  const place = (one: readonly string[], small: Small): Picture =>
-    placeFolded(nodes, links, [...new Set([...folded, ...one])], (left, ends) =>
-      fitOpened(left, ends, room, small),
+  const place = (one: readonly string[], small: SmallLevel): Diagram =>
+    placeFolded(nodes, links, [...new Set([...folded, ...one])], (remaining, ends) =>
+      fitOpened(remaining, ends, room, small),
     );
   const first = place(folded, 'tile');
   if (!first.pans && !room.isPhone) return first;
@@ -82,11 +89,11 @@ const SPARE_HEIGHT = 60;
  * Where possible they remain separate cards instead of merging into their group.
  */
 function placeSpare(
-  nodes: readonly PictureNode[],
-  links: readonly PictureLink[],
-  room: Room,
+  nodes: readonly DiagramNode[],
+  links: readonly DiagramLink[],
+  room: LayoutSpace,
   folded: readonly string[],
-): Picture {
+): Diagram {
   if (!room.isPhone) {
     const all = nodes.map((node) => ({ ...node, opened: node.opened && { ...node.opened, isSpare: false } }));
     const whole = placeOpened(all, links, room, folded);
@@ -96,48 +103,49 @@ function placeSpare(
   const fewer = nodes.map((node) => (node.opened?.isSpare ? { ...node, opened: undefined } : node));
   const isAnyOpen = fewer.some(({ opened, present }) => opened && present);
   const single =
-    isAnyOpen && placeFolded(fewer, links, folded, (left, ends) => fitOpened(left, ends, room, 'tile'));
-  return single && !single.pans ? single : placePicture(fewer, links, room, { folded });
+    isAnyOpen &&
+    placeFolded(fewer, links, folded, (remaining, ends) => fitOpened(remaining, ends, room, 'tile'));
+  return single && !single.pans ? single : placeDiagram(fewer, links, room, { folded });
 }
 
 const NO_GROUPS: Groups = { rings: new Set(), sidedRings: new Set(), teams: new Set(), open: new Set() };
 
 function fitOpened(
-  nodes: readonly PictureNode[],
-  links: readonly PictureLink[],
-  room: Room,
-  small: Small,
-): Picture {
+  nodes: readonly DiagramNode[],
+  links: readonly DiagramLink[],
+  room: LayoutSpace,
+  small: SmallLevel,
+): Diagram {
   const present = nodes.filter((node) => node.present);
   const lanes = lanesOf(nodes, links, room, findGroups(nodes, neighboursOf(nodes, links), []));
   const step = { folds: new Map(), breaksRows: room.isPhone };
   const slots = findSlots(present, links, lanes, NO_GROUPS, step, room.width);
   const { arrangement, excess } = room.isPhone ? openedRows(slots, room) : openedColumns(slots, room, small);
-  return pictureOf(arrangement, slots, links, room, excess);
+  return diagramOf(arrangement, slots, links, room, excess);
 }
 
-function pictureOf(
+function diagramOf(
   arrangement: Arrangement,
   slots: Slots,
-  links: readonly PictureLink[],
-  room: Room,
+  links: readonly DiagramLink[],
+  room: LayoutSpace,
   excess: number,
-): Picture {
+): Diagram {
   return {
     ...cardsOf(arrangement, room),
-    ...drawLines(arrangement, slots, links, room.isPhone),
+    ...routeLines(arrangement, slots, links, room.isPhone),
     width: arrangement.width,
     height: arrangement.height,
-    pans: excess > FITS,
+    pans: excess > FIT_TOLERANCE,
   };
 }
 
 function placeLanes(
-  nodes: readonly PictureNode[],
-  links: readonly PictureLink[],
-  room: Room,
+  nodes: readonly DiagramNode[],
+  links: readonly DiagramLink[],
+  room: LayoutSpace,
   open: readonly string[],
-): Picture {
+): Diagram {
   const present = nodes.filter((node) => node.present);
   const groups = findGroups(nodes, neighboursOf(nodes, links), open);
   const lanes = lanesOf(nodes, links, room, groups);
@@ -151,17 +159,17 @@ function placeLanes(
     const attempt = { nodes, room, groups, lanes, slots, step };
     const fit = room.isPhone ? fitRows(attempt) : fitColumns(attempt);
     if (!best || fit.excess < best.fit.excess) best = { slots, fit };
-    if (fit.excess <= FITS) break;
+    if (fit.excess <= FIT_TOLERANCE) break;
   }
-  if (!best || present.length === 0) return { ...NOTHING, ways: links.map(() => null) };
-  return pictureOf(best.fit.place(), best.slots, links, room, best.fit.excess);
+  if (!best || present.length === 0) return { ...EMPTY_DIAGRAM, ways: links.map(() => null) };
+  return diagramOf(best.fit.place(), best.slots, links, room, best.fit.excess);
 }
 
-function cardsOf({ stood }: Arrangement, room: Room): Pick<Picture, 'cards' | 'frames'> {
-  const parts = [...stood.values()].flatMap(({ body, x, y }) =>
+function cardsOf({ placed }: Arrangement, room: LayoutSpace): Pick<Diagram, 'cards' | 'frames'> {
+  const parts = [...placed.values()].flatMap(({ body, x, y }) =>
     body.parts.map((part) => ({ ...part, x: part.x + x, y: part.y + y })),
   );
-  const frames = [...stood].flatMap(([{ key, fold, members }, { body, x, y }]): Frame[] => {
+  const frames = [...placed].flatMap(([{ key, fold, members }, { body, x, y }]): Frame[] => {
     if (!body.frame || !fold || fold === 'team') return [];
     const nodes = members.map(({ id }) => id);
     return [{ group: key, nodes, shape: fold, ...body.frame, x: body.frame.x + x, y: body.frame.y + y }];
@@ -171,7 +179,7 @@ function cardsOf({ stood }: Arrangement, room: Room): Pick<Picture, 'cards' | 'f
     // A member's action bar goes beside its expanded group, so that it hides neither the name nor other members.
     const frame = open.find(({ nodes }) => nodes.includes(part.id));
     const others = [...parts.filter((one) => one !== part), ...open.filter((one) => one !== frame)];
-    return { ...part, bar: barFor(frame ?? part, others, room) };
+    return { ...part, bar: placeActionBar(frame ?? part, others, room) };
   });
   return { cards, frames };
 }

@@ -1,6 +1,15 @@
 /** Routes lines within a ring of cards, and from the ring's edge to a member, avoiding the other cards. */
 import type { Box, Curve, Point } from '../canvas/geometry';
-import { bent, borderTowards, isClear, level, middleOf, straight, turned, turnedBox } from './curves';
+import {
+  quadraticCurve,
+  borderTowards,
+  isClear,
+  horizontalCurve,
+  middleOf,
+  straight,
+  transposeCurve,
+  transposeBox,
+} from './curves';
 
 /** The geometry of a ring that routing needs. */
 export interface RingPlan {
@@ -26,7 +35,7 @@ const PULLS = [0, 0.5, 1, 1.5, 2, 3];
 function* entriesOf(
   { ellipse, cards }: RingPlan,
   side: 'left' | 'right',
-  wish: number,
+  preferredY: number,
   clearance: number,
 ): Generator<Point> {
   const middle = middleOf(ellipse);
@@ -34,7 +43,7 @@ function* entriesOf(
   const sign = side === 'left' ? -1 : 1;
   const boxes = [...cards.values()];
   const reach = radiusY * SIDES;
-  const start = Math.max(middle.y - reach, Math.min(middle.y + reach, wish));
+  const start = Math.max(middle.y - reach, Math.min(middle.y + reach, preferredY));
   for (let off = 0; off < 2 * reach; off += SEARCH_STEP) {
     for (const y of [start - off, start + off]) {
       if (Math.abs(y - middle.y) > reach) continue;
@@ -49,7 +58,7 @@ function* entriesOf(
 }
 
 /** The first curve that crosses no card; the last one when all do. */
-function clearest(curves: readonly Curve[], others: readonly Box[]): Curve | undefined {
+function firstClearCurve(curves: readonly Curve[], others: readonly Box[]): Curve | undefined {
   return curves.find((curve) => isClear(curve, others)) ?? curves.at(-1);
 }
 
@@ -66,7 +75,7 @@ function others({ cards }: RingPlan, ids: readonly string[]): Box[] {
  * Candidate paths from a point on the ellipse to a card's edge. Those that start horizontally come first, because the
  * line arrives horizontally.
  */
-function waysFrom(entry: Point, box: Box, centre: Point): Curve[][] {
+function candidatePaths(entry: Point, box: Box, centre: Point): Curve[][] {
   const middle = middleOf(box);
   const side = { x: entry.x < middle.x ? box.x : box.x + box.width, y: middle.y };
   const inner = { x: centre.x, y: entry.y };
@@ -76,8 +85,8 @@ function waysFrom(entry: Point, box: Box, centre: Point): Curve[][] {
     ...PULLS.map((pull) => pulledBy(entry, middle, centre, pull)),
   ];
   return [
-    [level(entry, side)],
-    ...corners.map((corner) => [bent(entry, borderTowards(box, corner), corner)]),
+    [horizontalCurve(entry, side)],
+    ...corners.map((corner) => [quadraticCurve(entry, borderTowards(box, corner), corner)]),
     // In a crowded ring only a sharp turn gets through.
     ...[centre.x, middle.x].flatMap((x) => {
       const turn = { x, y: entry.y };
@@ -92,11 +101,11 @@ function waysFrom(entry: Point, box: Box, centre: Point): Curve[][] {
 }
 
 /** The path from a side of the ring to a card behind others; null when there is no gap between them. */
-export function toMember(ring: RingPlan, side: 'left' | 'right', box: Box): Curve[] | null {
+export function pathToMember(ring: RingPlan, side: 'left' | 'right', box: Box): Curve[] | null {
   const passed = [...ring.cards.values()].filter((other) => other !== box);
   for (const clearance of CLEARANCES) {
     for (const entry of entriesOf(ring, side, middleOf(box).y, clearance)) {
-      const way = waysFrom(entry, box, middleOf(ring.ellipse)).find((curves) =>
+      const way = candidatePaths(entry, box, middleOf(ring.ellipse)).find((curves) =>
         curves.every((curve) => isClear(curve, passed)),
       );
       if (way) return way;
@@ -106,7 +115,7 @@ export function toMember(ring: RingPlan, side: 'left' | 'right', box: Box): Curv
 }
 
 /** Candidate vertical lines between two cards, one above the other. */
-function uprights(a: Box, b: Box): Curve[] {
+function verticalLines(a: Box, b: Box): Curve[] {
   const [low, high] = [Math.max(a.x, b.x), Math.min(a.x + a.width, b.x + b.width)];
   const [isAbove, inset] = [a.y < b.y, 14];
   if (high - low < 2 * inset) return [];
@@ -115,22 +124,22 @@ function uprights(a: Box, b: Box): Curve[] {
   );
 }
 
-export function betweenMembers(ring: RingPlan, a: string, b: string): Curve[] {
+export function pathBetweenMembers(ring: RingPlan, a: string, b: string): Curve[] {
   const [boxA, boxB] = [ring.cards.get(a), ring.cards.get(b)];
   if (!boxA || !boxB) return [];
   const centre = middleOf(ring.ellipse);
   const [from, to] = [middleOf(boxA), middleOf(boxB)];
   const curves = PULLS.map((pull) => {
     const towards = pulledBy(from, to, centre, pull);
-    return bent(
+    return quadraticCurve(
       borderTowards(boxA, pull > 0 ? towards : to),
       borderTowards(boxB, pull > 0 ? towards : from),
       towards,
     );
   });
-  const levels = uprights(turnedBox(boxA), turnedBox(boxB)).map(turned);
-  const curve = clearest(
-    [...curves.slice(0, 1), ...uprights(boxA, boxB), ...levels, ...curves.slice(1)],
+  const horizontalLines = verticalLines(transposeBox(boxA), transposeBox(boxB)).map(transposeCurve);
+  const curve = firstClearCurve(
+    [...curves.slice(0, 1), ...verticalLines(boxA, boxB), ...horizontalLines, ...curves.slice(1)],
     others(ring, [a, b]),
   );
   return curve ? [curve] : [];

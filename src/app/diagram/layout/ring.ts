@@ -20,11 +20,11 @@ const TURN = 2 * Math.PI;
 const APART = { x: 20, y: 5 };
 const APART_ON_PHONE = { x: 6, y: 8 };
 /** The minimum separation of two seats along an axis. A radius that separated closer seats would fit no screen. */
-const SAME = 0.01;
+const MIN_SEPARATION = 0.01;
 /** The maximum vertical radius. A taller ring only looks empty. */
-const HIGHEST = 190;
+const MAX_RADIUS_Y = 190;
 /** The preferred horizontal radius: enough for the action bar between the cards of a ring of five. */
-const WIDEST = 245;
+const PREFERRED_RADIUS_X = 245;
 
 /** The angle ("seat") of each member. Seats are evenly spaced, keep the members' order, and move them least. */
 function seatsFor(angles: readonly number[], offsets: readonly number[]): number[] {
@@ -50,7 +50,7 @@ function seatsFor(angles: readonly number[], offsets: readonly number[]): number
 function highestRadius(seats: readonly number[], cardHeight: number, height: number): number {
   const down = seats.map((seat) => -Math.cos(seat));
   const [top, bottom] = [-Math.min(...down), Math.max(...down)];
-  let radius = HIGHEST;
+  let radius = MAX_RADIUS_Y;
   const reach = (side: number): number => Math.max(radius, side * radius + cardHeight / 2);
   while (radius > 0 && reach(top) + reach(bottom) > height) radius -= 2;
   return radius;
@@ -70,7 +70,8 @@ function radiusApart(
   let radius = 0;
   for (const [i, a] of seats.entries())
     for (const b of seats.slice(i + 1))
-      if (near(a, b)) radius = Math.max(radius, apart / Math.max(SAME, Math.abs(along(a) - along(b))));
+      if (near(a, b))
+        radius = Math.max(radius, apart / Math.max(MIN_SEPARATION, Math.abs(along(a) - along(b))));
   return radius;
 }
 
@@ -89,8 +90,8 @@ function radiiOf(
   }
   const y = Math.max(height / 2, highestRadius(seats, height, space.height));
   const isNear = (a: number, b: number): boolean => y * Math.abs(Math.cos(a) - Math.cos(b)) < apartY;
-  const wish = Math.min(WIDEST, (space.width - width) / 2);
-  return [Math.max(width / 2, wish, radiusApart(seats, apartX, isNear, Math.sin)), y];
+  const preferredRadius = Math.min(PREFERRED_RADIUS_X, (space.width - width) / 2);
+  return [Math.max(width / 2, preferredRadius, radiusApart(seats, apartX, isNear, Math.sin)), y];
 }
 
 /** The places of cards of one size, for members at these angles. */

@@ -1,17 +1,24 @@
 /** The top-to-bottom layout for a phone, in which lanes are rows. Height is unlimited, since the page scrolls. */
 import { alignLanes } from './align';
-import { cardBody, ringAngles, type Arrangement, type Attempt, type Fit, type Stood } from './arrange';
+import {
+  cardBody,
+  ringAngles,
+  type Arrangement,
+  type LayoutAttempt,
+  type Fit,
+  type PlacedBody,
+} from './arrange';
 import { cardSize } from './sizes';
 import { TILE_GAP, areLinked, type Slot } from './slots';
-import { gridBody, openBody, ringBody, teamBody, type Body } from './things';
+import { gridBody, openBody, ringBody, teamBody, type Body } from './bodies';
 
 const SOURCE_HEIGHT = 92;
 const WIDEST_TILE = { source: 170, other: 150 };
 /** The maximum gap between two linked tiles, which makes their messages visible. */
 const LINKED_GAP = 36;
 /** The width of an empty slot through which links pass. */
-const PASSING = 6;
-const PASSING_GAP = 2;
+const EMPTY_SLOT_WIDTH = 6;
+const EMPTY_SLOT_GAP = 2;
 /** Gaps between rows: from one card to one card, where lines fan out, and the minimum. */
 const GAPS = { one: 26, many: 42, least: 24 };
 /** Room for the outline of a selected card, and for the marks on its corner. */
@@ -22,11 +29,11 @@ const MOST_STRETCH = 4;
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
 /** A card alone in its row is a one-line card, except a traffic source, which takes the full width for its metrics. */
-function bodyOf(attempt: Attempt, slot: Slot, beside: readonly Slot[]): Body {
+function bodyOf(attempt: LayoutAttempt, slot: Slot, beside: readonly Slot[]): Body {
   const { room } = attempt;
   const isAlone = beside.length === 1;
   const [first] = slot.members;
-  if (!first) return { parts: [], width: PASSING, height: 0 };
+  if (!first) return { parts: [], width: EMPTY_SLOT_WIDTH, height: 0 };
   if (slot.fold === 'grid') return gridBody(slot.members, room);
   if (slot.fold === 'open') return openBody(slot.members, room, 'tile');
   if (slot.fold === 'team') return teamBody(slot.key, slot.members, true);
@@ -40,8 +47,8 @@ function bodyOf(attempt: Attempt, slot: Slot, beside: readonly Slot[]): Body {
   }
   if (isAlone && first.isSource) return cardBody(first, 'plain', room.width, SOURCE_HEIGHT);
   const detail = isAlone ? 'line' : 'tile';
-  const { width, wish, height } = cardSize(first, detail, 0, false);
-  return cardBody(first, detail, isAlone ? Math.max(width, Math.min(wish, room.width)) : width, height);
+  const { width, preferredWidth: preferred, height } = cardSize(first, detail, 0, false);
+  return cardBody(first, detail, isAlone ? Math.max(width, Math.min(preferred, room.width)) : width, height);
 }
 
 interface Row {
@@ -49,18 +56,18 @@ interface Row {
   bodies: readonly Body[];
   gaps: readonly number[];
   /** The width with minimum tiles and gaps. */
-  needs: number;
+  minWidth: number;
 }
 
 /** Measures a row. Spare width goes to the gaps that links cross, and to the tiles. */
-function rowOf(attempt: Attempt, slots: readonly Slot[]): Row {
+function rowOf(attempt: LayoutAttempt, slots: readonly Slot[]): Row {
   const bodies = slots.map((slot) => bodyOf(attempt, slot, slots));
-  const isPassing = (slot: Slot | undefined): boolean => slot?.members.length === 0;
+  const isEmptySlot = (slot: Slot | undefined): boolean => slot?.members.length === 0;
   const gaps = slots
     .slice(1)
-    .map((slot, i) => (isPassing(slot) || isPassing(slots[i]) ? PASSING_GAP : TILE_GAP));
-  const needs = sum(bodies.map(({ width }) => width)) + sum(gaps);
-  const free = Math.max(0, attempt.room.width - needs);
+    .map((slot, i) => (isEmptySlot(slot) || isEmptySlot(slots[i]) ? EMPTY_SLOT_GAP : TILE_GAP));
+  const minWidth = sum(bodies.map(({ width }) => width)) + sum(gaps);
+  const free = Math.max(0, attempt.room.width - minWidth);
   const isLinked = slots.slice(1).map((slot, i) => areLinked(attempt.slots.routes, slots[i], slot));
   const links = isLinked.filter(Boolean).length;
   const more = links > 0 ? Math.min(LINKED_GAP - TILE_GAP, free / 2 / links) : 0;
@@ -73,19 +80,21 @@ function rowOf(attempt: Attempt, slots: readonly Slot[]): Row {
     const most = node.isSource ? WIDEST_TILE.source : WIDEST_TILE.other;
     return cardBody(node, 'tile', Math.max(body.width, Math.min(most, body.width + share)), body.height);
   });
-  return { slots, bodies: grown, gaps: gaps.map((gap, i) => gap + (isLinked[i] ? more : 0)), needs };
+  return { slots, bodies: grown, gaps: gaps.map((gap, i) => gap + (isLinked[i] ? more : 0)), minWidth };
 }
 
-function placeRows({ room, slots }: Attempt, rows: readonly Row[], width: number): Arrangement {
+function placeRows({ room, slots }: LayoutAttempt, rows: readonly Row[], width: number): Arrangement {
   const heights = rows.map(({ bodies }) => Math.max(...bodies.map(({ height }) => height)));
-  const wishes = rows
+  const preferredGaps = rows
     .slice(1)
     .map(({ bodies }, i) => (bodies.length + (rows[i]?.bodies.length ?? 0) > 2 ? GAPS.many : GAPS.one));
-  const spare = (room.height - 2 * INSET - sum(heights)) / Math.max(1, sum(wishes));
-  const gaps = wishes.map((wish) => Math.max(GAPS.least, wish * Math.min(MOST_STRETCH, spare)));
+  const spare = (room.height - 2 * INSET - sum(heights)) / Math.max(1, sum(preferredGaps));
+  const gaps = preferredGaps.map((preferred) =>
+    Math.max(GAPS.least, preferred * Math.min(MOST_STRETCH, spare)),
+  );
   const lanes = rows.map((row) => ({ ...row, isRow: true, low: 0, high: room.width }));
   const middles = alignLanes(lanes, slots.routes, room.width / 2);
-  const stood = new Map<Slot, Stood>();
+  const placed = new Map<Slot, PlacedBody>();
   const edges: [number, number][] = [];
   let begin = INSET;
   for (const [lane, row] of rows.entries()) {
@@ -95,16 +104,16 @@ function placeRows({ room, slots }: Attempt, rows: readonly Row[], width: number
       const body = row.bodies[i];
       if (!body) continue;
       const x = (middles.get(slot) ?? 0) - body.width / 2;
-      stood.set(slot, { ...body, body, x, y: begin + (height - body.height) / 2 });
+      placed.set(slot, { ...body, body, x, y: begin + (height - body.height) / 2 });
     }
     begin += height + (gaps[lane] ?? 0);
   }
-  return { stood, edges, width, height: begin + INSET };
+  return { placed, edges, width, height: begin + INSET };
 }
 
-export function fitRows(attempt: Attempt): Fit {
+export function fitRows(attempt: LayoutAttempt): Fit {
   const { room, slots } = attempt;
   const rows = slots.lanes.map((lane) => rowOf(attempt, lane));
-  const excess = Math.max(0, ...rows.map(({ needs }) => needs - room.width));
+  const excess = Math.max(0, ...rows.map(({ minWidth }) => minWidth - room.width));
   return { excess, place: () => placeRows(attempt, rows, room.width + excess) };
 }

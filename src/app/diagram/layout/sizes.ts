@@ -1,18 +1,18 @@
 /** Widths and heights of cards at each level of detail. */
 import { widthOf } from '../../../ui/text-width';
-import type { Level, PictureNode } from './types';
+import type { Level, DiagramNode } from './types';
 
 /** The size classes of cards outside collapsed groups. `slim` is a narrow `plain` card. */
-export type Detail = 'full' | 'plain' | 'slim' | 'line' | 'tile';
+export type SizeClass = 'full' | 'plain' | 'slim' | 'line' | 'tile';
 
 export interface CardSize {
   width: number;
   /** The preferred width, which is used if links stay long enough. */
-  wish: number;
+  preferredWidth: number;
   height: number;
 }
 
-export const LEVELS: Readonly<Record<Detail, Level>> = {
+export const LEVELS: Readonly<Record<SizeClass, Level>> = {
   full: 'full',
   plain: 'plain',
   slim: 'plain',
@@ -23,11 +23,11 @@ export const LEVELS: Readonly<Record<Detail, Level>> = {
 /** Heights of a traffic source with two large metrics, tried in order. The last has no room for the bar below them. */
 export const SOURCE_HEIGHTS = [144, 132, 118] as const;
 
-const HEIGHTS: Readonly<Record<Detail, number>> = { full: 84, plain: 84, slim: 84, line: 48, tile: 74 };
+const HEIGHTS: Readonly<Record<SizeClass, number>> = { full: 84, plain: 84, slim: 84, line: 48, tile: 74 };
 
 /** The width needed besides the name, the minimum width, and the preferred width in an outer and an inner lane. */
 const WIDTHS: Readonly<
-  Record<Detail, readonly [beside: number, least: number, outer: number, inner: number]>
+  Record<SizeClass, readonly [beside: number, least: number, outer: number, inner: number]>
 > = {
   full: [150, 232, 296, 272],
   plain: [108, 176, 240, 240],
@@ -50,8 +50,8 @@ export function nameWidth(name: string): number {
 
 /** @param sourceHeight the height of a traffic source; 0 to make it as tall as other cards */
 export function cardSize(
-  { id, isSource }: PictureNode,
-  detail: Detail,
+  { id, isSource }: DiagramNode,
+  detail: SizeClass,
   sourceHeight: number,
   isOuter: boolean,
 ): CardSize {
@@ -60,7 +60,7 @@ export function cardSize(
   const isTall = isSource && sourceHeight > 0 && detail !== 'tile';
   return {
     width,
-    wish: Math.max(width, isOuter ? outer : inner),
+    preferredWidth: Math.max(width, isOuter ? outer : inner),
     height: isTall ? sourceHeight : HEIGHTS[detail],
   };
 }

@@ -3,8 +3,8 @@ import type { Groups } from './groups';
 import type { Lanes } from './lanes';
 import { cardSize } from './sizes';
 import type { LayoutStep } from './steps';
-import type { Fold } from './things';
-import type { PictureLink, PictureNode } from './types';
+import type { Fold } from './bodies';
+import type { DiagramLink, DiagramNode } from './types';
 
 /** A position in a lane: for a card, for a group drawn as one unit, or for links that pass through. */
 export interface Slot {
@@ -13,7 +13,7 @@ export interface Slot {
   /** How the group is drawn; null for a single card or an empty slot. */
   fold: Fold | null;
   /** Empty for a slot through which links pass. */
-  members: readonly PictureNode[];
+  members: readonly DiagramNode[];
   lane: number;
   /** Place in the lane, from 0 to 1. */
   order: number;
@@ -55,13 +55,13 @@ const LARGEST_RING = 10;
 const mean = (values: readonly number[]): number =>
   values.reduce((sum, value) => sum + value, 0) / values.length;
 
-function collect(
-  present: readonly PictureNode[],
+function groupIntoSlots(
+  present: readonly DiagramNode[],
   lanes: Lanes,
   groups: Groups,
   step: Pick<LayoutStep, 'folds'>,
 ): Slot[] {
-  const members = new Map<string, { fold: Fold | null; nodes: PictureNode[] }>();
+  const members = new Map<string, { fold: Fold | null; nodes: DiagramNode[] }>();
   const ringOrTeam = (group: string): Fold =>
     present.filter((node) => node.group === group).length > LARGEST_RING ? 'team' : 'ring';
   for (const node of present) {
@@ -104,7 +104,7 @@ function breakRows(rows: readonly Slot[][], width: number): Slot[][] {
 }
 
 /** The empty slots that a link uses in the lanes between its ends. Links through the same gap share one slot. */
-function passedBy(first: Slot, last: Slot, lanes: Slot[][]): Slot[] {
+function emptySlotsBetween(first: Slot, last: Slot, lanes: Slot[][]): Slot[] {
   const passed: Slot[] = [];
   for (let lane = first.lane + 1; lane < last.lane; lane++) {
     const share = (lane - first.lane) / (last.lane - first.lane);
@@ -122,7 +122,7 @@ function passedBy(first: Slot, last: Slot, lanes: Slot[][]): Slot[] {
   return passed;
 }
 
-function routesOf(links: readonly PictureLink[], of: ReadonlyMap<string, Slot>, lanes: Slot[][]): Route[] {
+function routesOf(links: readonly DiagramLink[], of: ReadonlyMap<string, Slot>, lanes: Slot[][]): Route[] {
   const routes = new Map<string, { slots: Slot[]; pairs: [string, string][] }>();
   for (const { from, to } of links) {
     const [a, b] = [of.get(from), of.get(to)];
@@ -130,7 +130,10 @@ function routesOf(links: readonly PictureLink[], of: ReadonlyMap<string, Slot>, 
     const isForward = a.lane < b.lane || (a.lane === b.lane && a.order <= b.order);
     const [first, last] = isForward ? [a, b] : [b, a];
     const key = `${first.key}|${last.key}`;
-    const route = routes.get(key) ?? { slots: [first, ...passedBy(first, last, lanes), last], pairs: [] };
+    const route = routes.get(key) ?? {
+      slots: [first, ...emptySlotsBetween(first, last, lanes), last],
+      pairs: [],
+    };
     routes.set(key, route);
     const pair: [string, string] = isForward ? [from, to] : [to, from];
     if (!route.pairs.some(([one, other]) => one === pair[0] && other === pair[1])) route.pairs.push(pair);
@@ -139,14 +142,14 @@ function routesOf(links: readonly PictureLink[], of: ReadonlyMap<string, Slot>, 
 }
 
 export function findSlots(
-  present: readonly PictureNode[],
-  links: readonly PictureLink[],
+  present: readonly DiagramNode[],
+  links: readonly DiagramLink[],
   lanes: Lanes,
   groups: Groups,
   step: Pick<LayoutStep, 'folds' | 'breaksRows'>,
   width: number,
 ): Slots {
-  const found = collect(present, lanes, groups, step);
+  const found = groupIntoSlots(present, lanes, groups, step);
   const byOrder = (a: Slot, b: Slot): number => a.order - b.order;
   const numbers = [...new Set(found.map(({ lane }) => lane))].sort((a, b) => a - b);
   const rows = numbers.map((number) => found.filter(({ lane }) => lane === number).sort(byOrder));

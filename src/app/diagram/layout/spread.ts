@@ -6,7 +6,7 @@
  * @param apart the minimum distance between the centres of each pair of neighbours
  */
 export function spread(
-  wishes: readonly number[],
+  preferred: readonly number[],
   apart: readonly number[],
   low: number,
   high: number,
@@ -14,8 +14,8 @@ export function spread(
   const offsets = [0];
   for (const distance of apart) offsets.push((offsets.at(-1) ?? 0) + distance);
   const pools: { sum: number; count: number }[] = [];
-  for (const [i, wish] of wishes.entries()) {
-    let pool = { sum: wish - (offsets[i] ?? 0), count: 1 };
+  for (const [i, centre] of preferred.entries()) {
+    let pool = { sum: centre - (offsets[i] ?? 0), count: 1 };
     for (
       let last = pools.at(-1);
       last && last.sum / last.count > pool.sum / pool.count;

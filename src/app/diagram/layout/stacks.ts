@@ -4,10 +4,10 @@
  */
 import type { Stack } from '../../../scenario/types';
 import type { Box, Curve } from '../canvas/geometry';
-import { barFor } from './bars';
-import { straight, turned, turnedBox } from './curves';
-import type { Part } from './things';
-import type { Picture, PictureLink, PictureNode, Room } from './types';
+import { placeActionBar } from './bars';
+import { straight, transposeCurve, transposeBox } from './curves';
+import type { CardBox } from './bodies';
+import type { Diagram, DiagramLink, DiagramNode, LayoutSpace } from './types';
 
 const WIDE = { heading: 34, source: 54, node: 44, between: 24, beside: 14 };
 /** In narrow columns headings and the numbers of clients take a line more. */
@@ -19,7 +19,7 @@ const GAPS = { least: 16, most: 52, phone: 18 };
 
 /** A straight line between the sides of two cards that face each other. */
 function join(a: Box, b: Box): Curve {
-  if (a.y === b.y) return turned(join(turnedBox(a), turnedBox(b)));
+  if (a.y === b.y) return transposeCurve(join(transposeBox(a), transposeBox(b)));
   const x = (Math.max(a.x, b.x) + Math.min(a.x + a.width, b.x + b.width)) / 2;
   const isDown = a.y < b.y;
   return straight({ x, y: isDown ? a.y + a.height : a.y }, { x, y: isDown ? b.y : b.y + b.height });
@@ -28,10 +28,10 @@ function join(a: Box, b: Box): Curve {
 /** @returns null unless the stacks hold exactly the nodes that are present */
 export function placeStacks(
   stacks: readonly Stack[],
-  present: readonly PictureNode[],
-  links: readonly PictureLink[],
-  room: Room,
-): Picture | null {
+  present: readonly DiagramNode[],
+  links: readonly DiagramLink[],
+  room: LayoutSpace,
+): Diagram | null {
   const ids = stacks.flatMap(({ rows }) => rows.flat());
   if (!stacks[0] || ids.length !== present.length || !present.every(({ id }) => ids.includes(id)))
     return null;
@@ -48,7 +48,7 @@ export function placeStacks(
   const parts = stacks.flatMap(({ rows }, column) =>
     rows.flatMap((members, row) => {
       const step = (width + size.beside) / members.length;
-      return members.map((id, i): Part => ({
+      return members.map((id, i): CardBox => ({
         id,
         level: isSource(id) ? 'tile' : 'name',
         nodes: [id],
@@ -66,7 +66,7 @@ export function placeStacks(
   return {
     cards: parts.map((part) => ({
       ...part,
-      bar: barFor(
+      bar: placeActionBar(
         part,
         parts.filter((other) => other !== part),
         room,

@@ -1,12 +1,12 @@
 /** The sequence of ever more compact card styles that the layout tries until the cards fit. */
 import type { Groups } from './groups';
-import type { Detail } from './sizes';
-import type { PictureNode } from './types';
+import type { SizeClass } from './sizes';
+import type { DiagramNode } from './types';
 
 export interface LayoutStep {
-  detail: Detail;
+  detail: SizeClass;
   /** The detail of traffic sources, which keep both large metrics when other cards are already tiles. */
-  sourceDetail: Detail;
+  sourceDetail: SizeClass;
   /** The gaps between cards are large enough for the action bar. */
   hasBars: boolean;
   /** The groups that are drawn as one unit: as a grid of cells, or as a single card. */
@@ -15,9 +15,9 @@ export interface LayoutStep {
   breaksRows: boolean;
 }
 
-type Look = Pick<LayoutStep, 'detail' | 'sourceDetail'>;
+type CardStyle = Pick<LayoutStep, 'detail' | 'sourceDetail'>;
 
-const alike = (detail: Detail): Look => ({ detail, sourceDetail: detail });
+const alike = (detail: SizeClass): CardStyle => ({ detail, sourceDetail: detail });
 const [FULL, PLAIN, SLIM, LINE, TILE] = [
   alike('full'),
   alike('plain'),
@@ -25,28 +25,30 @@ const [FULL, PLAIN, SLIM, LINE, TILE] = [
   alike('line'),
   alike('tile'),
 ];
-const TILE_BESIDE_SOURCES: Look = { detail: 'tile', sourceDetail: 'slim' };
+const TILE_BESIDE_SOURCES: CardStyle = { detail: 'tile', sourceDetail: 'slim' };
 
 const NONE: LayoutStep['folds'] = new Map();
 /** A grid with fewer members saves no space. */
-const LEAST_GRID = 4;
+const MIN_GRID_MEMBERS = 4;
 
 /**
  * Cards first lose their meters, then width, then become one line or a tile, and only then do the gaps shrink. After
  * that groups are collapsed, the largest first, while the other cards stay small.
  */
-export function stepsFor(present: readonly PictureNode[], groups: Groups, isPhone: boolean): LayoutStep[] {
+export function stepsFor(present: readonly DiagramNode[], groups: Groups, isPhone: boolean): LayoutStep[] {
   const sizes = new Map<string, number>();
   for (const { group } of present) if (group) sizes.set(group, (sizes.get(group) ?? 0) + 1);
   const foldable = [...sizes]
     .filter(([group, size]) => size > 1 && (groups.teams.has(group) || groups.rings.has(group)))
     .sort((a, b) => b[1] - a[1])
     .map(([group]) => group);
-  const grids = foldable.filter((group) => groups.teams.has(group) && (sizes.get(group) ?? 0) >= LEAST_GRID);
+  const grids = foldable.filter(
+    (group) => groups.teams.has(group) && (sizes.get(group) ?? 0) >= MIN_GRID_MEMBERS,
+  );
   const folded = (fold: 'grid' | 'team', names: readonly string[]): LayoutStep['folds'][] =>
     names.map((_, i) => new Map(names.slice(0, i + 1).map((name) => [name, fold])));
-  const step = (look: Look, hasBars: boolean, folds = NONE, breaksRows = false): LayoutStep => ({
-    ...look,
+  const step = (style: CardStyle, hasBars: boolean, folds = NONE, breaksRows = false): LayoutStep => ({
+    ...style,
     hasBars,
     folds,
     breaksRows,
@@ -59,12 +61,12 @@ export function stepsFor(present: readonly PictureNode[], groups: Groups, isPhon
       ),
     ];
   return [
-    ...[FULL, PLAIN, SLIM, LINE, TILE_BESIDE_SOURCES, TILE].map((look) => step(look, true)),
-    ...[LINE, TILE_BESIDE_SOURCES, TILE].map((look) => step(look, false)),
+    ...[FULL, PLAIN, SLIM, LINE, TILE_BESIDE_SOURCES, TILE].map((style) => step(style, true)),
+    ...[LINE, TILE_BESIDE_SOURCES, TILE].map((style) => step(style, false)),
     ...[...folded('grid', grids), ...folded('team', foldable)].flatMap((folds) =>
-      [LINE, SLIM, TILE_BESIDE_SOURCES, TILE].flatMap((look) => [
-        step(look, true, folds),
-        step(look, false, folds),
+      [LINE, SLIM, TILE_BESIDE_SOURCES, TILE].flatMap((style) => [
+        step(style, true, folds),
+        step(style, false, folds),
       ]),
     ),
   ];

@@ -1,7 +1,7 @@
 /** The input and output types of the diagram's layout. All lengths are CSS pixels at zoom 1. */
 import type { Box, Curve } from '../canvas/geometry';
 
-export interface PictureNode {
+export interface DiagramNode {
   id: string;
   /** Members of one group may be drawn as one unit. An ungrouped node has no group, or its own id. */
   group?: string;
@@ -21,13 +21,13 @@ export interface PictureNode {
 }
 
 /** A directed link. Both directions between two nodes are drawn as one line; the caller's direction is listed first. */
-export interface PictureLink {
+export interface DiagramLink {
   from: string;
   to: string;
 }
 
 /** The space available to the diagram, and constraints on its lanes (columns, or rows on a phone). */
-export interface Room {
+export interface LayoutSpace {
   /** Ids of nodes or groups, when there is room for one lane only: the cards stand in it in this order. */
   lane?: readonly string[];
   /** Ids of nodes or groups in each lane, where the lab decides that. */
@@ -82,7 +82,7 @@ export interface Line {
 }
 
 /** A computed layout: everything needed to draw the diagram. */
-export interface Picture {
+export interface Diagram {
   cards: readonly Card[];
   frames: readonly Frame[];
   /** Only where systems stand side by side. Their cards have fixed places. */

@@ -2,9 +2,9 @@
 import { parseSides } from '../../../kernel/input';
 import { US_PER_S } from '../../../kernel/time';
 import type { Clip } from '../../../protocol/messages';
-import { touch, type Box } from '../canvas/geometry';
-import type { Picture } from './types';
-import { grown, joined } from './boxes';
+import { boxesOverlap, type Box } from '../canvas/geometry';
+import type { Diagram } from './types';
+import { inflateBox, unionOfBoxes } from './boxes';
 
 export type Fault = Pick<Clip, 'input' | 'endsAtUs'>;
 
@@ -14,35 +14,35 @@ const DISTANCES = [14, 10, 6, 3];
 const EDGE = 2;
 
 /** The isolated node, or the smaller side of a partition. Empty for other faults. */
-export function cutOffBy({ action, target }: Fault['input']): string[] {
+export function nodesCutOffBy({ action, target }: Fault['input']): string[] {
   if (action === 'isolate') return [target];
   const [a, b] = (action === 'partition' ? parseSides(target) : null) ?? [[], []];
   return b.length < a.length ? b : a;
 }
 
 /** A label suffix such as ` from n2 and n5`. It is needed when some node is on neither side, and so is not cut off. */
-export function againstWhom(input: Fault['input'], { cards }: Picture): string {
+export function otherSideLabel(input: Fault['input'], { cards }: Diagram): string {
   const sided = input.action === 'partition' ? parseSides(input.target)?.flat() : undefined;
   const own = cards.flatMap(({ nodes }) => nodes).filter((id) => /^n\d+$/.test(id));
   if (!sided || own.every((id) => sided.includes(id))) return '';
-  const others = sided.filter((id) => !cutOffBy(input).includes(id)).sort();
+  const others = sided.filter((id) => !nodesCutOffBy(input).includes(id)).sort();
   return ` from ${others.length > 2 ? `${others.length} nodes` : others.join(' and ')}`;
 }
 
 /** The walls around these nodes. Cards share a wall where it encloses no other card. */
-export function wallsAround(ids: readonly string[], { cards, height }: Picture): Box[] {
+export function wallsAround(ids: readonly string[], { cards, height }: Diagram): Box[] {
   const others = cards.filter(({ nodes }) => !nodes.every((id) => ids.includes(id)));
   let boxes: Box[] = cards.filter((card) => !others.includes(card));
   const isFree = (box: Box, ...own: Box[]): boolean =>
-    [...others, ...boxes].every((one) => own.includes(one) || !touch(box, one));
+    [...others, ...boxes].every((one) => own.includes(one) || !boxesOverlap(box, one));
   for (const card of [...boxes]) {
     const near =
       boxes.includes(card) &&
-      boxes.find((one) => one !== card && isFree(grown(joined(one, card), 2), one, card));
-    if (near) boxes = [joined(near, card), ...boxes.filter((one) => one !== near && one !== card)];
+      boxes.find((one) => one !== card && isFree(inflateBox(unionOfBoxes(one, card), 2), one, card));
+    if (near) boxes = [unionOfBoxes(near, card), ...boxes.filter((one) => one !== near && one !== card)];
   }
   return boxes.map((box) => {
-    const wall = grown(box, DISTANCES.find((by) => isFree(grown(box, 2 * by), box)) ?? 1.5);
+    const wall = inflateBox(box, DISTANCES.find((by) => isFree(inflateBox(box, 2 * by), box)) ?? 1.5);
     const y = Math.max(wall.y, Math.min(EDGE, box.y - EDGE));
     const bottom = Math.min(wall.y + wall.height, Math.max(height - 3 * EDGE, box.y + box.height + EDGE));
     return { ...wall, y, height: bottom - y };
@@ -50,7 +50,7 @@ export function wallsAround(ids: readonly string[], { cards, height }: Picture):
 }
 
 /** `partition, 3.00 to 3.40 s`, with as many digits as a short fault needs. */
-export function faultWords({ input: { action, atUs }, endsAtUs }: Fault, against = ''): string {
+export function faultLabel({ input: { action, atUs }, endsAtUs }: Fault, against = ''): string {
   const name =
     action === 'pause'
       ? 'paused'

@@ -1,5 +1,5 @@
 /** The captions that a *Why?* replay shows on the diagram. Their code is loaded with the first replay. */
-import type { LetterProps } from '../canvas/letter/props';
+import type { DiagramOverlayProps } from '../canvas/letter/props';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { useWhy } from '../../state/why/store';
 
@@ -7,7 +7,7 @@ const Overlay = lazyComponent('The captions', async () => (await import('./overl
   waiting: null,
 });
 
-export function ReplayOnPicture(props: LetterProps) {
+export function ReplayOnDiagram(props: DiagramOverlayProps) {
   const replay = useWhy((state) => state.replay);
   return replay && <Overlay replay={replay} {...props} />;
 }

@@ -1,17 +1,17 @@
 /** Positions the captions of a *Why?* replay on the diagram. Pure. */
 import type { Caption } from '../../../protocol/messages';
-import { touch, type Box, type Point } from '../canvas/geometry';
+import { boxesOverlap, type Box, type Point } from '../canvas/geometry';
 import { centreOf, placeCard } from '../canvas/place-card';
 import type { Size } from '../../../ui/use-size';
 
 export const CAPTION_PX = 264;
 
 /** The node that a caption is anchored to, and those that its text names in braces. */
-export function namedBy({ says, node }: Caption): string[] {
+export function nodesNamedBy({ says, node }: Caption): string[] {
   return [node, ...says.split(/[{}]/).filter((_, i) => i % 2 === 1)];
 }
 
-interface Picture {
+interface CaptionSpace {
   room: Size;
   boxes: ReadonlyMap<string, Box>;
   /** Boxes that must stay uncovered besides the named cards, and the request's path, which preferably does. */
@@ -23,9 +23,9 @@ interface Picture {
 export function placeCaptions(
   captions: readonly Caption[],
   heights: readonly number[],
-  { room, boxes, kept, trail }: Picture,
+  { room, boxes, kept, trail }: CaptionSpace,
 ): Box[] | null {
-  const lit = [...new Set(captions.flatMap(namedBy).flatMap((id) => boxes.get(id) ?? []))];
+  const lit = [...new Set(captions.flatMap(nodesNamedBy).flatMap((id) => boxes.get(id) ?? []))];
   // Leave room for the request's label on the top edge of a card.
   const ends = [...lit.map((box) => ({ ...box, y: box.y - 14, height: box.height + 14 })), ...kept];
   const dots = trail.map(({ x, y }) => ({ x: x - 24, y: y - 24, width: 48, height: 48 }));
@@ -41,7 +41,7 @@ export function placeCaptions(
       keepsTips: false,
     };
     const box = placeCard({ width: CAPTION_PX, height: heights[i] ?? 0 }, around);
-    if (room.width < CAPTION_PX || [...lit, ...kept, ...placed].some((other) => touch(box, other)))
+    if (room.width < CAPTION_PX || [...lit, ...kept, ...placed].some((other) => boxesOverlap(box, other)))
       return null;
     placed.push({ x: box.x, y: box.y, width: box.width, height: box.height });
   }

@@ -2,21 +2,21 @@
 import { useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { Leg, Replay } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
-import { placeOnTrack, type Box, type Point } from '../canvas/geometry';
-import type { LetterProps } from '../canvas/letter/props';
-import { centreOf, nearestIn } from '../canvas/place-card';
+import { pointOnTrack, type Box, type Point } from '../canvas/geometry';
+import type { DiagramOverlayProps } from '../canvas/letter/props';
+import { centreOf, nearestPointIn } from '../canvas/place-card';
 import { useSize } from '../../../ui/use-size';
 import { WIDE_SCREEN } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
-import { CAPTION_PX, namedBy, placeCaptions } from './layout';
+import { CAPTION_PX, nodesNamedBy, placeCaptions } from './layout';
 import { usePlayer } from '../../state/why/player';
 import styles from './replay.module.css';
-import { Says } from './says';
+import { CaptionText } from './caption-text';
 
-const PIECES = 40;
-const UNMOVED = [0, 0, 1] as const;
+const SEGMENTS = 40;
+const IDENTITY_TRANSFORM = [0, 0, 1] as const;
 
-interface Way extends Leg {
+interface LegPath extends Leg {
   points: Point[];
 }
 
@@ -26,8 +26,8 @@ export function Overlay({
   scene,
   boxes: own,
   avoid,
-  transform = UNMOVED,
-}: LetterProps & { replay: Replay }) {
+  transform = IDENTITY_TRANSFORM,
+}: DiagramOverlayProps & { replay: Replay }) {
   const { captions, legs } = replay;
   const layer = useRef<HTMLDivElement>(null);
   const room = useSize(layer);
@@ -38,18 +38,18 @@ export function Overlay({
     const [dx, dy, zoom] = transform;
     const point = ({ x, y }: Point): Point => ({ x: dx + x * zoom, y: dy + y * zoom });
     const box = (one: Box): Box => ({ ...point(one), width: one.width * zoom, height: one.height * zoom });
-    const wayOf = (leg: Leg): Way => {
+    const legPathOf = (leg: Leg): LegPath => {
       const track = scene.tracks[leg.link];
-      const length = track ? (leg.isLost ? PIECES / 2 : PIECES) + 1 : 0;
+      const length = track ? (leg.isLost ? SEGMENTS / 2 : SEGMENTS) + 1 : 0;
       const points = Array.from({ length }, (_, i) =>
-        track ? point(placeOnTrack(track, i / PIECES, { x: 0, y: 0 })) : [],
+        track ? point(pointOnTrack(track, i / SEGMENTS, { x: 0, y: 0 })) : [],
       );
       return { ...leg, points: points.flat() };
     };
     return {
       boxes: new Map([...own].map(([id, one]) => [id, box(one)])),
       kept: (avoid ?? []).map(box),
-      ways: legs.map(wayOf),
+      ways: legs.map(legPathOf),
     };
   }, [own, avoid, scene, legs, transform]);
   const [heights, setHeights] = useState<number[]>([]);
@@ -61,15 +61,15 @@ export function Overlay({
     const wires = new Map(ways.map(({ link, points }) => [link, points.filter((_, i) => i % 5 === 0)]));
     return placeCaptions(captions, heights, { room, boxes, kept, trail: [...wires.values()].flat() });
   }, [captions, heights, room, isWide, boxes, kept, ways]);
-  const isOnPicture = places !== null;
+  const isOnDiagram = places !== null;
   useEffect(() => {
-    usePlayer.setState({ isOnDiagram: isOnPicture });
+    usePlayer.setState({ isOnDiagram });
     return () => {
       usePlayer.setState({ isOnDiagram: false });
     };
-  }, [isOnPicture]);
-  const told = captions.slice(0, index + 1);
-  const lit = [...new Set(told.flatMap(namedBy))].flatMap((id) => boxes.get(id) ?? []);
+  }, [isOnDiagram]);
+  const shownCaptions = captions.slice(0, index + 1);
+  const lit = [...new Set(shownCaptions.flatMap(nodesNamedBy))].flatMap((id) => boxes.get(id) ?? []);
   return (
     <div ref={layer} className={styles.layer} aria-hidden="true" data-replay>
       <svg>
@@ -80,10 +80,12 @@ export function Overlay({
           ))}
         </mask>
         <rect className={styles.veil} width="100%" height="100%" mask={`url(#${mask})`} />
-        {told.map(({ node }, i) => {
+        {shownCaptions.map(({ node }, i) => {
           const [place, anchor] = [places?.[i], boxes.get(node)];
-          const from = place && anchor && nearestIn(anchor, centreOf(place));
-          return from && <path key={i} className={styles.tie} d={pathOf([from, nearestIn(place, from)])} />;
+          const from = place && anchor && nearestPointIn(anchor, centreOf(place));
+          return (
+            from && <path key={i} className={styles.tie} d={pathOf([from, nearestPointIn(place, from)])} />
+          );
         })}
       </svg>
       {replay.request && <Request replay={replay} ways={ways} boxes={boxes} />}
@@ -99,7 +101,7 @@ export function Overlay({
             visibility: places && i <= index ? undefined : 'hidden',
           }}
         >
-          <Says says={says} index={i} />
+          <CaptionText says={says} index={i} />
         </p>
       ))}
     </div>
@@ -107,11 +109,19 @@ export function Overlay({
 }
 
 /** The request at the replay's current time: on a link, or on the top edge of the node that holds it. */
-function Request({ replay, ways, boxes }: { replay: Replay; ways: Way[]; boxes: ReadonlyMap<string, Box> }) {
+function Request({
+  replay,
+  ways,
+  boxes,
+}: {
+  replay: Replay;
+  ways: LegPath[];
+  boxes: ReadonlyMap<string, Box>;
+}) {
   const { atUs, index } = usePlayer();
   const { captions, request } = replay;
   const begun = ways.filter(({ fromUs, toUs }) => fromUs < atUs || (toUs <= atUs && index > 0));
-  const travelled = ({ points, fromUs, toUs }: Way): Point[] =>
+  const travelled = ({ points, fromUs, toUs }: LegPath): Point[] =>
     atUs >= toUs ? points : points.slice(0, Math.ceil((points.length * (atUs - fromUs)) / (toUs - fromUs)));
   const way = begun.at(-1);
   const isOver = index === captions.length - 1 && request?.fate !== 'open';

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import type { Sketch } from '../../../nodes/own-code/view';
-import { touch } from '../canvas/geometry';
-import { boxOf } from '../widgets/type';
+import { boxesOverlap } from '../canvas/geometry';
+import { boxOf } from '../widgets/text';
 import { placeCrowd } from '../layout/crowd';
 import { placeFacing } from '../layout/facing';
-import type { PictureNode } from '../layout/types';
-import { contains, holds } from '../layout/boxes';
+import type { DiagramNode } from '../layout/types';
+import { containsBox, containsPoint } from '../layout/boxes';
 import { drawSketch } from './draw';
-import { quieted } from './quiet';
-import { againstWhom } from '../layout/walls';
+import { simplifyDiagram } from './simplify';
+import { otherSideLabel } from '../layout/walls';
 
-const nodesOf = (ids: readonly string[], areOpened: boolean): PictureNode[] =>
+const nodesOf = (ids: readonly string[], areOpened: boolean): DiagramNode[] =>
   ids.map((id) => ({
     id,
     at: [0, 0],
@@ -47,7 +47,7 @@ describe.each([
           ...EMPTY,
           arrows: [{ from: a[0] ?? '', to: b[0] ?? '', label: 'gossip 7', since: 0, fate: 'lost' }],
         };
-        const picture = quieted(placed, sketch, [], placed.height);
+        const picture = simplifyDiagram(placed, sketch, [], placed.height);
         const { walls, marks } = drawSketch(picture, sketch, [{ input, endsAtUs: 3.4e6 }]);
         const words = marks.filter((mark) => mark.is === 'text');
         const points = marks.flatMap((mark) =>
@@ -58,13 +58,14 @@ describe.each([
           target,
         ).toEqual(['partition, 3.00 to 3.40 s', 'gossip 7']);
         for (const card of picture.cards) {
-          const met = walls.flatMap(({ boxes }) => boxes).filter((wall) => touch(wall, card));
+          const met = walls.flatMap(({ boxes }) => boxes).filter((wall) => boxesOverlap(wall, card));
           expect(
-            met.map((wall) => contains(wall, card)),
+            met.map((wall) => containsBox(wall, card)),
             target,
           ).toEqual((a.length < b.length ? a : b).includes(card.id) ? [true] : []);
           expect(
-            words.some((one) => touch(boxOf(one), card)) || points.some(([x, y]) => holds(card, { x, y })),
+            words.some((one) => boxesOverlap(boxOf(one), card)) ||
+              points.some(([x, y]) => containsPoint(card, { x, y })),
             target,
           ).toBe(false);
         }
@@ -76,14 +77,14 @@ describe.each([
     const ids = ['n1', 'n2', 'n3', 'n4'];
     const placed = placeCrowd(ids, nodesOf(['clients', ...ids], false), [], room);
     const input = { id: 'f', action: 'partition', atUs: 0, untilUs: null, args: [], muted: false };
-    expect(againstWhom({ ...input, target: 'n1 | n4,n2' }, placed)).toBe(' from n2 and n4');
-    expect(againstWhom({ ...input, target: 'n1 | n4,n2,n3' }, placed)).toBe('');
+    expect(otherSideLabel({ ...input, target: 'n1 | n4,n2' }, placed)).toBe(' from n2 and n4');
+    expect(otherSideLabel({ ...input, target: 'n1 | n4,n2,n3' }, placed)).toBe('');
   });
 
   it('the cards of a crowd stand apart in their ring', () => {
     const ids = Array.from({ length: 25 }, (_, i) => `n${i + 1}`);
     const placed = placeCrowd(ids, nodesOf(['clients', ...ids], false), [], room);
-    const { cards } = quieted(placed, EMPTY, [], placed.height);
-    expect(cards.filter((a) => cards.some((b) => a !== b && touch(a, b)))).toEqual([]);
+    const { cards } = simplifyDiagram(placed, EMPTY, [], placed.height);
+    expect(cards.filter((a) => cards.some((b) => a !== b && boxesOverlap(a, b)))).toEqual([]);
   });
 });

@@ -12,73 +12,81 @@ import {
   outline,
   text,
   type Ink,
-  type Leg,
+  type PathSegment,
   type Mark,
-  type Type,
+  type TextStyle,
 } from '../widgets/marks';
 import { cross } from '../widgets/signs';
 import { widthOf } from '../../../ui/text-width';
 import { middleOf } from '../layout/curves';
-import type { Picture } from '../layout/types';
-import { Board, directWay, PILL, type Way } from './board';
-import { cheapest, holds } from '../layout/boxes';
-import { againstWhom, cutOffBy, faultWords, wallsAround, type Fault } from '../layout/walls';
+import type { Diagram } from '../layout/types';
+import { SketchRouter, directPath, PILL_HEIGHT, type Path } from './router';
+import { cheapest, containsPoint } from '../layout/boxes';
+import { otherSideLabel, nodesCutOffBy, faultLabel, wallsAround, type Fault } from '../layout/walls';
 
-const WORDS: Type = { isBold: true, align: 'middle' };
+const WORDS: TextStyle = { isBold: true, align: 'middle' };
 /** A narrower diagram has no room for the messages that were correct. */
 const NARROW = 500;
 const NOTE = 18;
 /** With more arrows than this only the first is labelled, and in a grid layout they ignore obstacles. */
-const FEW = 12;
+const MAX_LABELLED_ARROWS = 12;
 
 /** The part of a sketch that has happened by an event. */
-export function upTo(sketch: Sketch, event: number): Sketch {
+export function sketchUpTo(sketch: Sketch, event: number): Sketch {
   const isPast = ({ since }: { since: number }): boolean => since <= event;
   return { ...sketch, arrows: sketch.arrows.filter(isPast), tags: sketch.tags.filter(isPast) };
 }
 
 const inkOf = ({ isWrong }: { isWrong?: boolean }): Ink => (isWrong ? 'bad' : 'acc');
-const legsOf = (way: Way): Leg[] => way.map(({ x, y }) => [x, y]);
+const legsOf = (path: Path): PathSegment[] => path.map(({ x, y }) => [x, y]);
 
 /** Where an undelivered message stops: at the partition wall that dropped it, or else three quarters of the way. */
-function endOf({ fate }: Arrow, way: Way, walls: readonly Box[]): Point | undefined {
-  const last = way.at(-1);
+function endOf({ fate }: Arrow, path: Path, walls: readonly Box[]): Point | undefined {
+  const last = path.at(-1);
   if (!fate || !last) return undefined;
-  const atWall = way.findLast((point) => walls.some((wall) => holds(wall, point) !== holds(wall, last)));
-  return (fate === 'lost' ? atWall : undefined) ?? way[Math.floor(0.75 * way.length)];
+  const atWall = path.findLast((point) =>
+    walls.some((wall) => containsPoint(wall, point) !== containsPoint(wall, last)),
+  );
+  return (fate === 'lost' ? atWall : undefined) ?? path[Math.floor(0.75 * path.length)];
 }
 
-function arrowhead(way: Way, fill: Ink, size: number): Mark[] {
-  const [tip, before] = [way.at(-1), way.at(-3) ?? way[0]];
+function arrowhead(path: Path, fill: Ink, size: number): Mark[] {
+  const [tip, before] = [path.at(-1), path.at(-3) ?? path[0]];
   if (!tip || !before) return [];
   const heading = Math.atan2(tip.y - before.y, tip.x - before.x);
-  const wing = (turn: number): Leg => [
+  const wing = (turn: number): PathSegment => [
     tip.x - size * Math.cos(heading + turn),
     tip.y - size * Math.sin(heading + turn),
   ];
   return [outline([wing(-0.42), [tip.x, tip.y], wing(0.42)], { fill })];
 }
 
-function wayMarks(arrow: Arrow, way: Way, end: Point | undefined, thick: number): Mark[] {
-  const gone = end ? way.slice(0, way.indexOf(end) + 1) : way;
-  const [stroke, size, rest] = [inkOf(arrow), 5 + 2.5 * thick, way.slice(gone.length - 1)];
+function pathMarks(arrow: Arrow, path: Path, end: Point | undefined, thick: number): Mark[] {
+  const travelled = end ? path.slice(0, path.indexOf(end) + 1) : path;
+  const [stroke, size, rest] = [inkOf(arrow), 5 + 2.5 * thick, path.slice(travelled.length - 1)];
   return [
     ...(end ? [line(legsOf(rest), { stroke: 'ink3', dash: [3, 5] })] : []),
-    line(legsOf(gone.slice(arrow.isMutual ? 1 : 0, Math.max(1, gone.length - 1))), { stroke, thick }),
-    ...(arrow.isMutual ? arrowhead(gone.toReversed(), stroke, size) : []),
+    line(legsOf(travelled.slice(arrow.isMutual ? 1 : 0, Math.max(1, travelled.length - 1))), {
+      stroke,
+      thick,
+    }),
+    ...(arrow.isMutual ? arrowhead(travelled.toReversed(), stroke, size) : []),
     ...(end && arrow.fate === 'lost'
       ? [...arrowhead(rest, 'ink3', 8), disc(end, 11, { fill: 'ground' }), ...cross(end, 8, stroke)]
-      : arrowhead(gone, stroke, size)),
+      : arrowhead(travelled, stroke, size)),
   ];
 }
 
 function pill(words: string, at: Point, fill: Ink, size = 13): Mark[] {
-  const type: Type = { ...WORDS, size, ink: 'on-acc' };
-  return [box(around(at, widthOf(words, type) + 18, size + 11), PILL, { fill }), text(words, at, type)];
+  const type: TextStyle = { ...WORDS, size, ink: 'on-acc' };
+  return [
+    box(around(at, widthOf(words, type) + 18, size + 11), PILL_HEIGHT, { fill }),
+    text(words, at, type),
+  ];
 }
 
 /** Text on an opaque background, so that no line runs through it. */
-function plain(words: string, at: Point, ink: Ink): Mark[] {
+function textOnBackground(words: string, at: Point, ink: Ink): Mark[] {
   return [
     box(around(at, widthOf(words, WORDS) + 4, NOTE), 4, { fill: 'ground' }),
     text(words, at, { ...WORDS, ink }),
@@ -87,53 +95,54 @@ function plain(words: string, at: Point, ink: Ink): Mark[] {
 
 const sizeOf = ({ label, note = '' }: Arrow) => ({
   width: Math.max(widthOf(label, WORDS) + 18, widthOf(note, WORDS) + 4),
-  height: PILL + (note ? NOTE : 0),
+  height: PILL_HEIGHT + (note ? NOTE : 0),
 });
 
 function labelMarks(arrow: Arrow, at: Box): Mark[] {
   const { x } = middleOf(at);
   return [
-    ...pill(arrow.label, { x, y: at.y + PILL / 2 }, inkOf(arrow)),
-    ...(arrow.note && at.height > PILL
-      ? plain(arrow.note, { x, y: at.y + PILL + NOTE / 2 }, inkOf(arrow))
+    ...pill(arrow.label, { x, y: at.y + PILL_HEIGHT / 2 }, inkOf(arrow)),
+    ...(arrow.note && at.height > PILL_HEIGHT
+      ? textOnBackground(arrow.note, { x, y: at.y + PILL_HEIGHT + NOTE / 2 }, inkOf(arrow))
       : []),
   ];
 }
 
 function drawArrows(
   arrows: readonly Arrow[],
-  { cards, isSparse }: Picture,
-  board: Board,
+  { cards, isSparse }: Diagram,
+  router: SketchRouter,
   walls: readonly Box[],
 ) {
   const drawn = { lines: [] as Mark[], words: [] as Mark[], cost: 0 };
   for (const [i, arrow] of arrows.entries()) {
     const [a, b] = [arrow.from, arrow.to].map((id) => cards.find(({ nodes }) => nodes.includes(id)));
     if (!a || !b || a === b) continue;
-    const isOfMany = arrows.length > FEW && i > 0;
+    const isOfMany = arrows.length > MAX_LABELLED_ARROWS && i > 0;
     const route = (one: Arrow) =>
-      board.route(a, b, one.label && !isOfMany ? sizeOf(one) : null, (way) => endOf(arrow, way, walls));
-    const whole = isSparse && arrows.length > FEW ? undefined : route(arrow);
+      router.route(a, b, one.label && !isOfMany ? sizeOf(one) : null, (path) => endOf(arrow, path, walls));
+    const whole = isSparse && arrows.length > MAX_LABELLED_ARROWS ? undefined : route(arrow);
     const found = whole && !whole.box && arrow.note ? route({ ...arrow, note: '' }) : whole;
-    const way = found?.way ?? directWay(a, b);
-    const end = endOf(arrow, way, walls);
-    const label = found?.box ?? (found || isOfMany ? undefined : board.onWay(way, sizeOf(arrow), end)?.box);
-    if (found) board.take(label, way);
-    if (end) board.take(around(end, 20));
+    const path = found?.path ?? directPath(a, b);
+    const end = endOf(arrow, path, walls);
+    const label =
+      found?.box ?? (found || isOfMany ? undefined : router.placeOnPath(path, sizeOf(arrow), end)?.box);
+    if (found) router.reserve(label, path);
+    if (end) router.reserve(around(end, 20));
     drawn.cost += (whole?.cost ?? 0) * (arrow.isWrong ? 2 : 1);
     drawn.lines.push(
-      ...wayMarks(arrow, way, end, (arrow.isWrong ? 3 : 2) / (isOfMany || !arrow.label ? 2 : 1)),
+      ...pathMarks(arrow, path, end, (arrow.isWrong ? 3 : 2) / (isOfMany || !arrow.label ? 2 : 1)),
     );
     if (label) drawn.words.push(...labelMarks(arrow, label));
   }
   return drawn;
 }
 
-export function drawSketch(picture: Picture, sketch: Sketch | null, faults: readonly Fault[]) {
-  const { cards } = picture;
+export function drawSketch(diagram: Diagram, sketch: Sketch | null, faults: readonly Fault[]) {
+  const { cards } = diagram;
   const { arrows: given = [], tags = [] } = sketch ?? {};
-  const isNarrow = picture.width < NARROW;
-  const isCramped = isNarrow && !picture.isSparse && given.length > 3;
+  const isNarrow = diagram.width < NARROW;
+  const isCramped = isNarrow && !diagram.isSparse && given.length > 3;
   const arrows = given.filter(({ isWrong, note }) => !isCramped || isWrong === true || note);
   const cardsOf = (id: string) => cards.filter(({ nodes }) => nodes.includes(id));
   const walls = faults
@@ -142,28 +151,28 @@ export function drawSketch(picture: Picture, sketch: Sketch | null, faults: read
         i ===
         faults.findLastIndex((one) => one.input.target === input.target && one.input.action === input.action),
     )
-    .map((fault) => ({ fault, boxes: wallsAround(cutOffBy(fault.input), picture) }));
+    .map((fault) => ({ fault, boxes: wallsAround(nodesCutOffBy(fault.input), diagram) }));
   const all = walls.flatMap(({ boxes }) => boxes);
   const attempt = (order: readonly Arrow[], areFirst = false) => {
-    const board = new Board(picture, cards, all);
-    const early = areFirst ? drawArrows(order, picture, board, all) : null;
+    const router = new SketchRouter(diagram, cards, all);
+    const early = areFirst ? drawArrows(order, diagram, router, all) : null;
     const names = walls.map(({ fault, boxes }) => {
-      const words = faultWords(fault, againstWhom(fault.input, picture));
-      const at = board.beside(boxes.length > 0 ? boxes : cardsOf(fault.input.target), {
+      const words = faultLabel(fault, otherSideLabel(fault.input, diagram));
+      const at = router.placeBeside(boxes.length > 0 ? boxes : cardsOf(fault.input.target), {
         width: widthOf(words, WORDS) + 4,
         height: NOTE,
       });
-      return at ? plain(words, middleOf(at), 'you') : [];
+      return at ? textOnBackground(words, middleOf(at), 'you') : [];
     });
     const tagged = tags.map((tag) => {
       const size = isNarrow ? 13 : 16;
-      const at = board.beside(cardsOf(tag.node), {
+      const at = router.placeBeside(cardsOf(tag.node), {
         width: widthOf(tag.says, { ...WORDS, size }) + 18,
         height: size + 11,
       });
       return at ? pill(tag.says, middleOf(at), inkOf(tag), size) : [];
     });
-    const { lines, words, cost } = early ?? drawArrows(order, picture, board, all);
+    const { lines, words, cost } = early ?? drawArrows(order, diagram, router, all);
     return {
       marks: [...lines, ...names.flat(), ...tagged.flat(), ...words],
       cost: cost + (early ? 50 : 0) + 5_000 * [...names, ...tagged].filter((one) => one.length === 0).length,
@@ -171,7 +180,9 @@ export function drawSketch(picture: Picture, sketch: Sketch | null, faults: read
   };
   // The first arrow gets the best route, so with few arrows each is tried first.
   const turns =
-    arrows.length > FEW / 3 ? [] : arrows.map((_, i) => [...arrows.slice(i), ...arrows.slice(0, i)]);
+    arrows.length > MAX_LABELLED_ARROWS / 3
+      ? []
+      : arrows.map((_, i) => [...arrows.slice(i), ...arrows.slice(0, i)]);
   const best = cheapest([
     ...[arrows, ...turns.slice(1)].map((order) => attempt(order)),
     ...turns.map((order) => attempt(order, true)),
@@ -181,14 +192,14 @@ export function drawSketch(picture: Picture, sketch: Sketch | null, faults: read
 }
 
 /** The text alternative of a sketch, for screen readers. */
-export function saySketch({ arrows, tags }: Sketch, faults: readonly Fault[]): string {
+export function describeSketch({ arrows, tags }: Sketch, faults: readonly Fault[]): string {
   return [
     'What led to the failure',
-    ...faults.map((fault) => `${fault.input.target}: ${faultWords(fault)}`),
+    ...faults.map((fault) => `${fault.input.target}: ${faultLabel(fault)}`),
     ...tags.map(({ node, says }) => `${node}: ${says}`),
     ...arrows
       .filter(({ label }) => label)
-      .slice(0, FEW)
+      .slice(0, MAX_LABELLED_ARROWS)
       .map(({ from, to, label, note, fate }) =>
         [`${from} to ${to}: ${label}`, note ?? fate ?? []].flat().join(', '),
       ),

@@ -7,15 +7,15 @@ import styles from '../canvas/canvas.module.css';
 import type { Box } from '../canvas/geometry';
 import { useOverlay } from '../canvas/overlay';
 import { Drawing } from '../detail/drawing';
-import type { Picture } from '../layout/types';
+import type { Diagram } from '../layout/types';
 import { controller } from '../../state/run/controller';
 import { useHistory } from '../../state/run/history';
 import { activeClips } from '../../state/run/active-faults';
 import { useLab } from '../../state/run/store';
 import { useExercise } from '../../state/exercise';
-import { drawSketch, saySketch, upTo } from './draw';
-import { quieted } from './quiet';
-import { cutOffBy } from '../layout/walls';
+import { drawSketch, describeSketch, sketchUpTo } from './draw';
+import { simplifyDiagram } from './simplify';
+import { nodesCutOffBy } from '../layout/walls';
 
 /** The failure sketch, while the run is paused at one of its events. */
 function useSketch(): Sketch | null {
@@ -27,18 +27,18 @@ function useSketch(): Sketch | null {
   const sketch = checked ?? (found?.picture as CodeVerdict['picture'] | undefined)?.sketch;
   const event = useLab(({ life, position: { events }, step }) => {
     // The next-message card needs its link, which the sketch would hide.
-    const hasLetter = step?.size === 'protocol' && step.next?.letter && events !== sketch?.events[0];
-    return life !== 'running' && !hasLetter && sketch?.events.includes(events) ? events : null;
+    const hasNextMessage = step?.size === 'protocol' && step.next?.letter && events !== sketch?.events[0];
+    return life !== 'running' && !hasNextMessage && sketch?.events.includes(events) ? events : null;
   });
-  return useMemo(() => (sketch && event !== null ? upTo(sketch, event) : null), [sketch, event]);
+  return useMemo(() => (sketch && event !== null ? sketchUpTo(sketch, event) : null), [sketch, event]);
 }
 
 /** While a sketch is shown, its simplified layout replaces `placed` through `useOverlay`. */
-export function SketchLayer({ placed, corner }: { placed: Picture; corner: Box | null }) {
+export function SketchLayer({ placed, corner }: { placed: Diagram; corner: Box | null }) {
   const [x, y, zoom] = useStore(({ transform }) => transform);
   const sketch = useSketch();
   const open = useLab(
-    useShallow((state) => activeClips(state).filter(({ input }) => cutOffBy(input).length > 0)),
+    useShallow((state) => activeClips(state).filter(({ input }) => nodesCutOffBy(input).length > 0)),
   );
   const blamed = useLab(
     useShallow(({ clips, position }) =>
@@ -48,7 +48,7 @@ export function SketchLayer({ placed, corner }: { placed: Picture; corner: Box |
   const height = Math.min(placed.height, corner && !placed.pans ? corner.y : Infinity);
   const { picture, marks, walls } = useMemo(() => {
     const faults = [...new Set([...blamed, ...open])];
-    const shown = sketch ? quieted(placed, sketch, faults, height) : placed;
+    const shown = sketch ? simplifyDiagram(placed, sketch, faults, height) : placed;
     return { picture: shown, ...drawSketch({ ...shown, height }, sketch, faults) };
   }, [placed, sketch, blamed, open, height]);
   useLayoutEffect(() => {
@@ -60,20 +60,24 @@ export function SketchLayer({ placed, corner }: { placed: Picture; corner: Box |
   return (
     <svg className={styles.layer} style={{ zIndex: useLab(({ selection }) => (selection ? 0 : 2)) }}>
       <g transform={`translate(${x} ${y}) scale(${zoom})`} strokeLinecap="round" strokeLinejoin="round">
-        <g {...(sketch ? { role: 'img', 'aria-label': saySketch(sketch, blamed) } : { 'aria-hidden': true })}>
+        <g
+          {...(sketch
+            ? { role: 'img', 'aria-label': describeSketch(sketch, blamed) }
+            : { 'aria-hidden': true })}
+        >
           <Drawing marks={marks} />
         </g>
         {walls
           .filter(({ fault }) => open.some(({ input }) => input === fault.input))
           .map(({ fault, boxes }) => (
-            <Healer key={fault.input.id} target={fault.input.target} boxes={boxes} />
+            <HealButton key={fault.input.id} target={fault.input.target} boxes={boxes} />
           ))}
       </g>
     </svg>
   );
 }
 
-function Healer({ target, boxes }: { target: string; boxes: readonly Box[] }) {
+function HealButton({ target, boxes }: { target: string; boxes: readonly Box[] }) {
   const heal = (): void => void controller.act({ action: 'heal', target, args: [] });
   return (
     <path

@@ -4,16 +4,16 @@ import { errorRateOf } from '../../../scenario/signals';
 import { formatRate, formatRatio } from '../../../scenario/signal-format';
 import { afterNumber } from '../../../ui/format';
 import { widthOf } from '../../../ui/text-width';
-import { readingOf } from '../canvas/card-words';
-import { errorWords, signalWordings, throughputWords } from '../canvas/client-words';
+import { formatReading } from '../canvas/card-words';
+import { errorRateLabel, signalLabels, throughputLabel } from '../canvas/client-words';
 import type { Point } from '../canvas/geometry';
-import { text, type Ink, type Mark, type Text, type Type } from '../widgets/marks';
-import { broken, fitted } from '../widgets/type';
+import { text, type Ink, type Mark, type Text, type TextStyle } from '../widgets/marks';
+import { wrapText, fitText } from '../widgets/text';
 import type { Card } from '../layout/types';
-import { stateWords } from './condition';
+import { statusLabels } from './condition';
 import { GLYPH_SIZE, glyphMarks } from './glyphs';
 
-interface Closed extends Pick<Card, 'id' | 'level' | 'width' | 'height'> {
+interface ClosedCard extends Pick<Card, 'id' | 'level' | 'width' | 'height'> {
   summary: SummaryView;
   glyph: Glyph;
   /** The label of an injected fault that the summary does not show; empty for none. */
@@ -21,8 +21,8 @@ interface Closed extends Pick<Card, 'id' | 'level' | 'width' | 'height'> {
   nowUs: number;
 }
 
-const NAME: Type = { size: 15, ink: 'ink', isBold: true };
-const SMALL: Type = { size: 12 };
+const NAME: TextStyle = { size: 15, ink: 'ink', isBold: true };
+const SMALL: TextStyle = { size: 12 };
 const PAD = 13;
 const GAP = 8;
 /** A shorter card has its metric beside its name. */
@@ -35,14 +35,14 @@ interface Figure {
 }
 
 /** The metrics of a card, most important first. */
-export function figuresOf({ summary, nowUs }: Pick<Closed, 'summary' | 'nowUs'>): Figure[] {
+export function figuresOf({ summary, nowUs }: Pick<ClosedCard, 'summary' | 'nowUs'>): Figure[] {
   const { life, sinceUs, signals, headline } = summary;
   if (life === 'down') {
     const seconds = (nowUs - sinceUs) / 1e6;
     return [{ value: `${seconds.toFixed(seconds < 10 ? 1 : 0)} s`, unit: 'down', ink: 'ink2' }];
   }
   if (!signals) {
-    const value = readingOf(headline.value, headline.unit);
+    const value = formatReading(headline.value, headline.unit);
     return [{ value, unit: afterNumber(value, headline.unit), ink: 'ink' }];
   }
   const throughput: Figure = { value: formatRate(signals.throughput), unit: 'req/s', ink: 'ink' };
@@ -51,15 +51,15 @@ export function figuresOf({ summary, nowUs }: Pick<Closed, 'summary' | 'nowUs'>)
 }
 
 /** Candidate unit labels for a card's only metric, longest first. For clients the long one adds their other metric. */
-function unitsOf({ summary: { signals, life } }: Closed, figure?: Figure): string[] {
+function unitsOf({ summary: { signals, life } }: ClosedCard, figure?: Figure): string[] {
   if (!figure || !signals || life !== 'up') return [figure?.unit ?? ''];
-  const other = signals.errors > 0 ? throughputWords(signals) : errorWords(signals);
+  const other = signals.errors > 0 ? throughputLabel(signals) : errorRateLabel(signals);
   return [`${figure.unit}, ${other}`, figure.unit];
 }
 
 /** The name, with its icon if there is room. @param align of both together */
 function nameMarks(
-  { id, glyph, summary }: Closed,
+  { id, glyph, summary }: ClosedCard,
   at: Point,
   room: number,
   align: 'start' | 'middle',
@@ -81,30 +81,30 @@ function numberMarks(
   at: Point,
   room: number,
   most: number,
-  align: Type['align'],
+  align: TextStyle['align'],
 ): Text[] {
   return [most, 15, 12]
-    .flatMap((size) => fitted([value], at, room, { size, ink, isBold: true, align }))
+    .flatMap((size) => fitText([value], at, room, { size, ink, isBold: true, align }))
     .slice(0, 1);
 }
 
 /** Name, status and metric stacked. A number is never drawn without its unit. */
-function stacked(card: Closed): Mark[] {
+function drawStacked(card: ClosedCard): Mark[] {
   const { width, height, level } = card;
   const [at, room] = [{ x: width / 2, y: 0 }, width - 6];
-  const [wordings, type] = stateWords(card.summary, card.fault);
+  const [wordings, type] = statusLabels(card.summary, card.fault);
   const [first] = figuresOf(card);
   const figure = level === 'name' ? undefined : first;
-  const isTold =
+  const showsStatus =
     type.isBold === true || card.summary.leads !== undefined || wordings[0]?.startsWith('×') === true;
   const counts =
-    !isTold && !figure && card.summary.signals && card.summary.life === 'up'
-      ? signalWordings(card.summary.signals)
+    !showsStatus && !figure && card.summary.signals && card.summary.life === 'up'
+      ? signalLabels(card.summary.signals)
       : [];
-  const small = { ...type, align: 'middle', ...(!isTold && { ink: first?.ink, isBold: true }) } as const;
-  const state = fitted(isTold ? wordings : counts, at, room, small);
+  const small = { ...type, align: 'middle', ...(!showsStatus && { ink: first?.ink, isBold: true }) } as const;
+  const state = fitText(showsStatus ? wordings : counts, at, room, small);
   const unit = unitsOf(card, figure).find((one) => widthOf(one, SMALL) <= room) ?? figure?.unit ?? '';
-  const units = unit === '' ? [] : broken(unit, room, SMALL);
+  const units = unit === '' ? [] : wrapText(unit, room, SMALL);
   const size = Math.min(22, height - 36 - 12 * (state.length + units.length));
   const fits =
     units.every((one) => widthOf(one, SMALL) <= room) && 42 + 14 * (state.length + units.length) <= height;
@@ -126,23 +126,24 @@ function stacked(card: Closed): Mark[] {
 }
 
 /** Name and status at the left, the metric and its unit at the right. */
-function inLine(card: Closed): Mark[] {
+function drawOneLine(card: ClosedCard): Mark[] {
   const { id, width, height } = card;
   const pad = card.level === 'grid' ? GAP : PAD;
   const [room, right, y] = [width - 2 * pad - GAP, width - pad, height / 2];
-  const [wordings, type] = stateWords(card.summary, card.fault);
+  const [wordings, type] = statusLabels(card.summary, card.fault);
   const [figure] = figuresOf(card);
   const free = room - widthOf(id, NAME);
   const below = { x: pad, y: y + 11 };
   // A word in place of a number would be read as a part of the name.
   const sentence =
     /^[a-z]/i.test(figure?.value ?? '') && !type.isBold ? `${figure?.value} ${figure?.unit}` : '';
-  const told = fitted([sentence], below, room, { ...SMALL, ink: 'ink' });
-  if (told.length > 0) return [...nameMarks(card, { x: pad, y: y - 7 }, room, 'start'), ...told];
-  const unit = fitted(unitsOf(card, figure), { x: right, y: y + 11 }, room, { ...SMALL, align: 'end' });
-  const beside = fitted(wordings, below, room - widthOf(unit[0]?.text ?? '', SMALL), type);
+  const sentenceLine = fitText([sentence], below, room, { ...SMALL, ink: 'ink' });
+  if (sentenceLine.length > 0)
+    return [...nameMarks(card, { x: pad, y: y - 7 }, room, 'start'), ...sentenceLine];
+  const unit = fitText(unitsOf(card, figure), { x: right, y: y + 11 }, room, { ...SMALL, align: 'end' });
+  const beside = fitText(wordings, below, room - widthOf(unit[0]?.text ?? '', SMALL), type);
   // A fault matters more than a number.
-  const state = beside.length === 0 && type.isBold ? fitted(wordings, below, room, type) : beside;
+  const state = beside.length === 0 && type.isBold ? fitText(wordings, below, room, type) : beside;
   const hasNumber = figure && state.length === beside.length && (unit.length > 0 || figure.unit === '');
   const number = hasNumber ? numberMarks(figure, { x: right, y: y - 7 }, free, 20, 'end') : [];
   const taken = number[0] ? widthOf(number[0].text, number[0]) : 0;
@@ -152,15 +153,15 @@ function inLine(card: Closed): Mark[] {
 }
 
 /** Name and status above, and below them as many metrics as fit. */
-function inRows(card: Closed): Mark[] {
+function drawTwoRows(card: ClosedCard): Mark[] {
   const { id, width, height } = card;
-  const [wordings, type] = stateWords(card.summary, card.fault);
+  const [wordings, type] = statusLabels(card.summary, card.fault);
   const [room, top, y] = [width - 2 * PAD, height / 2 - 17, height / 2 + 14];
-  const state = fitted(wordings, { x: width - PAD, y: top }, room - widthOf(id, NAME) - 30, {
+  const state = fitText(wordings, { x: width - PAD, y: top }, room - widthOf(id, NAME) - 30, {
     ...type,
     align: 'end',
   });
-  if (state.length === 0 && type.isBold) return stacked(card);
+  if (state.length === 0 && type.isBold) return drawStacked(card);
   const marks = [...nameMarks(card, { x: PAD, y: top }, room, 'start'), ...state];
   let x = PAD;
   for (const figure of figuresOf(card)) {
@@ -171,7 +172,7 @@ function inRows(card: Closed): Mark[] {
       26,
       'start',
     );
-    if (!number) return x === PAD ? stacked(card) : marks;
+    if (!number) return x === PAD ? drawStacked(card) : marks;
     x += widthOf(number.text, number) + 5;
     marks.push(number, text(figure.unit, { x, y: y + ((number.size ?? 0) - 12) * 0.35 }, SMALL));
     x += widthOf(figure.unit, SMALL) + 14;
@@ -180,7 +181,7 @@ function inRows(card: Closed): Mark[] {
 }
 
 /** @returns marks relative to the card's corner, without its background and border */
-export function drawClosed(card: Closed): Mark[] {
-  if (card.level === 'tile' || card.level === 'name') return stacked(card);
-  return card.height < LOW ? inLine(card) : inRows(card);
+export function drawClosed(card: ClosedCard): Mark[] {
+  if (card.level === 'tile' || card.level === 'name') return drawStacked(card);
+  return card.height < LOW ? drawOneLine(card) : drawTwoRows(card);
 }

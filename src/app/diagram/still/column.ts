@@ -6,10 +6,10 @@
 import type { Curve, Point } from '../canvas/geometry';
 import type { Mark } from '../widgets/marks';
 import { cheapest } from '../layout/boxes';
-import type { Card, Picture } from '../layout/types';
-import { costOf, type Part } from './part';
-import { drawCard, drawTopology, type Seen } from './topology';
-import { uprights, type Passing } from './uprights';
+import type { Card, Diagram } from '../layout/types';
+import { drawingCost, type StillPart } from './part';
+import { drawCard, drawTopology, type DiagramSnapshot } from './topology';
+import { layOutVerticalArrows, type ColumnArrow } from './vertical-arrows';
 
 const HEIGHTS = [68, 84, 104, 128, 156, 184, 216, 256, 300, 340, 380];
 /** A list would fill any height, so its height is capped. */
@@ -29,7 +29,7 @@ type Rows = readonly (readonly Card[])[];
 
 const joins = ({ from, to }: Ends, id: string): boolean => from === id || to === id;
 const rowOf = (rows: Rows, id: string): number => rows.findIndex((row) => row.some((card) => card.id === id));
-const isFar = (rows: Rows, { from, to }: Ends): boolean =>
+const skipsRows = (rows: Rows, { from, to }: Ends): boolean =>
   Math.abs(rowOf(rows, from) - rowOf(rows, to)) !== 1;
 const areStacked = (a: Card, b: Card): boolean => a.x < b.x + b.width && b.x < a.x + a.width;
 
@@ -38,16 +38,16 @@ function rowsOf(cards: readonly Card[], arrows: readonly Ends[], links: readonly
   const rows: Card[][] = [];
   for (const card of cards.toSorted((a, b) => (areStacked(a, b) ? a.y - b.y : a.x - b.x))) {
     const row = rows.at(-1) ?? [];
-    const isMate = (one: Card): boolean =>
+    const canShareRow = (one: Card): boolean =>
       areStacked(one, card) && ![one.level, card.level].includes('opened');
-    if (row.length > 0 && row.length < MOST_IN_ROW && row.every(isMate)) row.push(card);
+    if (row.length > 0 && row.length < MOST_IN_ROW && row.every(canShareRow)) row.push(card);
     else rows.push([card]);
   }
   const isInTheWay = (row: readonly Card[], i: number): boolean =>
     row.length > 1 &&
     ((rows[i + 1]?.length ?? 0) > 1 ||
-      [...arrows, ...links].some((ends) => isFar(rows, ends) && row.some(({ id }) => joins(ends, id))) ||
-      arrows.some((ends) => isFar(rows, ends) && Math.abs(rowOf(rows, ends.to) - i) === 1));
+      [...arrows, ...links].some((ends) => skipsRows(rows, ends) && row.some(({ id }) => joins(ends, id))) ||
+      arrows.some((ends) => skipsRows(rows, ends) && Math.abs(rowOf(rows, ends.to) - i) === 1));
   for (let i = rows.findIndex(isInTheWay); i >= 0; i = rows.findIndex(isInTheWay))
     rows.splice(i, 1, ...(rows[i] ?? []).map((card) => [card]));
   return rows;
@@ -58,7 +58,7 @@ function rowsOf(cards: readonly Card[], arrows: readonly Ends[], links: readonly
  * so that sender must be at the left.
  * @returns the index of that row, even while the buckets are disabled; otherwise −1
  */
-function swappedRow({ details }: Seen, rows: Rows): number {
+function swappedRow({ details }: DiagramSnapshot, rows: Rows): number {
   return rows.findIndex(
     (row, i) =>
       row.length === 2 &&
@@ -77,29 +77,30 @@ function hubsOf(far: readonly Ends[]): string[] {
   return hub === undefined ? [] : [hub, ...hubsOf(far.filter((ends) => !joins(ends, hub)))];
 }
 
-const isScreen = ({ details }: Seen, { id }: Card): boolean => details.cards[id]?.widgets[0]?.is === 'screen';
+const isScreen = ({ details }: DiagramSnapshot, { id }: Card): boolean =>
+  details.cards[id]?.widgets[0]?.is === 'screen';
 
-function heightOf(seen: Seen, card: Card, least: number): number {
-  if (isScreen(seen, card)) return FIXED.screen;
-  const most = seen.details.cards[card.id]?.widgets[0]?.is === 'log' ? MOST_OF_LIST : Infinity;
-  const tries = HEIGHTS.filter(
+function heightOf(snapshot: DiagramSnapshot, card: Card, least: number): number {
+  if (isScreen(snapshot, card)) return FIXED.screen;
+  const most = snapshot.details.cards[card.id]?.widgets[0]?.is === 'log' ? MOST_OF_LIST : Infinity;
+  const candidates = HEIGHTS.filter(
     (height) => height <= most && height >= Math.min(least, LEAST.ofWide * card.height),
   ).map((height) => ({
     height,
-    cost: costOf(drawCard(seen, { ...card, height }), height),
+    cost: drawingCost(drawCard(snapshot, { ...card, height }), height),
   }));
-  return cheapest(tries)?.height ?? card.height;
+  return cheapest(candidates)?.height ?? card.height;
 }
 
 /** The cards with their sizes and x positions. */
-function sized(seen: Seen, rows: Rows, left: number, whole: number): Rows {
+function sizeCards(snapshot: DiagramSnapshot, rows: Rows, left: number, whole: number): Rows {
   const opened = rows.flat().filter(({ level }) => level === 'opened');
   return rows.map((row) =>
     row.map((wide, i): Card => {
       const width = (whole + GAP.beside) / row.length - GAP.beside;
       const card = { ...wide, x: left + i * (width + GAP.beside), width };
       if (card.level === 'opened')
-        return { ...card, height: heightOf(seen, card, LEAST.together / opened.length) };
+        return { ...card, height: heightOf(snapshot, card, LEAST.together / opened.length) };
       const level = row.length > 1 ? 'tile' : 'line';
       return { ...card, level, height: FIXED[level] };
     }),
@@ -109,7 +110,7 @@ function sized(seen: Seen, rows: Rows, left: number, whole: number): Rows {
 const straight = (from: Point, to: Point): Curve => ({ from, controlA: from, controlB: to, to });
 
 /** From the right side of one card along a lane to that of another. */
-function around(a: Card, b: Card, lane: number): Curve[] {
+function pathAround(a: Card, b: Card, lane: number): Curve[] {
   const [edge, turn] = [a.x + a.width, Math.sign(b.y - a.y) * 10];
   const x = edge + LANE.first + lane * LANE.pitch;
   const [first = 0, last = 0] = [a, b].map(({ y, height }) => y + height / 2 + lane * LANE.pitch);
@@ -131,7 +132,7 @@ function around(a: Card, b: Card, lane: number): Curve[] {
 }
 
 /** The vertical link between adjacent rows. @param isAside move it to the right, because arrows use the middle */
-function between(a: Card, b: Card, isAside: boolean): Curve[] {
+function pathBetween(a: Card, b: Card, isAside: boolean): Curve[] {
   const { x, width } = a.width < b.width ? a : b;
   const at = (own: Card, other: Card): Point => ({
     x: x + (isAside ? width - 16 : width / 2),
@@ -141,7 +142,7 @@ function between(a: Card, b: Card, isAside: boolean): Curve[] {
 }
 
 /** The arrows and links, with card ids as their ends. A link that arrows replace is null. */
-function endsIn({ details, opened }: Seen, { cards, ways }: Picture) {
+function endsIn({ details, opened }: DiagramSnapshot, { cards, ways }: Diagram) {
   const idOf = (id: string): string | undefined =>
     cards.find((one) => one.id === id || one.nodes.includes(id))?.id;
   const onCards = <T extends Ends>(one: T): T | null => {
@@ -156,18 +157,18 @@ function endsIn({ details, opened }: Seen, { cards, ways }: Picture) {
   return { arrows, links };
 }
 
-export function drawColumn(seen: Seen, wide: Picture, width: number): Part {
-  const { arrows, links } = endsIn(seen, wide);
+export function drawColumn(snapshot: DiagramSnapshot, wide: Diagram, width: number): StillPart {
+  const { arrows, links } = endsIn(snapshot, wide);
   const drawn = links.filter((ends) => ends !== null);
   const usual = rowsOf(wide.cards, arrows, drawn);
-  const swapped = swappedRow(seen, usual);
+  const swapped = swappedRow(snapshot, usual);
   const order = usual.map((row, i) => (i === swapped ? row.toReversed() : row));
-  const hubs = hubsOf(drawn.filter((ends) => isFar(order, ends)));
-  const senders = [...new Set(arrows.flatMap((ends) => (isFar(order, ends) ? ends.from : [])))];
+  const hubs = hubsOf(drawn.filter((ends) => skipsRows(order, ends)));
+  const senders = [...new Set(arrows.flatMap((ends) => (skipsRows(order, ends) ? ends.from : [])))];
   const [left = 0, right = 0] = [senders, hubs].map(
     ({ length }) => length && LANE.first + (length - 1) * LANE.pitch,
   );
-  const rows = sized(seen, order, left, width - left - right);
+  const rows = sizeCards(snapshot, order, left, width - left - right);
   const gapOf = ({ from, to }: Ends): number => rowOf(rows, to) - Number(rowOf(rows, from) < rowOf(rows, to));
   const cards: Card[] = [];
   const draws: ((all: readonly Card[]) => Mark[])[] = [];
@@ -177,17 +178,17 @@ export function drawColumn(seen: Seen, wide: Picture, width: number): Part {
     y += row[0]?.height ?? 0;
     const below = rows[i + 1];
     if (!below) break;
-    const own = arrows.flatMap((arrow): Passing[] => {
-      const lane = isFar(rows, arrow) ? { laneX: senders.indexOf(arrow.from) * LANE.pitch } : {};
+    const own = arrows.flatMap((arrow): ColumnArrow[] => {
+      const lane = skipsRows(rows, arrow) ? { laneX: senders.indexOf(arrow.from) * LANE.pitch } : {};
       return gapOf(arrow) === i ? [{ ...arrow, ...lane, isDown: rowOf(rows, arrow.to) > i }] : [];
     });
     // Requests that have passed the token buckets stay on their sender's side.
     if (swapped >= 0 && i === swapped + 1) own.sort((a, b) => Math.round(b.at ?? 0) - Math.round(a.at ?? 0));
-    const isLinked = drawn.some((ends) => !isFar(rows, ends) && gapOf(ends) === i);
+    const isLinked = drawn.some((ends) => !skipsRows(rows, ends) && gapOf(ends) === i);
     const spans = row.length > 1 ? row : below;
     const parts = spans.map((span) => {
       const some = own.filter((arrow) => spans.length === 1 || joins(arrow, span.id));
-      return uprights(some, span.x, span.width - (isLinked && spans.length === 1 ? 24 : 0));
+      return layOutVerticalArrows(some, span.x, span.width - (isLinked && spans.length === 1 ? 24 : 0));
     });
     const [top, height] = [
       y,
@@ -201,13 +202,13 @@ export function drawColumn(seen: Seen, wide: Picture, width: number): Part {
     if (!ends || !a || !b) return null;
     const isAside = a.width === b.width && arrows.some((arrow) => gapOf(arrow) === gapOf(ends));
     const lane = hubs.findIndex((hub) => joins(ends, hub));
-    return isFar(rows, ends) ? around(a, b, lane) : between(a, b, isAside);
+    return skipsRows(rows, ends) ? pathAround(a, b, lane) : pathBetween(a, b, isAside);
   });
-  const picture = { cards, ways, frames: [], lines: [], width, height: y, pans: false };
-  const bare = { ...seen, details: { ...seen.details, arrows: [] } };
+  const diagram = { cards, ways, frames: [], lines: [], width, height: y, pans: false };
+  const bare = { ...snapshot, details: { ...snapshot.details, arrows: [] } };
   return drawTopology(
     bare,
-    picture,
+    diagram,
     draws.flatMap((draw) => draw(cards)),
   );
 }

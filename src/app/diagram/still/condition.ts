@@ -1,14 +1,14 @@
 /** Draws a node's health for a static image: the background and border of its card, and its status text. */
 import type { SummaryView, Tone } from '../../../protocol/messages';
-import { manyOverdue, stateOf } from '../canvas/card-words';
+import { stuckRequestCount, statusOf } from '../canvas/card-words';
 import type { Box, Point } from '../canvas/geometry';
-import { box, type Ink, type Mark, type Paint, type Type } from '../widgets/marks';
-import { fitted } from '../widgets/type';
-import { through } from './part';
+import { box, type Ink, type Mark, type Paint, type TextStyle } from '../widgets/marks';
+import { fitText } from '../widgets/text';
+import { polyline } from './part';
 
 const HATCH = { pitch: 12, paint: { stroke: 'line', thick: 2 } } as const;
 export const WALL: Paint = { stroke: 'you', thick: 3 };
-export const SPLIT = 'network is split';
+export const PARTITION_LABEL = 'network is split';
 const DOWN: Paint = { stroke: 'you', dash: [6, 5] };
 
 /** Diagonal hatching in a rounded box. */
@@ -22,7 +22,7 @@ function hatch({ x, y, width, height }: Box, radius: number): Mark[] {
     let [first, last] = [Math.max(0, sum - height), Math.min(width, sum)];
     while (first < last && !isIn(first, sum - first)) first++;
     while (first < last && !isIn(last, sum - last)) last--;
-    return first < last ? through([x + first, y + sum - first, x + last, y + sum - last], HATCH.paint) : [];
+    return first < last ? polyline([x + first, y + sum - first, x + last, y + sum - last], HATCH.paint) : [];
   }).flat();
 }
 
@@ -30,7 +30,7 @@ function borderOf(summary: SummaryView): Paint {
   if (summary.isolated) return DOWN;
   if (summary.paused || summary.slow > 1) return { stroke: 'you', thick: 2 };
   if (summary.isBlamed) return { stroke: 'bad', thick: 2 };
-  if (manyOverdue(summary) > 0) return { stroke: 'warn' };
+  if (stuckRequestCount(summary) > 0) return { stroke: 'warn' };
   return summary.leads ? { stroke: 'acc', thick: 2 } : {};
 }
 
@@ -45,8 +45,8 @@ export function bodyMarks(place: Box, radius: number, summary: SummaryView, usua
 const TONES: Readonly<Partial<Record<Tone, Ink>>> = { warn: 'warn', bad: 'bad', chosen: 'you' };
 
 /** Candidate status labels from the longest to the shortest, and their text style. */
-export function stateWords(summary: SummaryView, fault = ''): [wordings: string[], type: Type] {
-  const [words, tone] = stateOf(summary, fault);
+export function statusLabels(summary: SummaryView, fault = ''): [wordings: string[], type: TextStyle] {
+  const [words, tone] = statusOf(summary, fault);
   const ink = summary.life === 'down' ? 'you' : (TONES[tone] ?? (summary.leads ? 'ink' : undefined));
   const shortest = summary.life === 'down' ? ['down'] : [];
   return [[words, words.replace(/ · .*/, ''), ...shortest], { size: 12, ink, isBold: ink !== undefined }];
@@ -54,13 +54,13 @@ export function stateWords(summary: SummaryView, fault = ''): [wordings: string[
 
 /** The name of a node above its column, with its status below. */
 export function headMarks(summary: SummaryView, { x, y }: Point, room: number): Mark[] {
-  const [wordings, type] = stateWords(summary);
+  const [wordings, type] = statusLabels(summary);
   return [
     ...[15, 12]
       .flatMap((size) =>
-        fitted([summary.id], { x, y }, room, { size, ink: 'ink', isBold: true, align: 'middle' }),
+        fitText([summary.id], { x, y }, room, { size, ink: 'ink', isBold: true, align: 'middle' }),
       )
       .slice(0, 1),
-    ...fitted(wordings, { x, y: y + 16 }, room, { ...type, align: 'middle' }),
+    ...fitText(wordings, { x, y: y + 16 }, room, { ...type, align: 'middle' }),
   ];
 }

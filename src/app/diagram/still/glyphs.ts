@@ -2,14 +2,14 @@
 import type { Glyph } from '../../../protocol/messages';
 import type { Point } from '../canvas/geometry';
 import { box, disc, line, ORIGIN, outline, type Ink, type Mark, type Paint } from '../widgets/marks';
-import { flattened, through } from './part';
+import { flattenMarks, polyline } from './part';
 
 export const GLYPH_SIZE = 16;
 
 const rack = (paint: Paint): Mark[] =>
   [-7, 1.5].flatMap((y) => [
     box({ x: -7, y, width: 14, height: 5.5 }, 1.5, paint),
-    through([-4, y + 2.75, -3.9, y + 2.75], paint),
+    polyline([-4, y + 2.75, -3.9, y + 2.75], paint),
   ]);
 const rim = (y: number, paint: Paint): Mark =>
   line(
@@ -51,7 +51,7 @@ const GLYPHS: Readonly<Record<Glyph, (paint: Paint) => Mark[]>> = {
       [2, -2, 6, -6],
       [-6, -2.7, -6, -6, -2.7, -6],
       [6, -2.7, 6, -6, 2.7, -6],
-    ].map((places) => through(places, paint)),
+    ].map((places) => polyline(places, paint)),
   gateway: (paint) => [
     outline(
       [
@@ -64,11 +64,11 @@ const GLYPHS: Readonly<Record<Glyph, (paint: Paint) => Mark[]>> = {
       ],
       paint,
     ),
-    through([-2, 0, -0.7, 1.3, 2, -1.3], paint),
+    polyline([-2, 0, -0.7, 1.3, 2, -1.3], paint),
   ],
   service: rack,
   server: rack,
-  cache: (paint) => [through([2, -7, -5.5, 1.3, -0.8, 1.3, -2, 7, 5.5, -1.3, 0.8, -1.3, 2, -7], paint)],
+  cache: (paint) => [polyline([2, -7, -5.5, 1.3, -0.8, 1.3, -2, 7, 5.5, -1.3, 0.8, -1.3, 2, -7], paint)],
   database: (paint) => [
     line(
       [
@@ -82,7 +82,7 @@ const GLYPHS: Readonly<Record<Glyph, (paint: Paint) => Mark[]>> = {
     ...[-4.7, 0, 4.7].map((y) => rim(y, paint)),
   ],
   queue: (paint) => [
-    through(
+    polyline(
       [
         -6.7, 0, -4, -5.3, 4, -5.3, 6.7, 0, 6.7, 5.3, -6.7, 5.3, -6.7, 0, -2.7, 0, -1.3, 2, 1.3, 2, 2.7, 0,
         6.7, 0,
@@ -93,5 +93,5 @@ const GLYPHS: Readonly<Record<Glyph, (paint: Paint) => Mark[]>> = {
 };
 
 export function glyphMarks(glyph: Glyph, middle: Point = ORIGIN, stroke: Ink = 'acc'): Mark[] {
-  return flattened(GLYPHS[glyph]({ stroke, thick: 1.4 }), middle);
+  return flattenMarks(GLYPHS[glyph]({ stroke, thick: 1.4 }), middle);
 }

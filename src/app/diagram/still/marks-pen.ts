@@ -1,13 +1,21 @@
 /** A canvas-like `Pen` that records drawing calls as marks. Its colours are the names of theme tokens. */
 import type { Pen } from '../../../ui/pen';
 import { widthOf } from '../../../ui/text-width';
-import { box, text, type Ink, type Leg, type Mark, type Paint, type Type } from '../widgets/marks';
+import {
+  box,
+  text,
+  type Ink,
+  type PathSegment,
+  type Mark,
+  type Paint,
+  type TextStyle,
+} from '../widgets/marks';
 
 /** Marks have no stroke opacity, so a line below this opacity is drawn in the border colour. */
 const FAINT = 0.6;
 
 /** An arc as Bézier segments of at most a quarter circle. The first leg is its start point. */
-export function arcLegs(x: number, y: number, radius: number, from: number, to: number): Leg[] {
+export function arcLegs(x: number, y: number, radius: number, from: number, to: number): PathSegment[] {
   const count = Math.max(1, Math.ceil(Math.abs(to - from) / (Math.PI / 2) - 1e-9));
   const step = (to - from) / count;
   const handle = (4 / 3) * Math.tan(step / 4) * radius;
@@ -15,7 +23,7 @@ export function arcLegs(x: number, y: number, radius: number, from: number, to: 
     x + radius * Math.cos(angle) - along * Math.sin(angle),
     y + radius * Math.sin(angle) + along * Math.cos(angle),
   ];
-  const curves = Array.from({ length: count }, (_, i): Leg => {
+  const curves = Array.from({ length: count }, (_, i): PathSegment => {
     const [start, end] = [from + i * step, from + (i + 1) * step];
     return [...at(start, handle), ...at(end, -handle), ...at(end)];
   });
@@ -32,7 +40,7 @@ export class MarksPen implements Pen {
   textAlign: Pen['textAlign'] = 'start';
   textBaseline: Pen['textBaseline'] = 'middle';
   readonly marks: Mark[] = [];
-  private paths: { legs: Leg[]; isClosed: boolean }[] = [];
+  private paths: { legs: PathSegment[]; isClosed: boolean }[] = [];
   private dash: Paint['dash'];
 
   beginPath(): void {
@@ -49,11 +57,11 @@ export class MarksPen implements Pen {
   }
 
   lineTo(x: number, y: number): void {
-    this.lead([[x, y]]);
+    this.extendPath([[x, y]]);
   }
 
   bezierCurveTo(ax: number, ay: number, bx: number, by: number, x: number, y: number): void {
-    this.lead([[ax, ay, bx, by, x, y]]);
+    this.extendPath([[ax, ay, bx, by, x, y]]);
   }
 
   quadraticCurveTo(ax: number, ay: number, x: number, y: number): void {
@@ -62,7 +70,7 @@ export class MarksPen implements Pen {
   }
 
   arc(x: number, y: number, radius: number, from: number, to: number): void {
-    this.lead(arcLegs(x, y, radius, from, to));
+    this.extendPath(arcLegs(x, y, radius, from, to));
   }
 
   roundRect(x: number, y: number, width: number, height: number, radius: number): void {
@@ -104,12 +112,12 @@ export class MarksPen implements Pen {
     return { width: widthOf(words, this.type()) };
   }
 
-  private type(): Type {
+  private type(): TextStyle {
     const [weight = 0, size] = this.font.split(' ').map(parseFloat);
     return { size, isBold: weight > 500 };
   }
 
-  private lead(legs: Leg[]): void {
+  private extendPath(legs: PathSegment[]): void {
     const path = this.paths.at(-1);
     if (path) path.legs.push(...legs);
     else this.paths.push({ legs, isClosed: false });

@@ -3,10 +3,10 @@
  * small lines below it. Pure.
  */
 import { widthOf } from '../../../ui/text-width';
-import { drawDetail, headY, type CardAsk } from '../widgets/card';
-import { text, type Mark, type Type } from '../widgets/marks';
-import { broken, labelledValueWords, STRESS } from '../widgets/type';
-import { boundsOf, costOf, flattened } from './part';
+import { drawDetail, headY, type CardInput } from '../widgets/card';
+import { text, type Mark, type TextStyle } from '../widgets/marks';
+import { wrapText, labelledValueText, STRESS_INK } from '../widgets/text';
+import { boundsOf, drawingCost, flattenMarks } from './part';
 
 const PAD = 14;
 const LINE = 16;
@@ -14,41 +14,42 @@ const LINE = 16;
 const NARROW = 420;
 
 const wordsIn = (marks: readonly Mark[]): string =>
-  flattened(marks)
+  flattenMarks(marks)
     .flatMap((mark) => (mark.is === 'text' ? mark.text : []))
     .join(' ');
 
 /** The header texts that were not drawn. */
-function missingIn(marks: readonly Mark[], { details, summary }: CardAsk): [string, Type][] {
+function missingHeaderTexts(marks: readonly Mark[], { details, summary }: CardInput): [string, TextStyle][] {
   const { said, setting = '' } = details.cards[summary.id] ?? {};
   const drawn = wordsIn(marks.filter(({ is }) => is === 'text'));
-  const all: [string, Type][] = [
-    [said ? labelledValueWords(said) : '', { ink: STRESS[said?.stress ?? 'calm'], isBold: true }],
+  const all: [string, TextStyle][] = [
+    [said ? labelledValueText(said) : '', { ink: STRESS_INK[said?.stress ?? 'calm'], isBold: true }],
     [setting, {}],
   ];
   return all.filter(([words]) => !drawn.includes(words));
 }
 
-function withWholeHead(usual: Mark[], ask: CardAsk): Mark[] {
-  const { width, height, summary } = ask;
-  const y = headY(ask);
-  const missing = summary.life === 'down' || width >= NARROW ? [] : missingIn(usual, ask);
+function withFullHeader(usual: Mark[], card: CardInput): Mark[] {
+  const { width, height, summary } = card;
+  const y = headY(card);
+  const missing = summary.life === 'down' || width >= NARROW ? [] : missingHeaderTexts(usual, card);
   const [first] = missing;
   if (!first) return usual;
   const isHead = (mark: Mark): boolean => mark.is !== 'group' && boundsOf([mark]).y < y;
   const withLines = (some: typeof missing): Mark[] => {
     const lines = some.flatMap(([words, type]) =>
-      broken(words, width - 2 * PAD, type).map((one) => ({ one, type })),
+      wrapText(words, width - 2 * PAD, type).map((one) => ({ one, type })),
     );
-    const lower = { ...ask, height: height - lines.length * LINE };
+    const lower = { ...card, height: height - lines.length * LINE };
     const marks = drawDetail(lower);
     // Do not add the setting if that would change any text in a widget.
     const isLoss = some.some(([, type]) => !type.isBold) && wordsIn(marks) !== wordsIn(usual);
-    if (isLoss || headY(lower) !== y || missingIn(marks, ask).length !== missing.length) return usual;
+    if (isLoss || headY(lower) !== y || missingHeaderTexts(marks, card).length !== missing.length)
+      return usual;
     return [
       ...marks.filter(isHead),
       ...lines.map(({ one, type }, i) => text(one, { x: PAD, y: y + 21 + i * LINE }, type)),
-      ...flattened(
+      ...flattenMarks(
         marks.filter((mark) => !isHead(mark)),
         { x: 0, y: lines.length * LINE },
       ),
@@ -61,15 +62,15 @@ function withWholeHead(usual: Mark[], ask: CardAsk): Mark[] {
     : usual;
   // Add lines only if they show more than they take from the widgets.
   return [beside, withLines([first]), withLines(missing)].reduce((best, marks) =>
-    costOf({ marks }, 0) < costOf({ marks: best }, 0) - 2 ? marks : best,
+    drawingCost({ marks }, 0) < drawingCost({ marks: best }, 0) - 2 ? marks : best,
   );
 }
 
 /** @returns the card's marks, and in `lacks` the number of widgets that did not fit */
-export function drawOpened(ask: CardAsk): { marks: Mark[]; lacks: number } {
-  const usual = drawDetail(ask);
-  const { widgets = [] } = ask.details.cards[ask.summary.id] ?? {};
+export function drawOpened(card: CardInput): { marks: Mark[]; lacks: number } {
+  const usual = drawDetail(card);
+  const { widgets = [] } = card.details.cards[card.summary.id] ?? {};
   const keys = usual.map((mark) => mark.is === 'group' && mark.key);
   const lacks = widgets.filter(({ is }, i) => !keys.includes(`${is} ${i}`)).length;
-  return { marks: withWholeHead(usual, ask), lacks };
+  return { marks: withFullHeader(usual, card), lacks };
 }

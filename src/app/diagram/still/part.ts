@@ -12,11 +12,20 @@ import type {
 import { widthOf } from '../../../ui/text-width';
 import { activeClips } from '../../state/run/active-faults';
 import type { Box, Point } from '../canvas/geometry';
-import { line, ORIGIN, text, type Type, type Group, type Leg, type Mark, type Paint } from '../widgets/marks';
-import { boxOf, broken } from '../widgets/type';
+import {
+  line,
+  ORIGIN,
+  text,
+  type TextStyle,
+  type Group,
+  type PathSegment,
+  type Mark,
+  type Paint,
+} from '../widgets/marks';
+import { boxOf, wrapText } from '../widgets/text';
 
 /** A snapshot of a run, from which a still is drawn. */
-export interface Sight {
+export interface RunSnapshot {
   position: Traffic['position'];
   opened: RunDescription;
   summaries: readonly SummaryView[];
@@ -28,7 +37,7 @@ export interface Sight {
   invariantView: <V extends NodeView>(name: V['name']) => V['picture'] | null;
 }
 
-export interface Part {
+export interface StillPart {
   marks: readonly Mark[];
   /** A text alternative, with the most important sentence first. */
   says: readonly string[];
@@ -37,10 +46,10 @@ export interface Part {
 }
 
 /** Draws a visualisation that is part of a lab's initial view; null when it has nothing to show. */
-export type ViewStill = (sight: Sight, width: number) => Part | null;
+export type ViewStill = (sight: RunSnapshot, width: number) => StillPart | null;
 
 /** The sides of the active partition; empty when there is none. */
-export function splitOf({ clips, position }: Sight): string[][] {
+export function partitionSides({ clips, position }: RunSnapshot): string[][] {
   const clip = activeClips({ clips, position }).find(({ input }) => input.action === 'partition');
   return clip?.input.target.split('|').map((side) => side.split(',').map((id) => id.trim())) ?? [];
 }
@@ -48,13 +57,13 @@ export function splitOf({ clips, position }: Sight): string[][] {
 type Flat = Exclude<Mark, Group>;
 
 /** Flattens groups into absolute marks, offset by `at`. Text in a rotated group moves with it but stays upright. */
-export function flattened(marks: readonly Mark[], at: Point = ORIGIN, turn = 0): Flat[] {
+export function flattenMarks(marks: readonly Mark[], at: Point = ORIGIN, turn = 0): Flat[] {
   const [cos, sin] = [Math.cos((turn * Math.PI) / 180), Math.sin((turn * Math.PI) / 180)];
   const place = (x: number, y: number): [number, number] => [
     at.x + x * cos - y * sin,
     at.y + x * sin + y * cos,
   ];
-  const placeLeg = (leg: Leg): Leg =>
+  const placeLeg = (leg: PathSegment): PathSegment =>
     leg.length === 2
       ? place(...leg)
       : [...place(leg[0], leg[1]), ...place(leg[2], leg[3]), ...place(leg[4], leg[5])];
@@ -65,12 +74,14 @@ export function flattened(marks: readonly Mark[], at: Point = ORIGIN, turn = 0):
       return { ...mark, places: places.flatMap((x, i) => (i % 2 === 0 ? place(x, places[i + 1] ?? 0) : [])) };
     }
     const [x, y] = place(mark.x, mark.y);
-    return mark.is === 'text' ? { ...mark, x, y } : flattened(mark.marks, { x, y }, turn + (mark.turn ?? 0));
+    return mark.is === 'text'
+      ? { ...mark, x, y }
+      : flattenMarks(mark.marks, { x, y }, turn + (mark.turn ?? 0));
   });
 }
 
 /** Shrinks a mark for a smaller file: rounds to tenths of a pixel, and drops segments of zero length. */
-export function shortened(mark: Flat): Flat {
+export function compactMark(mark: Flat): Flat {
   const round = (value: number): number => Math.round(value * 10) / 10;
   if (mark.is === 'text') return { ...mark, x: round(mark.x), y: round(mark.y) };
   if (mark.is === 'dots') return { ...mark, places: mark.places.map(round) };
@@ -91,7 +102,7 @@ export function boundsOf(marks: readonly Mark[]): Box {
       Math.max(bottom, y),
     ];
   };
-  for (const mark of flattened(marks)) {
+  for (const mark of flattenMarks(marks)) {
     if (mark.is === 'text') {
       const { x, y, width, height } = boxOf(mark);
       take(x, y);
@@ -108,9 +119,9 @@ export function boundsOf(marks: readonly Mark[]): Box {
 }
 
 /** The exchange rate in `drawingCost`: one more bold letter justifies this many pixels of height. */
-const PX_A_LETTER = 7;
+const PX_PER_LETTER = 7;
 /** The cost of an omitted widget, in bold letters. */
-const WIDGET = 100;
+const OMITTED_WIDGET_COST = 100;
 
 /** A mark's information value, in bold letters. A "+ 3" label for omitted items counts against it. */
 function worthOf(mark: Flat): number {
@@ -120,27 +131,34 @@ function worthOf(mark: Flat): number {
 }
 
 /** Scores a drawing by its height against how much it shows. Lower is better. */
-export function costOf({ marks, lacks = 0 }: Omit<Part, 'says'>, height: number): number {
-  return flattened(marks).reduce((cost, mark) => cost - worthOf(mark), height / PX_A_LETTER + lacks * WIDGET);
+export function drawingCost({ marks, lacks = 0 }: Omit<StillPart, 'says'>, height: number): number {
+  return flattenMarks(marks).reduce(
+    (cost, mark) => cost - worthOf(mark),
+    height / PX_PER_LETTER + lacks * OMITTED_WIDGET_COST,
+  );
 }
 
 /** A legend entry: a symbol centred on the origin, and its meaning. */
-export interface Key {
+export interface LegendEntry {
   sign: readonly Mark[];
   says: string;
 }
 
 /** Draws a legend, wrapped to the width `room`. @returns its marks, and their bottom edge */
-export function keyMarks(keys: readonly Key[], corner: Point, room: number): [Mark[], bottom: number] {
+export function legendMarks(
+  keys: readonly LegendEntry[],
+  corner: Point,
+  room: number,
+): [Mark[], bottom: number] {
   const [type, pitch, indent] = [{ size: 12 }, 18, 20];
   let [x, y] = [0, corner.y - pitch / 2];
   const marks = keys.flatMap(({ sign, says }, i) => {
     const needs = indent + widthOf(says, type);
     if (i === 0 || x + needs > room) [x, y] = [0, y + pitch];
-    const [left, top, lines] = [corner.x + x, y, broken(says, room - indent, type)];
+    const [left, top, lines] = [corner.x + x, y, wrapText(says, room - indent, type)];
     [x, y] = [x + needs + 14, y + (lines.length - 1) * 15];
     return [
-      ...flattened(sign, { x: left + 7, y: top }),
+      ...flattenMarks(sign, { x: left + 7, y: top }),
       ...lines.map((one, k) => text(one, { x: left + indent, y: top + k * 15 }, type)),
     ];
   });
@@ -148,9 +166,9 @@ export function keyMarks(keys: readonly Key[], corner: Point, room: number): [Ma
 }
 
 /** A line through points, which are given as pairs of x and y. */
-export function through(places: readonly number[], paint: Paint): Mark {
+export function polyline(places: readonly number[], paint: Paint): Mark {
   return line(
-    places.flatMap((x, i): Leg[] => (i % 2 === 0 ? [[x, places[i + 1] ?? 0]] : [])),
+    places.flatMap((x, i): PathSegment[] => (i % 2 === 0 ? [[x, places[i + 1] ?? 0]] : [])),
     paint,
   );
 }
@@ -160,10 +178,10 @@ export function sentenceMarks(
   words: string,
   { x, y }: Point,
   room: number,
-  more: Type = {},
+  more: TextStyle = {},
 ): [Mark[], bottom: number] {
   const type = { size: 15, ink: 'ink', isBold: true, ...more } as const;
   const pitch = type.size + 4;
-  const lines = words === '' ? [] : broken(words, room, type);
+  const lines = words === '' ? [] : wrapText(words, room, type);
   return [lines.map((one, i) => text(one, { x, y: y + (i + 0.5) * pitch }, type)), y + lines.length * pitch];
 }

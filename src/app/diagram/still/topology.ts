@@ -6,53 +6,57 @@ import type { SummaryView, DetailsView, Traffic } from '../../../protocol/messag
 import { paletteOf } from '../../../ui/colours';
 import { widthOf } from '../../../ui/text-width';
 import { faultLabelOf, activeClips } from '../../state/run/active-faults';
-import { stateOf } from '../canvas/card-words';
+import { statusOf } from '../canvas/card-words';
 import { drawLinks, drawMessages } from '../canvas/draw';
-import { touch, type Box } from '../canvas/geometry';
+import { boxesOverlap, type Box } from '../canvas/geometry';
 import { cardSummary } from '../canvas/group-summary';
-import { cutOf } from '../canvas/partition-line';
+import { partitionLineOf } from '../canvas/partition-line';
 import { sceneOf, type Scene } from '../canvas/scene';
 import { drawArrows, replacedLinks } from '../widgets/arrows';
-import { drawPhone, headY, sayDetail } from '../widgets/card';
-import { widgetsOf } from '../widgets/drawers';
+import { drawPhone, headY, describeDetail } from '../widgets/card';
+import { widgetsOf } from '../widgets/renderers';
 import { box, ORIGIN, text, type Mark } from '../widgets/marks';
 import { diamond } from '../widgets/signs';
-import { boxOf, fitted } from '../widgets/type';
+import { boxOf, fitText } from '../widgets/text';
 import { drawWires } from '../widgets/wires';
-import type { Card, Picture } from '../layout/types';
-import { grown } from '../layout/boxes';
-import { cutOffBy, wallsAround } from '../layout/walls';
+import type { Card, Diagram } from '../layout/types';
+import { inflateBox } from '../layout/boxes';
+import { nodesCutOffBy, wallsAround } from '../layout/walls';
 import { drawClosed, figuresOf } from './closed';
-import { bodyMarks, SPLIT, WALL } from './condition';
+import { bodyMarks, PARTITION_LABEL, WALL } from './condition';
 import { glyphMarks } from './glyphs';
 import { MarksPen } from './marks-pen';
 import { drawOpened } from './opened';
-import { boundsOf, flattened, keyMarks, through, type Part, type Sight } from './part';
+import { boundsOf, flattenMarks, legendMarks, polyline, type StillPart, type RunSnapshot } from './part';
 
-export interface Seen extends Sight {
+export interface DiagramSnapshot extends RunSnapshot {
   details: DetailsView;
   traffic: Traffic;
 }
 
-function linkMarks({ opened, summaries, details, traffic }: Seen, picture: Picture, scene: Scene): Mark[] {
+function linkMarks(
+  { opened, summaries, details, traffic }: DiagramSnapshot,
+  diagram: Diagram,
+  scene: Scene,
+): Mark[] {
   const pen = new MarksPen();
   const view = {
     palette: paletteOf((name) => name),
     rates: new Float64Array(0),
     paused: true,
-    isTold: true,
+    isAtOutcome: true,
     chosen: null,
     down: new Set(summaries.flatMap(({ id, life }) => (life === 'down' ? [id] : []))),
     zoom: 1,
     lit: null,
-    replaced: new Map(replacedLinks(details.arrows, picture.cards, opened.nodes, opened.links)),
+    replaced: new Map(replacedLinks(details.arrows, diagram.cards, opened.nodes, opened.links)),
   };
   drawLinks(pen, scene, traffic, view);
   drawMessages(pen, scene, traffic, view);
   return pen.marks;
 }
 
-function summaryOf({ summaries }: Seen, { id, nodes }: Card): SummaryView | undefined {
+function summaryOf({ summaries }: DiagramSnapshot, { id, nodes }: Card): SummaryView | undefined {
   const summary = cardSummary(
     id,
     summaries.filter((one) => nodes.includes(one.id)),
@@ -61,44 +65,58 @@ function summaryOf({ summaries }: Seen, { id, nodes }: Card): SummaryView | unde
   return summary && nodes.length > 1 ? { ...summary, id } : summary;
 }
 
-export function drawCard(seen: Seen, card: Card): Part {
+export function drawCard(snapshot: DiagramSnapshot, card: Card): StillPart {
   const { id, nodes, level, width, height } = card;
-  const [summary, node] = [summaryOf(seen, card), seen.opened.nodes.find((one) => one.id === nodes[0])];
+  const [summary, node] = [
+    summaryOf(snapshot, card),
+    snapshot.opened.nodes.find((one) => one.id === nodes[0]),
+  ];
   if (!summary || !node) return { marks: [], says: [] };
-  const fault = faultLabelOf(seen, id);
-  const ask = { ...card, summary, fault, glyph: node.glyph, details: seen.details, nowUs: seen.position.us };
+  const fault = faultLabelOf(snapshot, id);
+  const cardInput = {
+    ...card,
+    summary,
+    fault,
+    glyph: node.glyph,
+    details: snapshot.details,
+    nowUs: snapshot.position.us,
+  };
   if (level !== 'opened') {
     const usual = { fill: 'raised', stroke: 'line2', thick: 1 } as const;
     const behind = (nodes.length > 1 ? [6, 3] : []).map((by) =>
       box({ x: card.x + by, y: card.y + by, width: width - 2 * by, height }, 12, usual),
     );
-    const [state, tone] = stateOf(summary, fault);
-    const figures = figuresOf(ask).map(({ value, unit }) => `${value} ${unit}`.trim());
+    const [state, tone] = statusOf(summary, fault);
+    const figures = figuresOf(cardInput).map(({ value, unit }) => `${value} ${unit}`.trim());
     const words = summary.life === 'down' ? [state] : [...(tone === 'muted' ? [] : [state]), ...figures];
     return {
-      marks: [...behind, ...bodyMarks(card, 12, summary, usual), ...flattened(drawClosed(ask), card)],
+      marks: [
+        ...behind,
+        ...bodyMarks(card, 12, summary, usual),
+        ...flattenMarks(drawClosed(cardInput), card),
+      ],
       says: [`${id}: ${words.join(', ')}`],
     };
   }
-  const phone = drawPhone(ask);
-  const { marks, lacks } = phone ? { marks: [], lacks: 0 } : drawOpened(ask);
+  const phone = drawPhone(cardInput);
+  const { marks, lacks } = phone ? { marks: [], lacks: 0 } : drawOpened(cardInput);
   const glyph = glyphMarks(node.glyph, { x: 21.5, y: headY(card) }, summary.life === 'down' ? 'ink3' : 'acc');
   const body = phone
     ? bodyMarks(card, 28, summary, { fill: 'ground', stroke: 'link', thick: 3 })
     : bodyMarks(card, 14, summary, { fill: 'panel', stroke: 'link', thick: 1 });
-  const [[head = ''] = [], ...widgets] = sayDetail(ask);
+  const [[head = ''] = [], ...widgets] = describeDetail(cardInput);
   // A card drawn as a phone has no header. A list's entries are more useful than the sentence that introduces them.
   const [sentence = '', ...entries] = widgets[0] ?? [];
   const parts = sentence.endsWith(' these.') ? entries.slice(0, 3) : sentence.split(/(?<=\.) /);
   const text = [...new Set(parts.map((part) => part.replace(/\.$/, '')))].join('; ');
   return {
-    marks: [...body, ...flattened(phone ?? [...glyph, ...marks], card)],
+    marks: [...body, ...flattenMarks(phone ?? [...glyph, ...marks], card)],
     lacks,
     says: [`${id}: ${[phone ? '' : head, text].filter(Boolean).join('; ')}`],
   };
 }
 
-function frameMarks({ frames, headings = [] }: Picture): Mark[] {
+function frameMarks({ frames, headings = [] }: Diagram): Mark[] {
   return [
     ...frames.flatMap((frame) =>
       frame.shape === 'ring' ? [] : box(frame, 18, { stroke: 'line2', thick: 1 }),
@@ -108,7 +126,7 @@ function frameMarks({ frames, headings = [] }: Picture): Mark[] {
       const taken = widthOf(title, type) + 8;
       return [
         text(title, { x, y: y + 12 }, type),
-        ...fitted([says], { x: x + taken, y: y + 14 }, width - taken, { size: 12 }),
+        ...fitText([says], { x: x + taken, y: y + 14 }, width - taken, { size: 12 }),
       ];
     }),
   ];
@@ -117,37 +135,39 @@ function frameMarks({ frames, headings = [] }: Picture): Mark[] {
 /**
  * Draws each partition as a straight line if one separates the sides, and otherwise as a wall around the smaller side.
  */
-function wallMarks(seen: Seen, picture: Picture): Mark[] {
-  const boxes = new Map(picture.cards.flatMap((card) => card.nodes.map((id): [string, Box] => [id, card])));
-  return activeClips(seen).flatMap(({ input }) => {
-    const cut = input.action === 'partition' && cutOf(input.target, boxes);
+function wallMarks(snapshot: DiagramSnapshot, diagram: Diagram): Mark[] {
+  const boxes = new Map(diagram.cards.flatMap((card) => card.nodes.map((id): [string, Box] => [id, card])));
+  return activeClips(snapshot).flatMap(({ input }) => {
+    const cut = input.action === 'partition' && partitionLineOf(input.target, boxes);
     if (!cut) return [];
-    if (!cut.isLevel && cut.tinted.length > 0)
-      return wallsAround(cutOffBy(input), picture).map((wall) => box(wall, 18, { ...WALL, dash: [9, 7] }));
+    if (!cut.isHorizontal && cut.tinted.length > 0)
+      return wallsAround(nodesCutOffBy(input), diagram).map((wall) =>
+        box(wall, 18, { ...WALL, dash: [9, 7] }),
+      );
     const { x1, y1, x2, y2 } = cut.line;
-    const wall = through([Math.max(0, x1), y1, Math.min(picture.width, x2), y2], WALL);
+    const wall = polyline([Math.max(0, x1), y1, Math.min(diagram.width, x2), y2], WALL);
     const type = { ink: 'you', isBold: true, align: 'middle' } as const;
     const above = { x: x2 - 30, y: y2 - 10 };
     return [
       wall,
-      cut.isLevel
-        ? text(SPLIT, above, { ...type, size: 12, align: 'end' })
-        : text(SPLIT, { x: x2, y: y2 + 12 }, type),
+      cut.isHorizontal
+        ? text(PARTITION_LABEL, above, { ...type, size: 12, align: 'end' })
+        : text(PARTITION_LABEL, { x: x2, y: y2 + 12 }, type),
     ];
   });
 }
 
 /** 1 for a card that shows errors, a fault or a fix, which is described first; otherwise 0. */
-function isTelling({ marks }: Part): number {
+function importanceOf({ marks }: StillPart): number {
   return Number(marks.some((mark) => mark.is === 'text' && ['bad', 'you', 'ok'].includes(mark.ink ?? '')));
 }
 
-function wordsIn(marks: readonly Mark[]): Box[] {
-  return flattened(marks).flatMap((mark) => (mark.is === 'text' ? boxOf(mark) : []));
+function textBoxesIn(marks: readonly Mark[]): Box[] {
+  return flattenMarks(marks).flatMap((mark) => (mark.is === 'text' ? boxOf(mark) : []));
 }
 
 /** A legend for the diamond symbols, since a static image has no tooltips. */
-function diamondKeys({ details }: Seen, marks: readonly Mark[]): Mark[] {
+function diamondLegend({ details }: DiagramSnapshot, marks: readonly Mark[]): Mark[] {
   const rows = widgetsOf(details).flatMap((one) =>
     one.is === 'attempts' && 'rows' in one ? [...one.rows] : [],
   );
@@ -159,38 +179,42 @@ function diamondKeys({ details }: Seen, marks: readonly Mark[]): Mark[] {
       says: why === undefined ? 'refused' : `not tried again: ${why} was left`,
     },
   ];
-  const lookOf = (mark?: Mark): string =>
+  const styleKeyOf = (mark?: Mark): string =>
     mark?.is === 'shape' ? [mark.legs.length, mark.fill, mark.stroke].join() : '';
-  const looks = new Set(flattened(marks).map(lookOf));
+  const styleKeys = new Set(flattenMarks(marks).map(styleKeyOf));
   const { x, y, width, height } = boundsOf(marks);
-  const used = keys.filter(({ sign }) => looks.has(lookOf(sign[0])));
-  return keyMarks(used, { x: x + 8, y: y + height + 6 }, width - 8)[0];
+  const used = keys.filter(({ sign }) => styleKeys.has(styleKeyOf(sign[0])));
+  return legendMarks(used, { x: x + 8, y: y + height + 6 }, width - 8)[0];
 }
 
 /** @param own arrows that the caller has placed */
-export function drawTopology(seen: Seen, picture: Picture, own: readonly Mark[] = []): Part {
-  const { links } = seen.opened;
-  const scene = sceneOf(links, picture);
-  const cards = picture.cards.map((card) => drawCard(seen, card));
-  const walls = wallMarks(seen, picture);
-  const arrows = wordsIn([...own, ...drawArrows(seen.details.arrows, picture.cards)]);
+export function drawTopology(
+  snapshot: DiagramSnapshot,
+  diagram: Diagram,
+  own: readonly Mark[] = [],
+): StillPart {
+  const { links } = snapshot.opened;
+  const scene = sceneOf(links, diagram);
+  const cards = diagram.cards.map((card) => drawCard(snapshot, card));
+  const walls = wallMarks(snapshot, diagram);
+  const arrows = textBoxesIn([...own, ...drawArrows(snapshot.details.arrows, diagram.cards)]);
   const covered = [...(scene.covered ?? []), ...arrows];
-  const wires = [...own, ...drawWires(seen.details, links, { ...scene, covered }, picture)];
+  const wires = [...own, ...drawWires(snapshot.details, links, { ...scene, covered }, diagram)];
   // No link, wall or label may run through the labels of the traced request.
-  const words = wordsIn(wires);
+  const words = textBoxesIn(wires);
   const isClear = (mark: Mark): boolean =>
-    mark.is !== 'text' || !words.some((one) => touch(grown(one, 5), boxOf(mark)));
+    mark.is !== 'text' || !words.some((one) => boxesOverlap(inflateBox(one, 5), boxOf(mark)));
   const marks = [
-    ...frameMarks(picture),
-    ...[...walls, ...linkMarks(seen, picture, scene)].filter(isClear),
-    ...words.map((place) => box(grown(place, 1), 0, { fill: 'ground' })),
+    ...frameMarks(diagram),
+    ...[...walls, ...linkMarks(snapshot, diagram, scene)].filter(isClear),
+    ...words.map((place) => box(inflateBox(place, 1), 0, { fill: 'ground' })),
     ...cards.flatMap((card) => card.marks),
     ...wires,
   ];
-  const says = cards.toSorted((a, b) => isTelling(b) - isTelling(a)).flatMap((card) => card.says);
+  const says = cards.toSorted((a, b) => importanceOf(b) - importanceOf(a)).flatMap((card) => card.says);
   return {
-    marks: [...marks, ...diamondKeys(seen, marks)],
+    marks: [...marks, ...diamondLegend(snapshot, marks)],
     lacks: cards.reduce((sum, { lacks = 0 }) => sum + lacks, 0),
-    says: [...(walls.length > 0 ? [`The ${SPLIT}`] : []), ...says],
+    says: [...(walls.length > 0 ? [`The ${PARTITION_LABEL}`] : []), ...says],
   };
 }

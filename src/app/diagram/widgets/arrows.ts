@@ -6,37 +6,37 @@ import type { Arrow, RunDescription, DetailsView } from '../../../protocol/messa
 import { widthOf } from '../../../ui/text-width';
 import type { Box, Point } from '../canvas/geometry';
 import type { Card } from '../layout/types';
-import { disc, group, line, outline, text, type Ink, type Leg, type Mark } from './marks';
+import { disc, group, line, outline, text, type Ink, type PathSegment, type Mark } from './marks';
 import { cross, inkOf, itemMarks, itemWidth } from './signs';
-import { fitted } from './type';
+import { fitText } from './text';
 
 type ArrowView = DetailsView['arrows'][number];
 type Label = Omit<Arrow, 'from' | 'to' | 'at'>;
 
-const PILL = 22;
-const HEAD = 8;
-const BADGE = 9;
+const PILL_HEIGHT = 22;
+const HEAD_LENGTH = 8;
+const BADGE_RADIUS = 9;
 /** Row heights: the minimum for a label, the minimum for a label and a note, and the maximum. */
 const ROW = { least: 24, noted: 44, most: 84 };
 /** The fraction of the distance that an arrow covers, by the message's fate. */
 const REACH = { 'on-its-way': 0.82, lost: 0.8, 'turned-back': 1 };
 /** The space that a fault marker needs on each side of its link. */
-const FAULT = 30;
+const FAULT_CLEARANCE = 30;
 /** The maximum width of a vertical arrow, including its label. */
-const UPRIGHT = 420;
+const MAX_VERTICAL_WIDTH = 420;
 /** A vertical arrow shorter than this has no label. */
-const WORDLESS = 12;
+const MIN_LABELLED_LENGTH = 12;
 
 const along = (from: Point, to: Point, share: number): Point => ({
   x: from.x + (to.x - from.x) * share,
   y: from.y + (to.y - from.y) * share,
 });
-const leg = ({ x, y }: Point): Leg => [x, y];
+const leg = ({ x, y }: Point): PathSegment => [x, y];
 
 function head(tip: Point, heading: number, stroke: Ink): Mark {
-  const wing = (turn: number): Leg => [
-    tip.x - HEAD * Math.cos(heading + turn),
-    tip.y - HEAD * Math.sin(heading + turn),
+  const wing = (turn: number): PathSegment => [
+    tip.x - HEAD_LENGTH * Math.cos(heading + turn),
+    tip.y - HEAD_LENGTH * Math.sin(heading + turn),
   ];
   return line([wing(-0.55), leg(tip), wing(0.55)], { stroke, thick: 2 });
 }
@@ -57,10 +57,13 @@ function bounce(to: Point, heading: number, stroke: Ink): Mark[] {
   ];
 }
 
-function heavy(from: Point, to: Point, ink: Ink): Mark[] {
+function thickArrow(from: Point, to: Point, ink: Ink): Mark[] {
   const length = Math.max(13, Math.hypot(to.x - from.x, to.y - from.y));
   const neck = along(to, from, 13 / length);
-  const wing = (side: number): Leg => [neck.x + side * (to.y - neck.y), neck.y - side * (to.x - neck.x)];
+  const wing = (side: number): PathSegment => [
+    neck.x + side * (to.y - neck.y),
+    neck.y - side * (to.x - neck.x),
+  ];
   return [
     line([leg(along(from, to, 3 / length)), leg(neck)], { stroke: ink, thick: 9 }),
     outline([wing(-0.85), leg(to), wing(0.85)], { fill: ink }),
@@ -74,7 +77,7 @@ function shaft(from: Point, to: Point, arrow: Label): Mark[] {
   const { fate, isHeavy } = arrow;
   const stroke = strokeOf(arrow);
   const [end, heading] = [along(from, to, reachOf(arrow)), Math.atan2(to.y - from.y, to.x - from.x)];
-  if (isHeavy && !fate) return heavy(from, to, stroke);
+  if (isHeavy && !fate) return thickArrow(from, to, stroke);
   const drawn = line([leg(from), leg(end)], { stroke, thick: 2 });
   if (!fate) return [drawn, head(end, heading, stroke)];
   if (fate === 'turned-back') return [drawn, ...bounce(to, heading, stroke)];
@@ -94,13 +97,13 @@ function pill({ text: wordings, look, who }: Label, at: Point, room: number): Ma
   const item = wordings
     .split('|')
     .map((words) => ({ text: words, look: PILLS[look] ?? look, who }))
-    .find((one) => one.text !== '' && itemWidth(one, PILL) <= room);
-  return item ? [group('label', at, itemMarks(item, PILL))] : [];
+    .find((one) => one.text !== '' && itemWidth(one, PILL_HEIGHT) <= room);
+  return item ? [group('label', at, itemMarks(item, PILL_HEIGHT))] : [];
 }
 
 function badge(order: number, at: Point): Mark[] {
-  const type = { size: 12, isBold: true, ink: 'ground', align: 'middle' } as const;
-  return [disc(at, BADGE, { fill: 'ink' }), text(String(order), at, type)];
+  const textStyle = { size: 12, isBold: true, ink: 'ground', align: 'middle' } as const;
+  return [disc(at, BADGE_RADIUS, { fill: 'ink' }), text(String(order), at, textStyle)];
 }
 
 function noteOf(
@@ -110,7 +113,7 @@ function noteOf(
   align: 'start' | 'middle',
 ): Mark[] {
   const ink = fate === 'lost' ? 'you' : inkOf({ look }) === 'bad' ? 'bad' : 'ink2';
-  return fitted(note.split('|'), at, room, { size: 12, ink, align, isBold: ink !== 'ink2' });
+  return fitText(note.split('|'), at, room, { size: 12, ink, align, isBold: ink !== 'ink2' });
 }
 
 /**
@@ -120,26 +123,26 @@ function noteOf(
 export function arrowMarks(from: Point, to: Point, arrow: Label, room = ROW.noted): Mark[] {
   const [length, middle] = [Math.abs(to.x - from.x), along(from, to, 0.5)];
   const marks = shaft(from, to, arrow);
-  if (length < PILL) {
-    if (Math.hypot(length, to.y - from.y) < WORDLESS) return marks;
-    const type = { size: 12, ink: strokeOf(arrow), isBold: true };
-    const words = fitted(arrow.text.split('|'), { x: middle.x + 14, y: middle.y }, room - 18, type);
-    const x = middle.x + 22 + widthOf(words[0]?.text ?? '', type);
+  if (length < PILL_HEIGHT) {
+    if (Math.hypot(length, to.y - from.y) < MIN_LABELLED_LENGTH) return marks;
+    const textStyle = { size: 12, ink: strokeOf(arrow), isBold: true };
+    const words = fitText(arrow.text.split('|'), { x: middle.x + 14, y: middle.y }, room - 18, textStyle);
+    const x = middle.x + 22 + widthOf(words[0]?.text ?? '', textStyle);
     return [...marks, ...words, ...noteOf(arrow, { x, y: middle.y }, middle.x + room - x - 8, 'start')];
   }
-  const last = arrow.fate === 'turned-back' ? 28 : length * (1 - reachOf(arrow)) + HEAD + 3;
+  const last = arrow.fate === 'turned-back' ? 28 : length * (1 - reachOf(arrow)) + HEAD_LENGTH + 3;
   const label = (first: number): Mark[] =>
     pill(arrow, along(from, to, (first + length - last) / 2 / length), length - first - last);
-  const numbered = arrow.order === undefined ? [] : label(2 * BADGE + 8);
+  const numbered = arrow.order === undefined ? [] : label(2 * BADGE_RADIUS + 8);
   const words =
     numbered.length > 0
-      ? [...badge(arrow.order ?? 0, along(from, to, (BADGE + 4) / length)), ...numbered]
+      ? [...badge(arrow.order ?? 0, along(from, to, (BADGE_RADIUS + 4) / length)), ...numbered]
       : label(2);
   const above = { x: middle.x, y: middle.y - 12 };
-  const type = { size: 12, ink: strokeOf(arrow), isBold: true, align: 'middle' } as const;
+  const textStyle = { size: 12, ink: strokeOf(arrow), isBold: true, align: 'middle' } as const;
   return [
     ...marks,
-    ...(words.length > 0 ? words : fitted(arrow.text.split('|'), above, length - 4, type)),
+    ...(words.length > 0 ? words : fitText(arrow.text.split('|'), above, length - 4, textStyle)),
     ...(room >= ROW.noted ? noteOf(arrow, { x: middle.x, y: middle.y + 21 }, length - 4, 'middle') : []),
   ];
 }
@@ -153,25 +156,30 @@ function spansOf(a: Span, b: Span, count: number): [Span, Span] {
 }
 
 /** The arrows between two cards, of which `a` is the left or the upper one. */
-function between(a: Box, b: Box, arrows: readonly (ArrowView & { isBack: boolean })[]): Mark[] {
-  const isLevel = a.x + a.width <= b.x;
-  const edge = ({ x, y, width, height }: Box): Span => (isLevel ? [y, y + height] : [x, x + width]);
+function arrowsBetween(a: Box, b: Box, arrows: readonly (ArrowView & { isBack: boolean })[]): Mark[] {
+  const isHorizontal = a.x + a.width <= b.x;
+  const edge = ({ x, y, width, height }: Box): Span => (isHorizontal ? [y, y + height] : [x, x + width]);
   const spans = spansOf(edge(a), edge(b), arrows.length);
   const whole = Math.min(...spans.map(([first, last]) => last - first));
-  const kept = isLevel && arrows.some(({ isFaulty }) => isFaulty) ? FAULT : 0;
-  const shown = arrows.slice(-Math.max(1, Math.floor((whole - 2 * kept) / ROW.least)));
-  const pitch = Math.min(isLevel ? ROW.most : UPRIGHT, (whole - 2 * kept) / shown.length);
-  const isPlaced = isLevel && kept === 0 && whole > ROW.most * shown.length;
+  const clearance = isHorizontal && arrows.some(({ isFaulty }) => isFaulty) ? FAULT_CLEARANCE : 0;
+  const shown = arrows.slice(-Math.max(1, Math.floor((whole - 2 * clearance) / ROW.least)));
+  const pitch = Math.min(
+    isHorizontal ? ROW.most : MAX_VERTICAL_WIDTH,
+    (whole - 2 * clearance) / shown.length,
+  );
+  const isPlaced = isHorizontal && clearance === 0 && whole > ROW.most * shown.length;
   return shown.map((arrow, i) => {
     const even = (i - (shown.length - 1) / 2) * pitch;
     const { across } = arrow;
     const upright = across === undefined ? even - pitch / 2 + 14 : (across - 0.5) * whole;
     const next = Math.min(1, ...shown.flatMap(({ across: at = 0 }) => (at > (across ?? 1) ? at : [])));
-    const room = isLevel ? pitch : (across === undefined ? pitch : (next - across) * whole) - 14;
+    const room = isHorizontal ? pitch : (across === undefined ? pitch : (next - across) * whole) - 14;
     const level =
-      isPlaced && arrow.at !== undefined ? (arrow.at - 0.5) * whole : even + (even > 0 ? kept : -kept);
-    const [atA, atB] = spans.map(([first, last]) => (first + last) / 2 + (isLevel ? level : upright));
-    const [start, end] = isLevel
+      isPlaced && arrow.at !== undefined
+        ? (arrow.at - 0.5) * whole
+        : even + (even > 0 ? clearance : -clearance);
+    const [atA, atB] = spans.map(([first, last]) => (first + last) / 2 + (isHorizontal ? level : upright));
+    const [start, end] = isHorizontal
       ? [
           { x: a.x + a.width, y: atA ?? 0 },
           { x: b.x, y: atB ?? 0 },
@@ -223,9 +231,9 @@ export function replacedLinks(
 /** Whether no other card lies between the two. */
 function areNeighbours(one: Card, other: Card, cards: readonly Card[]): boolean {
   const [a, b] = inOrder(one, other);
-  const isLevel = a.x + a.width <= b.x;
+  const isHorizontal = a.x + a.width <= b.x;
   const isBetween = ({ x, y, width, height }: Card): boolean =>
-    isLevel
+    isHorizontal
       ? x >= a.x + a.width && x + width <= b.x
       : y >= a.y + a.height && y + height <= b.y && x < a.x + a.width && x + width > a.x;
   return !cards.some(isBetween);
@@ -246,7 +254,7 @@ export function drawArrows(arrows: readonly ArrowView[], cards: readonly Card[])
     const own = [...(pairs.get(`${a.id} ${b.id}`)?.own ?? []), { ...arrow, isBack: from === b }];
     pairs.set(`${a.id} ${b.id}`, { a, b, own });
   }
-  return [...pairs.values()].flatMap(({ a, b, own }) => between(a, b, own));
+  return [...pairs.values()].flatMap(({ a, b, own }) => arrowsBetween(a, b, own));
 }
 
 const FATES = {
@@ -256,7 +264,7 @@ const FATES = {
 };
 
 /** Describes an arrow for screen readers. */
-export function sayArrow({ from, to, text: wordings, fate, note }: Arrow): string {
+export function describeArrow({ from, to, text: wordings, fate, note }: Arrow): string {
   const why = note ? ` (${note.split('|')[0]})` : '';
   return `${from} to ${to}: ${wordings.split('|')[0]}${why}.${fate ? FATES[fate] : ''}`;
 }

@@ -1,16 +1,16 @@
 /** Draws the detail of an expanded card: its header, and its widgets side by side. Pure. */
 import { formatRate } from '../../../scenario/signal-format';
 import type { CardDetail, Widget, LabelledValue, SummaryView, DetailsView } from '../../../protocol/messages';
-import { readingOf, stateOf } from '../canvas/card-words';
+import { formatReading, statusOf } from '../canvas/card-words';
 import type { Box } from '../canvas/geometry';
 import type { Size } from '../../../ui/use-size';
-import { drawerOf, widgetsOf } from './drawers';
-import { box, group, text, type Ink, type Mark, type Type } from './marks';
+import { rendererOf, widgetsOf } from './renderers';
+import { box, group, text, type Ink, type Mark, type TextStyle } from './marks';
 import { withStrip } from './strip';
 import { widthOf } from '../../../ui/text-width';
-import { fitted, paragraph, labelledValueMarks, labelledValueWidth, labelledValueWords } from './type';
+import { fitText, paragraph, labelledValueMarks, labelledValueWidth, labelledValueText } from './text';
 
-export interface CardAsk extends Size {
+export interface CardInput extends Size {
   summary: SummaryView;
   /** The label of a fault that the user injected into the node and that the summary does not show; empty for none. */
   fault: string;
@@ -20,37 +20,37 @@ export interface CardAsk extends Size {
 const PAD = 14;
 const GAP = 16;
 /** The space reserved for the icon left of the name, and for the close button at the right. */
-const BESIDE = { glyph: 24, button: 26 };
+const RESERVED = { glyph: 24, button: 26 };
 /** A card below this height and of at least this width has its header left of the widgets. */
 const LOW = { height: 132, width: 480, head: 156 };
 /** A card below this height has no space under its header, so it uses that layout from a smaller width. */
 const FLAT = { height: 50, width: 420 };
-const NAME: Type = { size: 17, ink: 'ink', isBold: true };
+const NAME_STYLE: TextStyle = { size: 17, ink: 'ink', isBold: true };
 
 /** The vertical centre of the title line, which also holds the icon and the close button. */
 export function headY({ height }: Size): number {
   return height < LOW.height ? Math.min(20, height / 2) : 24;
 }
 
-interface Head {
+interface Header {
   id: string;
   state: string;
-  stateType: Type;
+  stateType: TextStyle;
   said: LabelledValue | null;
   /** If set, the state is a role and is drawn on a chip of this colour. */
   chip?: Ink;
 }
 
 /** The content of the header. A fault is shown instead of the settings. */
-function headOf({ summary, fault, details, width }: CardAsk): Head {
+function headerOf({ summary, fault, details, width }: CardInput): Header {
   const { noun = '', setting = '', chip = '', said }: Partial<CardDetail> = details.cards[summary.id] ?? {};
-  const [state, tone] = stateOf(summary, fault);
+  const [state, tone] = statusOf(summary, fault);
   const { value, unit } = summary.headline;
   // A client's own rate uses a different time window from the charts, and would contradict them.
   const headline =
     summary.signals && unit === '/s'
       ? { value: formatRate(summary.signals.throughput), says: 'req/s' }
-      : { value: readingOf(value, unit), says: unit };
+      : { value: formatReading(value, unit), says: unit };
   const isFaulty = summary.life === 'down' || tone === 'chosen';
   return {
     id: noun !== '' && width >= 260 ? `${noun} ${summary.id}` : summary.id,
@@ -65,20 +65,20 @@ function headOf({ summary, fault, details, width }: CardAsk): Head {
   };
 }
 
-function headOnTop({ id, state, stateType, said, chip }: Head, size: Size): [Mark[], Box] {
-  const [y, left, right] = [headY(size), PAD + BESIDE.glyph, size.width - PAD - BESIDE.button];
-  const nameEnd = left + widthOf(id, NAME) + 12;
+function headerOnTop({ id, state, stateType, said, chip }: Header, size: Size): [Mark[], Box] {
+  const [y, left, right] = [headY(size), PAD + RESERVED.glyph, size.width - PAD - RESERVED.button];
+  const nameEnd = left + widthOf(id, NAME_STYLE) + 12;
   const large = size.height < LOW.height ? 18 : 24;
-  const saidRoom =
-    said && !(chip && labelledValueWords(said) === '') ? labelledValueWidth(said, large) + 12 : 0;
-  const marks: Mark[] = [text(id, { x: left, y }, NAME)];
+  const headlineWidth =
+    said && !(chip && labelledValueText(said) === '') ? labelledValueWidth(said, large) + 12 : 0;
+  const marks: Mark[] = [text(id, { x: left, y }, NAME_STYLE)];
   let below = y + large / 2 + 6;
-  const isBeside = nameEnd + saidRoom <= right + 12;
+  const isBeside = nameEnd + headlineWidth <= right + 12;
   if (said && isBeside) marks.push(...labelledValueMarks(said, { x: right, y }, large, 'end'));
-  const beside = fitted(
+  const beside = fitText(
     [state],
     { x: nameEnd, y: y + 1 },
-    right - nameEnd - (isBeside ? saidRoom : 0),
+    right - nameEnd - (isBeside ? headlineWidth : 0),
     stateType,
   );
   if (chip && beside.length > 0)
@@ -90,10 +90,10 @@ function headOnTop({ id, state, stateType, said, chip }: Head, size: Size): [Mar
   marks.push(...beside);
   // A fault is always shown. Settings get a line of their own only in a tall card.
   if (beside.length === 0 && state !== '' && (stateType.isBold || size.height >= 2.5 * LOW.height)) {
-    marks.push(...fitted([state], { x: PAD, y: below + 5 }, size.width - 2 * PAD, stateType));
+    marks.push(...fitText([state], { x: PAD, y: below + 5 }, size.width - 2 * PAD, stateType));
     below += 20;
   }
-  if (said && !isBeside && size.height >= LOW.height && saidRoom <= size.width - PAD) {
+  if (said && !isBeside && size.height >= LOW.height && headlineWidth <= size.width - PAD) {
     marks.push(...labelledValueMarks(said, { x: PAD, y: below + 10 }, large));
     below += 30;
   }
@@ -101,25 +101,25 @@ function headOnTop({ id, state, stateType, said, chip }: Head, size: Size): [Mar
   return [marks, { x: PAD, y: below, width: size.width - 2 * PAD, height: size.height - below - bottom }];
 }
 
-function headAtLeft({ id, state, stateType, said }: Head, size: Size): [Mark[], Box] {
-  const [y, left] = [headY(size), PAD + BESIDE.glyph];
-  const width = Math.max(LOW.head, left + widthOf(id, NAME) + 8);
-  const marks: Mark[] = [text(id, { x: left, y }, NAME)];
-  const hasSaid =
+function headerAtLeft({ id, state, stateType, said }: Header, size: Size): [Mark[], Box] {
+  const [y, left] = [headY(size), PAD + RESERVED.glyph];
+  const width = Math.max(LOW.head, left + widthOf(id, NAME_STYLE) + 8);
+  const marks: Mark[] = [text(id, { x: left, y }, NAME_STYLE)];
+  const showsHeadline =
     said !== null &&
-    labelledValueWords(said) !== '' &&
+    labelledValueText(said) !== '' &&
     labelledValueWidth(said, 18) <= width - PAD &&
     size.height >= (stateType.isBold ? 84 : 58);
-  const lines = Math.floor((size.height - y - 16 - (hasSaid ? 24 : 0)) / 16);
+  const lines = Math.floor((size.height - y - 16 - (showsHeadline ? 24 : 0)) / 16);
   marks.push(...paragraph(state, { x: PAD, y: y + 20 }, width - PAD - 4, lines, stateType));
-  if (hasSaid) marks.push(...labelledValueMarks(said, { x: PAD, y: size.height - 17 }, 18));
-  const right = size.width - PAD - BESIDE.button;
+  if (showsHeadline) marks.push(...labelledValueMarks(said, { x: PAD, y: size.height - 17 }, 18));
+  const right = size.width - PAD - RESERVED.button;
   return [marks, { x: width + 6, y: 8, width: right - width - 6, height: size.height - 16 }];
 }
 
 /** Lays out the widgets side by side. If they do not fit, stacks them, or else drops the last one. */
 function boxesFor(widgets: readonly Widget[], room: Box): Box[] {
-  const wants = widgets.map((one) => drawerOf(one)?.wants(one, room.height) ?? { least: 0, grows: 1 });
+  const wants = widgets.map((one) => rendererOf(one)?.widthNeeds(one, room.height) ?? { least: 0, grows: 1 });
   const spare = room.width - GAP * (wants.length - 1) - wants.reduce((sum, { least }) => sum + least, 0);
   if (spare < 0 && wants.length > 1) {
     const height = (room.height - GAP * (wants.length - 1)) / wants.length;
@@ -136,22 +136,22 @@ function boxesFor(widgets: readonly Widget[], room: Box): Box[] {
 }
 
 /** Draws a card as a phone. Returns null if its widget has no such form, or while the header must show a fault. */
-export function drawPhone(ask: CardAsk): Mark[] | null {
-  const [only, other] = ask.details.cards[ask.summary.id]?.widgets ?? [];
-  if (!only || other || ask.height < ask.width || headOf(ask).stateType.isBold) return null;
-  return drawerOf(only)?.asPhone?.(only, ask, ask.summary) ?? null;
+export function drawPhone(input: CardInput): Mark[] | null {
+  const [only, other] = input.details.cards[input.summary.id]?.widgets ?? [];
+  if (!only || other || input.height < input.width || headerOf(input).stateType.isBold) return null;
+  return rendererOf(only)?.asPhone?.(only, input, input.summary) ?? null;
 }
 
-export function drawDetail(ask: CardAsk): Mark[] {
-  const phone = drawPhone(ask);
+export function drawDetail(input: CardInput): Mark[] {
+  const phone = drawPhone(input);
   if (phone) return phone;
-  const { summary, details, width, height } = ask;
+  const { summary, details, width, height } = input;
   const { widgets = [], strip } = details.cards[summary.id] ?? {};
-  const side = widgets.map((one) => drawerOf(one)?.headSide?.(one)).find(Boolean);
+  const side = widgets.map((one) => rendererOf(one)?.headSide?.(one)).find(Boolean);
   const isLow =
     (side ? side === 'left' : height < LOW.height) &&
     width >= (height < FLAT.height ? FLAT.width : LOW.width);
-  const [head, free] = (isLow ? headAtLeft : headOnTop)(headOf(ask), ask);
+  const [head, free] = (isLow ? headerAtLeft : headerOnTop)(headerOf(input), input);
   const [foot, room] = withStrip(strip, free);
   const all = widgetsOf(details);
   const drawn = boxesFor(widgets, room).flatMap(({ x, y, ...size }, i) => {
@@ -163,15 +163,15 @@ export function drawDetail(ask: CardAsk): Mark[] {
       alike: all.filter(({ is }) => is === data.is),
       signals: summary.signals,
     };
-    return group(`${data.is} ${i}`, { x, y }, drawerOf(data)?.draw(data, place) ?? []);
+    return group(`${data.is} ${i}`, { x, y }, rendererOf(data)?.draw(data, place) ?? []);
   });
   return [...head, ...drawn, ...foot];
 }
 
 /** Describes the detail for screen readers: the header, then a sentence and list entries for each widget. */
-export function sayDetail(ask: CardAsk): (readonly string[])[] {
-  const { state, said } = headOf(ask);
-  const { widgets = [], strip } = ask.details.cards[ask.summary.id] ?? {};
-  const head = [state, said && labelledValueWords(said), strip?.says[0]].filter(Boolean).join('; ');
-  return [[head], ...widgets.map((one) => drawerOf(one)?.say(one, ask.details.nowUs) ?? [])];
+export function describeDetail(input: CardInput): (readonly string[])[] {
+  const { state, said } = headerOf(input);
+  const { widgets = [], strip } = input.details.cards[input.summary.id] ?? {};
+  const head = [state, said && labelledValueText(said), strip?.says[0]].filter(Boolean).join('; ');
+  return [[head], ...widgets.map((one) => rendererOf(one)?.describe(one, input.details.nowUs) ?? [])];
 }

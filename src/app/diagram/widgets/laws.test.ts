@@ -17,17 +17,17 @@ import { Session } from '../../../run/session';
 import { lessonStepsOf } from '../../../scenario/lesson';
 import { builtIn } from '../../../scenario/parts';
 import type { Lab } from '../../../scenario/types';
-import type { Room } from '../layout/types';
-import { drawDetail, sayDetail } from './card';
+import type { LayoutSpace } from '../layout/types';
+import { drawDetail, describeDetail } from './card';
 import { flawsOfMarks } from './testing/flaws';
-import { askOf, detailsAt, lookAt, stillAt, svgOf } from './testing/look';
+import { detailsRequestOf, detailsAt, diagramCheckerOf, stillAt, svgOf } from './testing/look';
 
 const labs = await Promise.all(
   testedLabs.map(async ({ id }) => ({ id, lab: (await openLab(id)).lab, lesson: await loadLesson(id) })),
 );
 
 const corner = { width: 560, height: 58 };
-const ROOMS: Readonly<Record<string, Room>> = {
+const ROOMS: Readonly<Record<string, LayoutSpace>> = {
   wide: { width: 1216, height: 504, isPhone: false, corner },
   hall: { width: 1152, height: 380, isPhone: false, corner },
   tool: { width: 880, height: 380, isPhone: false, corner },
@@ -38,9 +38,9 @@ const ROOMS: Readonly<Record<string, Room>> = {
 const PRESS_SEC = 12.3;
 
 /** A view takes its share of the width and a gap. Beside a tool and on the stage it leaves too little for a test. */
-function roomsOf({ opening }: Lab): [string, Room][] {
+function roomsOf({ opening }: Lab): [string, LayoutSpace][] {
   const share = opening?.view?.share ?? 0;
-  return Object.entries(ROOMS).flatMap(([name, room]): [string, Room][] => {
+  return Object.entries(ROOMS).flatMap(([name, room]): [string, LayoutSpace][] => {
     if (share === 0 || room.isPhone) return [[name, room]];
     const beside = { width: (room.width - 40) * (1 - share), height: room.height - 44, isPhone: false };
     return name === 'tool' || name === 'stage' ? [] : [[name, beside]];
@@ -87,7 +87,7 @@ describe.each(labs.filter(({ id, lesson }) => lesson && checksLayoutOf(id)))(
         };
         for (const [moment, us] of Object.entries(moments)) {
           session.seek(us);
-          const look = await lookAt(lab, session);
+          const look = await diagramCheckerOf(lab, session);
           for (const [name, room] of roomsOf(lab))
             flaws.push(...look(room).map((flaw) => `${lessonStep}, ${moment}, ${name}: ${flaw}`));
         }
@@ -114,7 +114,7 @@ describe.each(labs)('every card of $id', ({ lab, lesson }) => {
       atSec: PRESS_SEC,
     });
     const opened = lab.opening?.opened ?? [];
-    const all = askOf(lab, session, [...lab.scenario.nodes.map(({ id }) => ({ id })), ...opened]);
+    const all = detailsRequestOf(lab, session, [...lab.scenario.nodes.map(({ id }) => ({ id })), ...opened]);
     const cards = [...new Map(all.cards.map((card) => [card.id, card])).values()];
     if (cards.length === 0) return;
     const ask = { ...all, cards };
@@ -131,7 +131,7 @@ describe.each(labs)('every card of $id', ({ lab, lesson }) => {
     const flaws = session.sim.world.nodes.flatMap((node) => {
       const card = { summary: viewOfSummary(session.sim, node, atUs), fault: '', details };
       if (!details.cards[node.id]) return [];
-      const words = sayDetail({ ...card, ...SIZES[0] }).flat();
+      const words = describeDetail({ ...card, ...SIZES[0] }).flat();
       return [
         ...SIZES.flatMap((size) =>
           flawsOfMarks(drawDetail({ ...card, ...size }), size).map((flaw) => `${size.width} wide: ${flaw}`),

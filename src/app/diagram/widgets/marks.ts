@@ -18,15 +18,16 @@ export interface Paint {
 }
 
 /** A path segment: the end point of a straight line, or the two control points and end point of a Bézier curve. */
-export type Leg = readonly [x: number, y: number] | readonly [number, number, number, number, number, number];
+export type PathSegment =
+  readonly [x: number, y: number] | readonly [number, number, number, number, number, number];
 
 export interface Shape extends Paint {
   is: 'shape';
-  legs: readonly Leg[];
+  legs: readonly PathSegment[];
   isClosed: boolean;
 }
 
-export interface Type {
+export interface TextStyle {
   /** The font size: at least 12, and 13 by default. Text that is essential to the lesson uses 15 or more. */
   size?: number;
   /** `ink2` when left out. */
@@ -36,7 +37,7 @@ export interface Type {
 }
 
 /** `y` is the middle of the line. */
-export interface Text extends Point, Type {
+export interface Text extends Point, TextStyle {
   is: 'text';
   text: string;
 }
@@ -62,21 +63,21 @@ export interface Group extends Point {
 
 export type Mark = Shape | Text | Dots | Group;
 
-export function line(legs: readonly Leg[], paint: Paint): Shape {
+export function line(legs: readonly PathSegment[], paint: Paint): Shape {
   return { is: 'shape', legs, isClosed: false, ...paint };
 }
 
-export function outline(legs: readonly Leg[], paint: Paint): Shape {
+export function outline(legs: readonly PathSegment[], paint: Paint): Shape {
   return { is: 'shape', legs, isClosed: true, ...paint };
 }
 
 /** The distance from a rounded corner to its Bézier control points, as a fraction of the radius. */
-const ROUND = 0.448;
+const CORNER_HANDLE = 0.448;
 
 export function box({ x, y, width, height }: Box, radius: number, paint: Paint): Shape {
   const r = Math.max(0, Math.min(radius, width / 2, height / 2));
-  const [right, bottom, k] = [x + width, y + height, r * ROUND];
-  const legs: Leg[] = [
+  const [right, bottom, k] = [x + width, y + height, r * CORNER_HANDLE];
+  const legs: PathSegment[] = [
     [x + r, y],
     [right - r, y],
     [right - k, y, right, y + k, right, y + r],
@@ -99,8 +100,8 @@ export function disc(middle: Point, radius: number, paint: Paint): Shape {
   return box(around(middle, 2 * radius), radius, paint);
 }
 
-export function text(words: string, { x, y }: Point, type: Type = {}): Text {
-  return { is: 'text', text: words, x, y, ...type };
+export function text(words: string, { x, y }: Point, textStyle: TextStyle = {}): Text {
+  return { is: 'text', text: words, x, y, ...textStyle };
 }
 
 export function group(key: Group['key'], { x, y }: Point, marks: readonly Mark[]): Group {

@@ -1,10 +1,10 @@
 /** Draws a widget's explanatory note, and the banner that names a defence. */
 import type { Stress } from '../../../protocol/messages';
 import type { Point } from '../canvas/geometry';
-import { box, type Mark, type Text, type Type } from './marks';
-import { fitted, paragraph, STRESS } from './type';
+import { box, type Mark, type Text, type TextStyle } from './marks';
+import { fitText, paragraph, STRESS_INK } from './text';
 
-interface Remark {
+interface Note {
   words: readonly string[];
   stress?: Stress;
 }
@@ -13,13 +13,13 @@ const BOLD = { size: 15, isBold: true } as const;
 
 /** Draws the first wording of the note that fits into `lines` lines, from `at` downwards. */
 export function noteMarks(
-  note: Remark | undefined,
+  note: Note | undefined,
   at: Point,
   room: number,
   lines = 1,
-  type: Type = {},
+  textStyle: TextStyle = {},
 ): Text[] {
-  const all = { ...BOLD, ink: STRESS[note?.stress ?? 'calm'], ...type };
+  const all = { ...BOLD, ink: STRESS_INK[note?.stress ?? 'calm'], ...textStyle };
   return (
     note?.words.map((words) => paragraph(words, at, room, lines, all)).find(({ length }) => length > 0) ?? []
   );
@@ -39,7 +39,7 @@ export function defenceMarks(
       8,
       isOff ? { stroke: 'you', thick: 2, dash: [6, 6] } : { stroke: 'ink', thick: 2, fill: 'hover' },
     ),
-    ...fitted(says, { x: width / 2, y: 15 }, width - 12, {
+    ...fitText(says, { x: width / 2, y: 15 }, width - 12, {
       ...BOLD,
       ink: isOff ? 'you' : 'ink',
       align: 'middle',

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { loadLesson } from '../../../labs/lessons';
 import { openLab, testedLabs } from '../../../labs/testing/open-lab';
 import type { DetailsView } from '../../../protocol/messages';
-import { pausedStep, pressesOf } from './testing/steps';
+import { pausedStep, stepStartsOf } from './testing/steps';
 
 const labs = await Promise.all(
   testedLabs.map(async ({ id }) => ({ id, lab: (await openLab(id)).lab, lesson: await loadLesson(id) })),
@@ -19,7 +19,7 @@ describe.each(
   labs.filter(({ lab, lesson }) => lesson && 'cure' in lesson && (lesson.picture ?? lab).opening?.opened),
 )('$id', ({ id, lab }) => {
   it('follows the same case in the break and in the fix', async () => {
-    for (const press of pressesOf(lab.scenario.seed)) {
+    for (const press of stepStartsOf(lab.scenario.seed)) {
       const [broken, cured] = [await pausedStep(id, 0, press), await pausedStep(id, 1, press)];
       expect(casesIn(cured.details), JSON.stringify(press)).toEqual(casesIn(broken.details));
       if (casesIn(broken.details).length === 0) return;

@@ -1,11 +1,22 @@
 /** The icons and pills that widgets and links share. Each has a distinct shape, so nothing depends on colour alone. */
 import type { Item } from '../../../protocol/messages';
 import type { Point } from '../canvas/geometry';
-import { around, box, line, ORIGIN, outline, text, type Ink, type Leg, type Mark, type Paint } from './marks';
+import {
+  around,
+  box,
+  line,
+  ORIGIN,
+  outline,
+  text,
+  type Ink,
+  type PathSegment,
+  type Mark,
+  type Paint,
+} from './marks';
 import { widthOf } from '../../../ui/text-width';
 
 export function tick({ x, y }: Point, stroke: Ink = 'acc'): Mark {
-  const legs: Leg[] = [
+  const legs: PathSegment[] = [
     [x - 5, y],
     [x - 1.5, y + 4],
     [x + 5, y - 4],
@@ -14,7 +25,7 @@ export function tick({ x, y }: Point, stroke: Ink = 'acc'): Mark {
 }
 
 export function cross({ x, y }: Point, reach = 5, stroke: Ink = 'bad'): Mark[] {
-  const stroke45 = (way: number): Leg[] => [
+  const stroke45 = (way: number): PathSegment[] => [
     [x - reach, y - way * reach],
     [x + reach, y + way * reach],
   ];
@@ -22,23 +33,23 @@ export function cross({ x, y }: Point, reach = 5, stroke: Ink = 'bad'): Mark[] {
 }
 
 /** The error icon, or with a bar inside, the rejection icon. */
-export function diamond({ x, y }: Point, isRefusal: boolean, reach = 7): Mark[] {
-  const paint: Paint = { stroke: isRefusal ? 'warn' : 'bad', thick: 2 };
-  const corners: Leg[] = [
+export function diamond({ x, y }: Point, isRejection: boolean, reach = 7): Mark[] {
+  const paint: Paint = { stroke: isRejection ? 'warn' : 'bad', thick: 2 };
+  const corners: PathSegment[] = [
     [x, y - reach],
     [x + reach, y],
     [x, y + reach],
     [x - reach, y],
   ];
   const bar = box(around({ x, y }, reach - 1, 2), 1, { fill: 'warn' });
-  return [outline(corners, { ...paint, fill: 'ground' }), ...(isRefusal ? [bar] : [])];
+  return [outline(corners, { ...paint, fill: 'ground' }), ...(isRejection ? [bar] : [])];
 }
 
 /** The ghost icon, for a request whose caller is no longer waiting. */
 function ghost(size: number): Mark[] {
   const [r, k] = [size / 2, size * 0.224];
-  const hem = [1, 2, 3, 4, 5, 6].map((i): Leg => [r - (i * size) / 6, r - (i % 2) * size * 0.18]);
-  const legs: Leg[] = [
+  const hem = [1, 2, 3, 4, 5, 6].map((i): PathSegment => [r - (i * size) / 6, r - (i % 2) * size * 0.18]);
+  const legs: PathSegment[] = [
     [-r, 0],
     [-r, -r + k, -r + k, -r, 0, -r],
     [r - k, -r, r, -r + k, r, 0],
@@ -54,11 +65,11 @@ function ghost(size: number): Mark[] {
 
 const SENDERS: readonly Ink[] = ['r4', 'r3', 'r2', 'r5', 'r6', 'r7'];
 
-export function senderInk(who: number): Ink {
-  return SENDERS[who % SENDERS.length] ?? 'acc';
+export function senderInk(senderIndex: number): Ink {
+  return SENDERS[senderIndex % SENDERS.length] ?? 'acc';
 }
 
-const LOOKS: Readonly<Record<Item['look'], Ink>> = {
+const INK_BY_LOOK: Readonly<Record<Item['look'], Ink>> = {
   asks: 'acc',
   answers: 'acc',
   repeat: 'warn',
@@ -71,15 +82,15 @@ const LOOKS: Readonly<Record<Item['look'], Ink>> = {
 };
 
 export function inkOf({ look, who }: Pick<Item, 'look' | 'who'>): Ink {
-  return who !== undefined && (look === 'asks' || look === 'answers') ? senderInk(who) : LOOKS[look];
+  return who !== undefined && (look === 'asks' || look === 'answers') ? senderInk(who) : INK_BY_LOOK[look];
 }
 
-const SIGNS: readonly Item['look'][] = ['gone', 'refused', 'failed'];
-const typeSize = (height: number): number => Math.max(12, Math.round(height * 0.54));
+const ICON_LOOKS: readonly Item['look'][] = ['gone', 'refused', 'failed'];
+const fontSizeFor = (height: number): number => Math.max(12, Math.round(height * 0.54));
 
 export function itemWidth({ text: words, look }: Omit<Item, 'id'>, height = 24): number {
-  if (SIGNS.includes(look)) return height;
-  const width = widthOf(words, { size: typeSize(height), isBold: true });
+  if (ICON_LOOKS.includes(look)) return height;
+  const width = widthOf(words, { size: fontSizeFor(height), isBold: true });
   return width <= height - 6 ? height : width + 14;
 }
 
@@ -98,6 +109,6 @@ export function itemMarks(item: Omit<Item, 'id'>, height = 24, room = Infinity):
     paint,
   );
   const words = isHollow ? ink : look === 'dim' ? 'ink' : 'on-acc';
-  const type = { size: typeSize(height), ink: words, isBold: true, align: 'middle' } as const;
-  return hasWords ? [body, text(item.text, ORIGIN, type)] : [body];
+  const textStyle = { size: fontSizeFor(height), ink: words, isBold: true, align: 'middle' } as const;
+  return hasWords ? [body, text(item.text, ORIGIN, textStyle)] : [body];
 }

@@ -3,30 +3,37 @@
  * the sender. Pure.
  */
 import type { RunDescription, DetailsView } from '../../../protocol/messages';
-import { headingOnTrack, placeOnTrack, touch, type Box, type Point, type Track } from '../canvas/geometry';
-import { LANE, type Scene } from '../canvas/scene';
+import {
+  headingOnTrack,
+  pointOnTrack,
+  boxesOverlap,
+  type Box,
+  type Point,
+  type Track,
+} from '../canvas/geometry';
+import { TRACK_OFFSET, type Scene } from '../canvas/scene';
 import type { Size } from '../../../ui/use-size';
-import type { Picture } from '../layout/types';
+import type { Diagram } from '../layout/types';
 import { drawArrows, hasArrows } from './arrows';
-import { around, group, outline, type Leg, type Mark } from './marks';
+import { around, group, outline, type PathSegment, type Mark } from './marks';
 import { itemMarks, itemWidth } from './signs';
-import { labelledValueMarks, labelledValueWidth } from './type';
+import { labelledValueMarks, labelledValueWidth } from './text';
 
 type Wire = DetailsView['wires'][number];
 
 const HEIGHT = 24;
-const CLEAR = 3;
+const CLEARANCE = 3;
 const STEP = 3;
 /** The box of a fault marker and its label, relative to the middle of the link. */
-const FAULT = { x: -36, y: -14, width: 72, height: 42 };
+const FAULT_BOX = { x: -36, y: -14, width: 72, height: 42 };
 /** The approximate maximum number of items on all links together. */
-const MOST = 14;
-const SAID_SIZE = 20;
+const MAX_ITEMS = 14;
+const VALUE_FONT_SIZE = 20;
 
 /** The centre of a box placed `apart` pixels to the side of the point at `length` along a track. */
 function beside(track: Track, length: number, { width, height }: Size, apart: number): Point {
   const share = length / track.length;
-  const [{ x, y }, heading] = [placeOnTrack(track, share, { x: 0, y: 0 }), headingOnTrack(track, share)];
+  const [{ x, y }, heading] = [pointOnTrack(track, share, { x: 0, y: 0 }), headingOnTrack(track, share)];
   const [right, down] = [-Math.sin(heading), Math.cos(heading)];
   const far = apart + (Math.abs(right) * width + Math.abs(down) * height) / 2;
   return { x: x + right * far, y: y + down * far };
@@ -34,26 +41,29 @@ function beside(track: Track, length: number, { width, height }: Size, apart: nu
 
 /** The point on the link itself. The track, along which dots travel, is offset from it. */
 function onWire(track: Track, share: number): Point {
-  return beside(track, share * track.length, { width: 0, height: 0 }, -LANE);
+  return beside(track, share * track.length, { width: 0, height: 0 }, -TRACK_OFFSET);
 }
 
 function arrowhead(track: Track): Mark {
   const heading = headingOnTrack(track, 0.99);
   const { x, y } = onWire(track, 1);
-  const wing = (turn: number): Leg => [x - 9 * Math.cos(heading + turn), y - 9 * Math.sin(heading + turn)];
+  const wing = (turn: number): PathSegment => [
+    x - 9 * Math.cos(heading + turn),
+    y - 9 * Math.sin(heading + turn),
+  ];
   return outline([wing(-0.45), [x, y], wing(0.45)], { fill: 'ink2' });
 }
 
-const SHARES = [0.5, 0.42, 0.58, 0.35, 0.65, 0.27, 0.73, 0.2, 0.8];
+const CANDIDATE_POSITIONS = [0.5, 0.42, 0.58, 0.35, 0.65, 0.27, 0.73, 0.2, 0.8];
 
 /** Draws the latest item on the link, as near to the middle as free space allows. */
-function drawOnWire(wire: Wire, track: Track, take: (box: Box) => boolean): Mark[] {
+function drawOnWire(wire: Wire, track: Track, tryReserve: (box: Box) => boolean): Mark[] {
   const { from, to, items } = wire;
   const item = items.at(-1);
   if (!item) return [];
   const width = itemWidth(item);
-  const middle = SHARES.map((share) => onWire(track, share)).find((point) =>
-    take(around(point, width + CLEAR, HEIGHT + CLEAR)),
+  const middle = CANDIDATE_POSITIONS.map((share) => onWire(track, share)).find((point) =>
+    tryReserve(around(point, width + CLEARANCE, HEIGHT + CLEARANCE)),
   );
   if (!middle) return [];
   return [group(`${from} ${to} ${item.id}`, middle, itemMarks(item)), arrowhead(track)];
@@ -62,13 +72,13 @@ function drawOnWire(wire: Wire, track: Track, take: (box: Box) => boolean): Mark
 function drawWire(
   { from, to, items, said }: Wire,
   track: Track,
-  most: number,
-  take: (box: Box) => boolean,
+  maxItems: number,
+  tryReserve: (box: Box) => boolean,
 ): Mark[] {
   const marks: Mark[] = [];
-  const isLevel = Math.abs(Math.cos(headingOnTrack(track, 0.5))) > 0.5;
-  const shown = items.toReversed().slice(0, most);
-  const lengths = shown.map((item) => (isLevel ? itemWidth(item) : HEIGHT) + CLEAR + 1);
+  const isHorizontal = Math.abs(Math.cos(headingOnTrack(track, 0.5))) > 0.5;
+  const shown = items.toReversed().slice(0, maxItems);
+  const lengths = shown.map((item) => (isHorizontal ? itemWidth(item) : HEIGHT) + CLEARANCE + 1);
   while (lengths.length > 1 && lengths.reduce((a, b) => a + b) > track.length - 20) lengths.pop();
   let at = Math.max(0, (track.length - lengths.reduce((a, b) => a + b, 0)) / 2);
   for (const [i, length] of lengths.entries()) {
@@ -78,7 +88,7 @@ function drawWire(
     // Search for free space from the preferred position towards the receiver, then wrap around to the sender.
     for (let more = 0; more < track.length; more += STEP) {
       const middle = beside(track, (at + length / 2 + more) % track.length, size, 8);
-      if (!take(around(middle, size.width + CLEAR, HEIGHT + CLEAR))) continue;
+      if (!tryReserve(around(middle, size.width + CLEARANCE, HEIGHT + CLEARANCE))) continue;
       marks.push(group(`${from} ${to} ${item.id}`, middle, itemMarks(item)));
       break;
     }
@@ -86,10 +96,10 @@ function drawWire(
   }
   if (marks.length > 0) marks.push(arrowhead(track));
   if (!said) return marks;
-  const size = { width: labelledValueWidth(said, SAID_SIZE), height: SAID_SIZE };
+  const size = { width: labelledValueWidth(said, VALUE_FONT_SIZE), height: VALUE_FONT_SIZE };
   const middle = beside(track, track.length / 2, size, HEIGHT + 15);
-  return take(around(middle, size.width + CLEAR, size.height))
-    ? [...marks, ...labelledValueMarks(said, middle, SAID_SIZE, 'middle')]
+  return tryReserve(around(middle, size.width + CLEARANCE, size.height))
+    ? [...marks, ...labelledValueMarks(said, middle, VALUE_FONT_SIZE, 'middle')]
     : marks;
 }
 
@@ -98,26 +108,26 @@ export function drawWires(
   { wires, arrows }: Pick<DetailsView, 'wires' | 'arrows'>,
   links: RunDescription['links'],
   scene: Scene,
-  room: Picture,
+  diagram: Diagram,
 ): Mark[] {
   const drawn = wires.flatMap((wire) => {
-    if (hasArrows(arrows, room.cards, wire.from, wire.to)) return [];
+    if (hasArrows(arrows, diagram.cards, wire.from, wire.to)) return [];
     const track = scene.tracks[links.findIndex(({ from, to }) => from === wire.from && to === wire.to)];
     return track && track.length > 0 ? [{ wire, track }] : [];
   });
   const faults = drawn.flatMap(({ wire, track }) => {
-    const { x, y } = placeOnTrack(track, 0.5, { x: 0, y: 0 });
-    return wire.isFaulty ? [{ ...FAULT, x: x + FAULT.x, y: y + FAULT.y }] : [];
+    const { x, y } = pointOnTrack(track, 0.5, { x: 0, y: 0 });
+    return wire.isFaulty ? [{ ...FAULT_BOX, x: x + FAULT_BOX.x, y: y + FAULT_BOX.y }] : [];
   });
   const taken = [...(scene.covered ?? []), ...faults];
-  const take = (box: Box): boolean => {
+  const tryReserve = (box: Box): boolean => {
     const isIn =
-      box.x >= 0 && box.y >= 0 && box.x + box.width <= room.width && box.y + box.height <= room.height;
-    return isIn && !taken.some((other) => touch(box, other)) && taken.push(box) > 0;
+      box.x >= 0 && box.y >= 0 && box.x + box.width <= diagram.width && box.y + box.height <= diagram.height;
+    return isIn && !taken.some((other) => boxesOverlap(box, other)) && taken.push(box) > 0;
   };
-  const most = Math.max(1, Math.round(MOST / drawn.length));
+  const maxItems = Math.max(1, Math.round(MAX_ITEMS / drawn.length));
   const items = drawn.flatMap(({ wire, track }) =>
-    wire.isOnIt ? drawOnWire(wire, track, take) : drawWire(wire, track, most, take),
+    wire.isOnIt ? drawOnWire(wire, track, tryReserve) : drawWire(wire, track, maxItems, tryReserve),
   );
-  return [...drawArrows(arrows, room.cards), ...items];
+  return [...drawArrows(arrows, diagram.cards), ...items];
 }

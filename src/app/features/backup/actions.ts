@@ -2,11 +2,11 @@
 import type { MenuItem } from '../../../ui/menu';
 import { loadAndRun } from '../../state/loading/on-demand';
 
-const WHAT = 'The code for backups';
+const LOADING_LABEL = 'The code for backups';
 
 export function saveAllWork(): void {
   void loadAndRun(
-    WHAT,
+    LOADING_LABEL,
     () => import('./save'),
     (code) => code.saveBackup(),
     'Your work could not be saved.',
@@ -15,7 +15,7 @@ export function saveAllWork(): void {
 
 export function loadBackup(file: File): Promise<void> {
   return loadAndRun(
-    WHAT,
+    LOADING_LABEL,
     () => import('./restore'),
     (code) => code.restoreBackup(file),
     `${file.name} could not be opened.`,
@@ -23,7 +23,7 @@ export function loadBackup(file: File): Promise<void> {
 }
 
 /** @param isPersistent the browser has granted persistent storage, so it will not evict the data */
-export function saveItem(isPromised: boolean): MenuItem {
-  const note = isPromised ? undefined : 'This browser may delete your work.';
+export function backupMenuItem(isPersistent: boolean): MenuItem {
+  const note = isPersistent ? undefined : 'This browser may delete your work.';
   return { id: 'backup', title: 'Save all work', note, run: saveAllWork };
 }

@@ -8,7 +8,7 @@ import { checkMoment, type Moment } from '../../../scenario/moment';
 import { writeMoment } from '../../../scenario/write-moment';
 import { checkScenario } from '../../../scenario/schema';
 import type { Scenario } from '../../../scenario/types';
-import { Database, storageOf } from '../share/testing/database';
+import { Database, fakeStorage } from '../share/testing/database';
 import { sampleText } from '../share/testing/samples';
 
 function valueOf<T>(read: { ok: true; value: T } | { ok: false; problem: string }): T {
@@ -32,10 +32,10 @@ let room: number;
 
 beforeEach(() => {
   wipe();
-  [saved, room, database.refusal] = [[], Infinity, null];
+  [saved, room, database.openError] = [[], Infinity, null];
   vi.resetModules();
   vi.doMock('idb', () => database.idb);
-  const storage = storageOf(kept);
+  const storage = fakeStorage(kept);
   storage.setItem = (name, text) => {
     if (room-- === 0) throw new DOMException('', 'QuotaExceededError');
     kept.set(name, text);
@@ -75,7 +75,7 @@ async function visit() {
     ...(await import('../guide/draft')),
     ...(await import('../progress/answers')),
     ...(await import('../progress/store')),
-    ...(await import('../../diagram/canvas/layout')),
+    ...(await import('../../diagram/canvas/stored-positions')),
     ...(await import('../share/shelf')),
     ...(await import('../../state/storage/drafts')),
     ...(await import('../../state/storage/read-draft')),
@@ -89,11 +89,11 @@ async function visit() {
   /** Some work of each kind. All of it differs with the number. */
   const work = async (n: number): Promise<void> => {
     page.saveSystem({ id: 'shop', scenario: drawing(n) });
-    page.keepFor(challenge, { design: drawing(10 + n), hints: n, best: 100 * n });
-    page.keepCode('echo', { language: 'ts', source: `// draft ${n}` });
-    page.keepCode('echo', { language: 'js', source: `// replaced ${n}` }, 'replaced');
-    page.keepFailure('echo', { seed: n, inputs: [] });
-    page.keepDraft({ title: `Guide ${n}`, choices: { 5: { caption: 'Look' } } }, moment);
+    page.saveChallengeProgress(challenge, { design: drawing(10 + n), hints: n, best: 100 * n });
+    page.saveCode('echo', { language: 'ts', source: `// draft ${n}` });
+    page.saveCode('echo', { language: 'js', source: `// replaced ${n}` }, 'replaced');
+    page.saveFailure('echo', { seed: n, inputs: [] });
+    page.saveGuideDraft({ title: `Guide ${n}`, choices: { 5: { caption: 'Look' } } }, moment);
     const result = writeResult({
       mark: 'ab12',
       name: '',
@@ -101,16 +101,16 @@ async function visit() {
       answers: n === 1 ? '1n2y0n' : '2n0n0n',
       tries: {},
     });
-    page.saveFields('faultline.guides', page.FORM, {
+    page.saveFields('faultline.guides', page.PROGRESS_FORMAT, {
       name: `Ada ${n}`,
       walks: [{ mark: 'ab12', stop: n, result }],
     });
-    page.storePlaces('raft', { n1: { x: n, y: 0 }, [`m${n}`]: { x: 0, y: 0 } });
-    page.tick([`lab${n}`]);
-    page.keepAnswers('raft', new Map([['Why?', `Answer ${n}`]]));
-    page.keepMarks('raft', new Map([['Why?', { is: 'knew', atMs: n }]]));
-    await page.shelve(page.toStoredDraft(writeMoment(run(n)), { id: 'run', changed: true }, n, []), []);
-    page.leaveDraft(page.toStoredDraft(writeMoment(run(10 + n)), { id: 'left', changed: true }, n, []));
+    page.savePositions('raft', { n1: { x: n, y: 0 }, [`m${n}`]: { x: 0, y: 0 } });
+    page.markCompleted([`lab${n}`]);
+    page.saveAnswers('raft', new Map([['Why?', `Answer ${n}`]]));
+    page.saveMarks('raft', new Map([['Why?', { is: 'knew', atMs: n }]]));
+    await page.putDraft(page.toStoredDraft(writeMoment(run(n)), { id: 'run', changed: true }, n, []), []);
+    page.writeLocalDraft(page.toStoredDraft(writeMoment(run(10 + n)), { id: 'left', changed: true }, n, []));
   };
   const save = async (): Promise<string> => {
     await page.saveBackup();
@@ -157,7 +157,7 @@ describe('a backup', () => {
   });
 
   it('says so when the database cannot be read', async () => {
-    database.refusal = new DOMException('', 'UnknownError');
+    database.openError = new DOMException('', 'UnknownError');
     const page = await visit();
     await page.save();
     expect(page.said()).toMatch(/^Nothing was saved\. The browser’s database could not be read/);
@@ -178,17 +178,21 @@ describe('a backup', () => {
     expect(page.loadSystem('shop')?.scenario).toEqual(drawing(ours));
     const copies = page.savedSystems().filter((one) => one.scenario.title.endsWith('(from a backup)'));
     expect(new Set(copies.map((one) => one.scenario.seed))).toEqual(new Set([theirs, 10 + theirs]));
-    expect(page.keptFor(challenge)).toEqual({ design: drawing(10 + ours), hints: 2, best: 100 });
-    expect(page.keptCode('echo')?.source).toBe(`// draft ${ours}`);
-    expect(page.keptCode('echo', 'replaced')?.source).toBe(`// replaced ${ours}`);
+    expect(page.loadChallengeProgress(challenge)).toEqual({
+      design: drawing(10 + ours),
+      hints: 2,
+      best: 100,
+    });
+    expect(page.loadCode('echo')?.source).toBe(`// draft ${ours}`);
+    expect(page.loadCode('echo', 'replaced')?.source).toBe(`// replaced ${ours}`);
     expect(
       page
-        .otherCode('echo')
+        .loadBackupVersions('echo')
         .map(({ program }) => program.source)
         .sort(),
     ).toEqual([`// draft ${theirs}`, `// replaced ${theirs}`]);
-    expect(page.keptFailures('echo').map(({ seed }) => seed)).toEqual([ours, theirs]);
-    expect(page.storedPlaces('raft')).toMatchObject({ n1: { x: ours }, m1: {}, m2: {} });
+    expect(page.loadFailures('echo').map(({ seed }) => seed)).toEqual([ours, theirs]);
+    expect(page.loadPositions('raft')).toMatchObject({ n1: { x: ours }, m1: {}, m2: {} });
     expect(page.doneLabs()).toEqual([`lab${ours}`, `lab${theirs}`]);
     expect(page.answersOf('raft').get('Why?')).toMatch(new RegExp(`^Answer ${ours}.*Answer ${theirs}$`, 's'));
     expect(page.marksOf('raft').get('Why?')?.atMs).toBe(2);
@@ -198,7 +202,7 @@ describe('a backup', () => {
     });
     expect(database.drafts.size).toBe(3);
     const guides = () => [
-      page.keptDraft(moment.lab)?.title,
+      page.loadGuideDraft(moment.lab)?.title,
       ...page.otherDrafts(moment.lab).map(({ draft }) => draft.title),
     ];
     expect(guides()).toEqual([`Guide ${ours}`, `Guide ${theirs}`]);
@@ -218,13 +222,16 @@ describe('a backup', () => {
   it('reaches an open challenge and an open guide, so their next change does not write over it', async () => {
     const page = await visit();
     const file = await page.fileOf(1);
-    const [{ useGuide }, { keepWalk }] = [await import('../../state/guide'), await import('../guide/walks')];
+    const [{ useGuide }, { autosaveProgress: keepWalk }] = [
+      await import('../../state/guide'),
+      await import('../guide/walks'),
+    ];
     const stop = { question: { answers: [{}, {}] }, task: {} };
     const guide = { id: 'own', stops: [stop, stop, stop] } as unknown as Guide;
     useGuide.setState({ guide });
     keepWalk(guide, 'ab12');
     const take = vi.fn();
-    page.followKept(challenge, 'design', take);
+    page.watchChallengeProgress(challenge, 'design', take);
     await page.restore(file);
     expect(take).toHaveBeenCalledExactlyOnceWith({ design: drawing(11), hints: 1, best: 100 });
     useGuide.setState({ index: 2 });
@@ -250,7 +257,7 @@ describe('a backup', () => {
     await page.save();
     expect([saved, page.said()]).toEqual([[], 'This browser has no work to save yet.']);
     room = 0;
-    page.keepCode('echo', { language: 'js', source: 'not stored' });
+    page.saveCode('echo', { language: 'js', source: 'not stored' });
     kept.set('faultline.system.bad', '{"scenario":5,"$version":1}');
     const file = await page.save();
     expect(file).toContain('not stored');
@@ -271,11 +278,11 @@ describe('a backup', () => {
   it('brings the runs also into a browser without a database', async () => {
     const file = await (await visit()).fileOf(1);
     vi.resetModules();
-    database.refusal = new Error('blocked');
+    database.openError = new Error('blocked');
     const page = await visit();
     await page.restore(file);
     await page.restore(file);
-    expect(page.leftDrafts(moment.lab)).toHaveLength(2);
+    expect(page.localDrafts(moment.lab)).toHaveLength(2);
   });
 
   it('that is bad gets one sentence and changes nothing', async () => {

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { kindOf, whyNotStored } from './entries';
+import { entryKindOf, exclusionReason } from './entries';
 
 const APP = join(import.meta.dirname, '../..');
 const files = readdirSync(APP, { recursive: true, encoding: 'utf8' })
@@ -28,7 +28,7 @@ function namesIn(code: string): string[] {
 it('has each stored name in the backup, or a reason why not', () => {
   const names = writers.flatMap(({ code }) => namesIn(code));
   expect(names).toEqual(expect.arrayContaining(['faultline.system.id', 'faultline.code.id.failures']));
-  expect(names.filter((name) => !kindOf(name) && whyNotStored(name) === undefined)).toEqual([]);
+  expect(names.filter((name) => !entryKindOf(name) && exclusionReason(name) === undefined)).toEqual([]);
 });
 
 it('finds the names in each file that stores something', () => {

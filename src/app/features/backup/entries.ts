@@ -6,7 +6,7 @@ import * as v from 'valibot';
 import { between, outlawProblem } from '../../../scenario/checking';
 import { checkResult } from '../../../scenario/guide-result';
 import { checkScenario } from '../../../scenario/schema';
-import { draftIn } from '../guide/draft';
+import { parseGuideDraft } from '../guide/draft';
 import { parseStoredScenario } from '../../state/storage/systems';
 import { timeSchema } from '../progress/answers';
 import { fieldsOf, type Fields } from '../../state/storage/storage';
@@ -17,30 +17,31 @@ import {
   mergeGuideDraft,
   mergeLayout,
   mergeSystem,
-  mergeWalks,
+  mergeGuideProgress,
   type Merge,
 } from './merges';
 
-export type Thing = 'system' | 'challenge' | 'exercise' | 'guide draft' | 'kept run' | 'layout' | 'progress';
+export type WorkCategory =
+  'system' | 'challenge' | 'exercise' | 'guide draft' | 'kept run' | 'layout' | 'progress';
 
-interface Kind {
+interface EntryKind {
   name: RegExp;
   /** What the entry is counted as in the notification after a save or a restore. */
-  thing: Thing;
+  category: WorkCategory;
   schema: v.GenericSchema;
   merge: Merge;
 }
 
-const passing = (test: (value: unknown) => boolean) => v.pipe(v.unknown(), v.check(test));
+const schemaFrom = (test: (value: unknown) => boolean) => v.pipe(v.unknown(), v.check(test));
 const amount = v.nullish(between(0, 1e15));
-const place = between(-1e15, 1e15);
+const coordinate = between(-1e15, 1e15);
 
-const KINDS: readonly Kind[] = [
+const KINDS: readonly EntryKind[] = [
   {
     name: /^faultline\.system\.[\w-]+$/,
-    thing: 'system',
+    category: 'system',
     schema: v.object({
-      scenario: passing((scenario) => parseStoredScenario(scenario) !== null),
+      scenario: schemaFrom((scenario) => parseStoredScenario(scenario) !== null),
       stamp: v.string(),
       savedAtMs: timeSchema,
     }),
@@ -48,9 +49,9 @@ const KINDS: readonly Kind[] = [
   },
   {
     name: /^faultline\.challenge\.[\w-]+$/,
-    thing: 'challenge',
+    category: 'challenge',
     schema: v.strictObject({
-      design: v.nullish(passing((design) => checkScenario(design).ok)),
+      design: v.nullish(schemaFrom((design) => checkScenario(design).ok)),
       hints: amount,
       best: amount,
     }),
@@ -58,7 +59,7 @@ const KINDS: readonly Kind[] = [
   },
   {
     name: /^faultline\.code\.[\w-]+\.(draft|replaced|draft\.other\.[\w-]+)$/,
-    thing: 'exercise',
+    category: 'exercise',
     schema: v.object({
       language: v.picklist(['js', 'ts']),
       source: v.string(),
@@ -68,37 +69,41 @@ const KINDS: readonly Kind[] = [
   },
   {
     name: /^faultline\.code\.[\w-]+\.failures$/,
-    thing: 'exercise',
+    category: 'exercise',
     schema: v.object({ runs: v.array(v.object({ seed: v.number(), faults: v.array(v.string()) })) }),
     merge: mergeFailures,
   },
   {
     name: /^faultline\.guide-draft\.[\w/-]+(\.other\.[\w-]+)?$/,
-    thing: 'guide draft',
-    schema: passing((fields) => draftIn(fields) !== null),
+    category: 'guide draft',
+    schema: schemaFrom((fields) => parseGuideDraft(fields) !== null),
     merge: mergeGuideDraft,
   },
   {
     name: /^faultline\.guides$/,
-    thing: 'progress',
+    category: 'progress',
     schema: v.object({
       name: v.string(),
       walks: v.array(
-        v.object({ mark: v.string(), stop: v.number(), result: passing((result) => checkResult(result).ok) }),
+        v.object({
+          mark: v.string(),
+          stop: v.number(),
+          result: schemaFrom((result) => checkResult(result).ok),
+        }),
       ),
     }),
-    merge: mergeWalks,
+    merge: mergeGuideProgress,
   },
   {
     name: /^faultline\.layout\.[\w/-]+$/,
-    thing: 'layout',
-    schema: v.record(v.string(), v.object({ x: place, y: place })),
+    category: 'layout',
+    schema: v.record(v.string(), v.object({ x: coordinate, y: coordinate })),
     merge: mergeLayout,
   },
 ];
 
 /** The keys that are left out of the `stored` field of a backup, each with the reason. */
-const OTHERS: readonly [name: RegExp, why: string][] = [
+const EXCLUDED_KEYS: readonly [name: RegExp, why: string][] = [
   [/^faultline\.(done$|place$|answers\.|marks\.|round\.)/, 'It is in the field `progress`.'],
   [/^faultline\.draft\./, 'It is in the field `runs`, with the runs of the database.'],
   [/^faultline\.prefs$/, 'Theme and open tools belong to a screen, and are no work.'],
@@ -108,13 +113,15 @@ const OTHERS: readonly [name: RegExp, why: string][] = [
   [/^faultline\.hung\./, 'The watchdog stops such code again.'],
 ];
 
-export const kindOf = (name: string): Kind | undefined => KINDS.find((kind) => kind.name.test(name));
+export const entryKindOf = (name: string): EntryKind | undefined =>
+  KINDS.find((kind) => kind.name.test(name));
 
-export const whyNotStored = (name: string): string | undefined => OTHERS.find(([one]) => one.test(name))?.[1];
+export const exclusionReason = (name: string): string | undefined =>
+  EXCLUDED_KEYS.find(([one]) => one.test(name))?.[1];
 
 /** Saving and restoring use this same check, so a file that the page has saved is never rejected. */
-export function isValid(name: string, fields: unknown): fields is Fields {
-  const kind = kindOf(name);
+export function isValidEntry(name: string, fields: unknown): fields is Fields {
+  const kind = entryKindOf(name);
   if (!kind || fields !== fieldsOf(fields)) return false;
   return outlawProblem(fields, 'entry') === null && v.is(kind.schema, fields);
 }

@@ -7,11 +7,11 @@ import { checkMoment } from '../../../scenario/moment';
 import { timeSchema } from '../progress/answers';
 import { progressSchema } from '../progress/file';
 import { fieldsOf, type Fields } from '../../state/storage/storage';
-import { isValid, kindOf } from './entries';
+import { isValidEntry, entryKindOf } from './entries';
 
 export const VERSION = 1;
-export const MOST_MB = 50;
-export const MOST_BYTES = MOST_MB * 1e6;
+export const MAX_BACKUP_MB = 50;
+export const MAX_BACKUP_BYTES = MAX_BACKUP_MB * 1e6;
 
 const anObject = v.custom<Fields>((fields) => fields === fieldsOf(fields), 'must be an object');
 const runSchema = v.strictObject({ savedAtMs: timeSchema, changed: v.boolean(), moment: anObject });
@@ -25,27 +25,28 @@ const fileSchema = v.strictObject({
 });
 
 export type Backup = v.InferOutput<typeof fileSchema>;
-export type Run = v.InferOutput<typeof runSchema>;
+export type BackupRun = v.InferOutput<typeof runSchema>;
 
 /** On failure, `problem` completes the sentence "<file> was not opened: …". */
 export function readBackup(bytes: Uint8Array): Checked<Backup> {
-  const refused = (problem: string): Checked<never> => ({ ok: false, problem });
+  const rejected = (problem: string): Checked<never> => ({ ok: false, problem });
   const json = jsonOf(bytes);
   if (!json.ok) return json;
   const { content, whereabouts } = json.value;
   const { version, progress } = fieldsOf(content);
   if (typeof version === 'number' && version > VERSION)
-    return refused('a newer version of Faultline has saved it, so open it there.');
+    return rejected('a newer version of Faultline has saved it, so open it there.');
   const parsed = v.safeParse(fileSchema, content, { abortEarly: true });
-  if (!parsed.success) return refused(describeIssue(parsed.issues[0], 'backup', whereabouts));
-  const problem = outlawProblem({ progress }, 'backup', whereabouts) ?? damageIn(parsed.output, whereabouts);
-  return problem === null ? { ok: true, value: parsed.output } : refused(problem);
+  if (!parsed.success) return rejected(describeIssue(parsed.issues[0], 'backup', whereabouts));
+  const problem =
+    outlawProblem({ progress }, 'backup', whereabouts) ?? findInvalidEntry(parsed.output, whereabouts);
+  return problem === null ? { ok: true, value: parsed.output } : rejected(problem);
 }
 
-function damageIn({ stored, runs }: Backup, whereabouts: Whereabouts): string | null {
+function findInvalidEntry({ stored, runs }: Backup, whereabouts: Whereabouts): string | null {
   for (const [name, fields] of Object.entries(stored)) {
-    if (isValid(name, fields)) continue;
-    const says = `its entry “${shorten(name)}” is ${kindOf(name) ? 'damaged' : 'unknown'}`;
+    if (isValidEntry(name, fields)) continue;
+    const says = `its entry “${shorten(name)}” is ${entryKindOf(name) ? 'damaged' : 'unknown'}`;
     return `${says}${whereabouts(['stored', name])}, so take another copy, or delete that entry.`;
   }
   const at = runs.findIndex(({ moment }) => !checkMoment(moment).ok);

@@ -4,40 +4,40 @@
 import { canonical } from '../../../challenges/fairness';
 import { checkResult, writeResult, type Result } from '../../../scenario/guide-result';
 import { LIMITS } from '../../../scenario/schema';
-import { draftIn } from '../guide/draft';
+import { parseGuideDraft } from '../guide/draft';
 import { parseStoredScenario } from '../../state/storage/systems';
 import { randomId, workFingerprint } from '../../state/storage/drafts';
 import { fieldsOf, type Fields } from '../../state/storage/storage';
-import { freshOtherName } from './others';
-import type { Plan } from './plan';
+import { newOtherDraftKey } from './other-drafts';
+import type { RestorePlan } from './plan';
 
 /** @returns true when the browser has another version, and both are kept */
-export type Merge = (plan: Plan, name: string, theirs: Fields) => boolean;
+export type Merge = (plan: RestorePlan, name: string, theirs: Fields) => boolean;
 
-const SYSTEM = 'faultline.system.';
+const SYSTEM_PREFIX = 'faultline.system.';
 const FROM_BACKUP = ' (from a backup)';
 const FAILURES_KEPT = 5;
 
-const drawingOf = (scenario: unknown): string => canonical(parseStoredScenario(scenario));
+const canonicalScenario = (scenario: unknown): string => canonical(parseStoredScenario(scenario));
 
-function hasSystem(plan: Plan, scenario: unknown): boolean {
-  const wanted = drawingOf(scenario);
+function hasSystem(plan: RestorePlan, scenario: unknown): boolean {
+  const wanted = canonicalScenario(scenario);
   const { title } = fieldsOf(scenario);
-  return plan.namesFrom(SYSTEM).some((name) => {
+  return plan.keysStartingWith(SYSTEM_PREFIX).some((name) => {
     const own = plan.read(name).scenario;
-    return fieldsOf(own).title === title && drawingOf(own) === wanted;
+    return fieldsOf(own).title === title && canonicalScenario(own) === wanted;
   });
 }
 
 /**
  * Stores a scenario as a new user-built system, with a title suffix that distinguishes it from the browser's version.
  */
-function addCopy(plan: Plan, drawing: unknown, savedAtMs: unknown): boolean {
+function addCopy(plan: RestorePlan, drawing: unknown, savedAtMs: unknown): boolean {
   const title = String(fieldsOf(drawing).title).slice(0, LIMITS.titleLength - FROM_BACKUP.length);
   const scenario = { ...fieldsOf(drawing), title: title + FROM_BACKUP };
   if (hasSystem(plan, scenario)) return false;
   const id = randomId();
-  plan.write(SYSTEM + id, { id, scenario, stamp: randomId(), savedAtMs });
+  plan.write(SYSTEM_PREFIX + id, { id, scenario, stamp: randomId(), savedAtMs });
   return true;
 }
 
@@ -60,7 +60,7 @@ export const mergeChallenge: Merge = (plan, name, theirs) => {
     hints: hints.length > 0 ? Math.max(...hints) : undefined,
     best: costs.length > 0 ? Math.min(...costs) : undefined,
   });
-  const differs = Boolean(theirs.design) && drawingOf(theirs.design) !== drawingOf(design);
+  const differs = Boolean(theirs.design) && canonicalScenario(theirs.design) !== canonicalScenario(design);
   return differs && addCopy(plan, theirs.design, plan.savedAtMs);
 };
 
@@ -68,57 +68,61 @@ export const mergeChallenge: Merge = (plan, name, theirs) => {
 function mergeDraft(draftOf: (name: string) => string, contentOf: (fields: Fields) => string): Merge {
   return (plan, name, theirs) => {
     const draft = draftOf(name);
-    const versions = [draft, draft.replace(/\.draft$/, '.replaced'), ...plan.namesFrom(`${draft}.other.`)];
+    const versions = [
+      draft,
+      draft.replace(/\.draft$/, '.replaced'),
+      ...plan.keysStartingWith(`${draft}.other.`),
+    ];
     const isKnown = versions.some((one) => plan.has(one) && contentOf(plan.read(one)) === contentOf(theirs));
     if (!plan.has(name) && !(isKnown && name.includes('.other.'))) plan.write(name, theirs);
     else if (!isKnown) {
-      plan.write(freshOtherName(draft), { savedAtMs: plan.savedAtMs, ...theirs });
+      plan.write(newOtherDraftKey(draft), { savedAtMs: plan.savedAtMs, ...theirs });
       return true;
     }
     return false;
   };
 }
 
-const firstParts = (name: string): string => name.split('.').slice(0, 3).join('.');
+const baseKey = (name: string): string => name.split('.').slice(0, 3).join('.');
 
 export const mergeCode = mergeDraft(
-  (name) => `${firstParts(name)}.draft`,
+  (name) => `${baseKey(name)}.draft`,
   ({ language, source }) => canonical([language, source]),
 );
 
-export const mergeGuideDraft = mergeDraft(firstParts, (fields) => {
-  const draft = draftIn(fields);
+export const mergeGuideDraft = mergeDraft(baseKey, (fields) => {
+  const draft = parseGuideDraft(fields);
   return canonical(draft && [draft.title, draft.choices, workFingerprint(draft.moment)]);
 });
 
-const listIn = (list: unknown): Fields[] => (Array.isArray(list) ? list.map(fieldsOf) : []);
+const toFieldsList = (list: unknown): Fields[] => (Array.isArray(list) ? list.map(fieldsOf) : []);
 
 /** The browser's items, followed by the backup's items whose `key` the browser does not have. */
-function joined(ours: unknown, theirs: unknown, key: string): Fields[] {
-  const known = new Set(listIn(ours).map((one) => one[key]));
-  return [...listIn(ours), ...listIn(theirs).filter((one) => !known.has(one[key]))];
+function unionBy(ours: unknown, theirs: unknown, key: string): Fields[] {
+  const known = new Set(toFieldsList(ours).map((one) => one[key]));
+  return [...toFieldsList(ours), ...toFieldsList(theirs).filter((one) => !known.has(one[key]))];
 }
 
 export const mergeFailures: Merge = (plan, name, theirs) => {
-  plan.write(name, { runs: joined(plan.read(name).runs, theirs.runs, 'seed').slice(0, FAILURES_KEPT) });
+  plan.write(name, { runs: unionBy(plan.read(name).runs, theirs.runs, 'seed').slice(0, FAILURES_KEPT) });
   return false;
 };
 
 /**
  * `answers` has two characters per guide stop: the chosen answer (0 for none), and whether the task is done (`n`: no).
  */
-function joinResults(ours: Result, theirs: Result): Result {
+function mergeResults(ours: Result, theirs: Result): Result {
   const answers = ours.answers.replace(/[0n]/g, (own, at: number) => theirs.answers.at(at) ?? own);
   return { ...ours, answers, tries: { ...theirs.tries, ...ours.tries } };
 }
 
 /** Merges the progress in each guide (`walks`, identified by `mark`). The backup only fills in unanswered stops. */
-export const mergeWalks: Merge = (plan, name, theirs) => {
+export const mergeGuideProgress: Merge = (plan, name, theirs) => {
   const ours = plan.read(name);
-  const walks = joined(ours.walks, theirs.walks, 'mark').map((walk) => {
+  const walks = unionBy(ours.walks, theirs.walks, 'mark').map((walk) => {
     const own = checkResult(walk.result);
-    const other = checkResult(listIn(theirs.walks).find(({ mark }) => mark === walk.mark)?.result);
-    return own.ok && other.ok ? { ...walk, result: writeResult(joinResults(own.value, other.value)) } : walk;
+    const other = checkResult(toFieldsList(theirs.walks).find(({ mark }) => mark === walk.mark)?.result);
+    return own.ok && other.ok ? { ...walk, result: writeResult(mergeResults(own.value, other.value)) } : walk;
   });
   plan.write(name, {
     name: typeof ours.name === 'string' && ours.name !== '' ? ours.name : theirs.name,

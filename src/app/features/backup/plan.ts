@@ -11,9 +11,9 @@ import {
 } from '../../state/storage/storage';
 
 /** All entries of a backup are stored in this version. */
-export const FORM: StorageFormat = { subject: 'entry', version: 1, migrations: { 0: (old) => old } };
+export const ENTRY_FORMAT: StorageFormat = { subject: 'entry', version: 1, migrations: { 0: (old) => old } };
 
-export class Plan {
+export class RestorePlan {
   /** The time of the backup. */
   readonly savedAtMs: number;
   /** Counts the writes that change something. */
@@ -29,21 +29,23 @@ export class Plan {
   }
 
   read(name: string): Fields {
-    return this.planned.get(name) ?? loadFields(name, FORM);
+    return this.planned.get(name) ?? loadFields(name, ENTRY_FORMAT);
   }
 
-  namesFrom(start: string): string[] {
+  keysStartingWith(start: string): string[] {
     return [...keysWithPrefix(start), ...[...this.planned.keys()].filter((name) => name.startsWith(start))];
   }
 
   /** Skips the write if it changes nothing, or if a newer version of the page has written the entry. */
   write(name: string, fields: Fields): void {
-    if (isNewer(readText(name), FORM) || canonical(fields) === canonical(this.read(name))) return;
+    if (isNewer(readText(name), ENTRY_FORMAT) || canonical(fields) === canonical(this.read(name))) return;
     this.planned.set(name, fields);
     this.changes++;
   }
 
-  texts(): Map<string, string> {
-    return new Map([...this.planned].map(([name, fields]) => [name, serializeVersioned(fields, FORM)]));
+  serialize(): Map<string, string> {
+    return new Map(
+      [...this.planned].map(([name, fields]) => [name, serializeVersioned(fields, ENTRY_FORMAT)]),
+    );
   }
 }

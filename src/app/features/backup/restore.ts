@@ -4,42 +4,42 @@ import { counted } from '../../../scenario/wording';
 import { openNewest, useOwnSystem } from '../../state/own-system';
 import { mergedProgress } from '../progress/file';
 import { notify } from '../../state/run/store';
-import { leftName } from '../share/left';
-import { addAll, allShelved, unshelve } from '../share/shelf';
+import { localDraftKey } from '../share/left';
+import { putAllDrafts, allStoredDrafts, deleteDraft } from '../share/shelf';
 import { fieldsOf, writeAll, storageFailureOf, type StorageFailure } from '../../state/storage/storage';
-import { kindOf } from './entries';
-import { MOST_BYTES, MOST_MB, readBackup, type Backup } from './file';
+import { entryKindOf } from './entries';
+import { MAX_BACKUP_BYTES, MAX_BACKUP_MB, readBackup, type Backup } from './file';
 import { requestPersistence } from '../../state/storage/persistence';
-import { Plan } from './plan';
+import { RestorePlan } from './plan';
 import { newRuns } from './runs';
-import { ABOUT, listOfThings, type Item } from './words';
+import { NOTICE_TOPIC, describeItems, type BackupItem } from './words';
 
 interface Restored {
-  items: Item[];
+  items: BackupItem[];
   /** The number of entries of which the browser has a different version. */
-  doubles: number;
+  conflicts: number;
 }
 
 function planFor({ stored, progress, savedAtMs }: Backup): Restored & { texts: Map<string, string> } {
-  const plan = new Plan(savedAtMs);
-  const items: Item[] = [];
-  let doubles = 0;
+  const plan = new RestorePlan(savedAtMs);
+  const items: BackupItem[] = [];
+  let conflicts = 0;
   // Systems come first, so that a design is not copied again when the file has its copy.
-  const isSystem = (name: string): number => Number(kindOf(name)?.thing === 'system');
+  const isSystem = (name: string): number => Number(entryKindOf(name)?.category === 'system');
   for (const name of Object.keys(stored)
     .sort()
     .sort((a, b) => isSystem(b) - isSystem(a))) {
-    const [kind, before] = [kindOf(name), plan.changes];
-    if (kind?.merge(plan, name, fieldsOf(stored[name]))) doubles++;
-    if (kind && plan.changes > before) items.push([kind.thing, name]);
+    const [kind, before] = [entryKindOf(name), plan.changes];
+    if (kind?.merge(plan, name, fieldsOf(stored[name]))) conflicts++;
+    if (kind && plan.changes > before) items.push([kind.category, name]);
   }
   const before = plan.changes;
   for (const [name, fields] of mergedProgress(progress)) plan.write(name, fields);
   if (plan.changes > before) items.push(['progress', '']);
-  return { items, doubles, texts: plan.texts() };
+  return { items, conflicts, texts: plan.serialize() };
 }
 
-function refused(why: StorageFailure): Checked<never> {
+function storageError(why: StorageFailure): Checked<never> {
   const problem =
     why === 'full'
       ? 'the browser’s storage has no room for it, so delete some systems or use another browser.'
@@ -49,62 +49,62 @@ function refused(why: StorageFailure): Checked<never> {
 
 /** Writes to the database first, so that no `await` lies between planning the `localStorage` writes and making them. */
 async function restore(backup: Backup): Promise<Checked<Restored>> {
-  const shelved = await allShelved().catch(() => null);
-  const runs = newRuns(backup.runs, shelved ?? []);
+  const databaseRuns = await allStoredDrafts().catch(() => null);
+  const runs = newRuns(backup.runs, databaseRuns ?? []);
   try {
-    if (shelved) await addAll(runs);
+    if (databaseRuns) await putAllDrafts(runs);
   } catch (error) {
-    return refused(storageFailureOf(error));
+    return storageError(storageFailureOf(error));
   }
-  const { items, doubles, texts } = planFor(backup);
-  if (!shelved) for (const run of runs) texts.set(leftName(run), run.text);
-  const refusal = writeAll(texts);
-  if (refusal === null)
+  const { items, conflicts, texts } = planFor(backup);
+  if (!databaseRuns) for (const run of runs) texts.set(localDraftKey(run), run.text);
+  const failure = writeAll(texts);
+  if (failure === null)
     return {
       ok: true,
-      value: { items: [...items, ...runs.map(({ id }): Item => ['kept run', id])], doubles },
+      value: { items: [...items, ...runs.map(({ id }): BackupItem => ['kept run', id])], conflicts },
     };
-  if (shelved) await Promise.all(runs.map(({ id }) => unshelve(id)));
-  return refused(refusal);
+  if (databaseRuns) await Promise.all(runs.map(({ id }) => deleteDraft(id)));
+  return storageError(failure);
 }
 
-async function read(file: File): Promise<Checked<Backup>> {
-  if (file.size <= MOST_BYTES) return readBackup(new Uint8Array(await file.arrayBuffer()));
-  return { ok: false, problem: `it is larger than ${MOST_MB} MB, and the page saves no such backup.` };
+async function readBackupFile(file: File): Promise<Checked<Backup>> {
+  if (file.size <= MAX_BACKUP_BYTES) return readBackup(new Uint8Array(await file.arrayBuffer()));
+  return { ok: false, problem: `it is larger than ${MAX_BACKUP_MB} MB, and the page saves no such backup.` };
 }
 
 /** Opens the newest system if the builder is empty, which would otherwise look as if nothing had been restored. */
-function fillBuilder(): void {
+function openRestoredSystem(): void {
   const { stamp, scenario } = useOwnSystem.getState().system;
   if (location.hash === '#/build' && stamp === undefined && scenario.nodes.length === 0) openNewest();
 }
 
-async function restoreAndTell(file: File): Promise<void> {
-  const backup = await read(file);
+async function restoreAndNotify(file: File): Promise<void> {
+  const backup = await readBackupFile(file);
   const restored = backup.ok ? await restore(backup.value) : backup;
   if (!restored.ok) {
-    notify(`${file.name} was not opened: ${restored.problem}`, 'bad', undefined, ABOUT);
+    notify(`${file.name} was not opened: ${restored.problem}`, 'bad', undefined, NOTICE_TOPIC);
     return;
   }
-  const { items, doubles } = restored.value;
-  const both =
-    doubles > 0
-      ? `; your own version of ${counted(doubles, 'item')} stays, and the file’s is offered beside it`
+  const { items, conflicts } = restored.value;
+  const conflictNote =
+    conflicts > 0
+      ? `; your own version of ${counted(conflicts, 'item')} stays, and the file’s is offered beside it`
       : '';
   const says =
     items.length > 0
-      ? `Brought back ${listOfThings(items)}${both}.`
+      ? `Brought back ${describeItems(items)}${conflictNote}.`
       : `This browser already has all that is in ${file.name}.`;
-  if (items.some(([thing]) => thing === 'system')) fillBuilder();
+  if (items.some(([thing]) => thing === 'system')) openRestoredSystem();
   if (items.length > 0) requestPersistence();
-  notify(says, 'calm', undefined, ABOUT);
+  notify(says, 'calm', undefined, NOTICE_TOPIC);
 }
 
-let last: Promise<unknown> = Promise.resolve();
+let lastRestore: Promise<unknown> = Promise.resolve();
 
 /** Restores a backup and notifies the user of the result. Restores are queued, so that no run is added twice. */
 export function restoreBackup(file: File): Promise<void> {
-  const done = last.then(() => restoreAndTell(file));
-  last = done.catch(() => undefined);
+  const done = lastRestore.then(() => restoreAndNotify(file));
+  lastRestore = done.catch(() => undefined);
   return done;
 }

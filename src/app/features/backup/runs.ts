@@ -6,29 +6,32 @@ import { checkMoment } from '../../../scenario/moment';
 import { writeMoment } from '../../../scenario/write-moment';
 import { randomId, toStoredDraft, workFingerprint, type StoredDraft } from '../../state/storage/drafts';
 import { parseStoredDraft, readDraft } from '../../state/storage/read-draft';
-import { allLeft } from '../share/left';
-import type { Run } from './file';
+import { allLocalDrafts } from '../share/left';
+import type { BackupRun } from './file';
 
 /** The readable runs, newest first and keyed by lab and fingerprint, and the number of unreadable ones. */
-export function storedRuns(shelved: readonly StoredDraft[]): { runs: Map<string, Run>; unread: number } {
-  const left = allLeft().map(({ lab, text }) => parseStoredDraft(text, lab, 0).kept);
-  const runs = new Map<string, Run>();
-  let unread = 0;
-  for (const kept of [...shelved, ...left].sort((a, b) => b.savedAtMs - a.savedAtMs)) {
+export function storedRuns(databaseRuns: readonly StoredDraft[]): {
+  runs: Map<string, BackupRun>;
+  unreadable: number;
+} {
+  const localRuns = allLocalDrafts().map(({ lab, text }) => parseStoredDraft(text, lab, 0).kept);
+  const runs = new Map<string, BackupRun>();
+  let unreadable = 0;
+  for (const kept of [...databaseRuns, ...localRuns].sort((a, b) => b.savedAtMs - a.savedAtMs)) {
     const draft = readDraft(kept);
     const key = draft.ok ? kept.lab + workFingerprint(draft.value.moment) : '';
-    if (!draft.ok) unread++;
+    if (!draft.ok) unreadable++;
     else if (!runs.has(key)) {
       const moment = { ...writeMoment(draft.value.moment) };
       runs.set(key, { savedAtMs: kept.savedAtMs, changed: kept.changed !== 0, moment });
     }
   }
-  return { runs, unread };
+  return { runs, unreadable };
 }
 
 /** The runs of a backup that the browser lacks. Each gets a new id, so it replaces none. */
-export function newRuns(theirs: readonly Run[], shelved: readonly StoredDraft[]): StoredDraft[] {
-  const known = new Set(storedRuns(shelved).runs.keys());
+export function newRuns(theirs: readonly BackupRun[], databaseRuns: readonly StoredDraft[]): StoredDraft[] {
+  const known = new Set(storedRuns(databaseRuns).runs.keys());
   return theirs.flatMap(({ moment, changed, savedAtMs }) => {
     const read = checkMoment(moment);
     const key = read.ok ? read.value.lab + workFingerprint(read.value) : '';

@@ -3,15 +3,15 @@ import { counted } from '../../../scenario/wording';
 import { saveBlob } from '../../../ui/save-file';
 import { currentProgress } from '../progress/file';
 import { notify } from '../../state/run/store';
-import { keepNow } from '../share/keep';
-import { allShelved } from '../share/shelf';
+import { autosaveNow } from '../share/keep';
+import { allStoredDrafts } from '../share/shelf';
 import { useShare } from '../../state/share';
 import { keysWithPrefix, parseVersioned, readText, type Fields } from '../../state/storage/storage';
-import { isValid, kindOf, whyNotStored } from './entries';
-import { MOST_BYTES, VERSION, type Backup } from './file';
-import { FORM } from './plan';
+import { isValidEntry, entryKindOf, exclusionReason } from './entries';
+import { MAX_BACKUP_BYTES, VERSION, type Backup } from './file';
+import { ENTRY_FORMAT } from './plan';
 import { storedRuns } from './runs';
-import { ABOUT, listOfThings, type Item } from './words';
+import { NOTICE_TOPIC, describeItems, type BackupItem } from './words';
 
 const NO_DATABASE =
   'The browser’s database could not be read, so kept runs may be missing: reload the page, and save again.';
@@ -21,49 +21,49 @@ const blobOf = (backup: Backup): Blob =>
 
 /** Includes the changes that could not be written because the storage is full or blocked. */
 async function currentBackup(): Promise<{ backup: Backup; leftOut: number; hasDatabase: boolean }> {
-  if (useShare.getState().hasArrived) await keepNow();
-  const shelved = await allShelved().catch(() => null);
-  const { runs, unread } = storedRuns(shelved ?? []);
-  const names = keysWithPrefix('faultline.').filter((name) => whyNotStored(name) === undefined);
+  if (useShare.getState().hasArrived) await autosaveNow();
+  const databaseRuns = await allStoredDrafts().catch(() => null);
+  const { runs, unreadable: unread } = storedRuns(databaseRuns ?? []);
+  const names = keysWithPrefix('faultline.').filter((name) => exclusionReason(name) === undefined);
   const stored: Record<string, Fields> = {};
   for (const name of names.sort()) {
-    const read = parseVersioned(readText(name) ?? '', FORM);
-    if (read.ok && isValid(name, read.value)) stored[name] = read.value;
+    const read = parseVersioned(readText(name) ?? '', ENTRY_FORMAT);
+    if (read.ok && isValidEntry(name, read.value)) stored[name] = read.value;
   }
   const head = { faultline: 'backup', version: VERSION, savedAtMs: Date.now() } as const;
   const backup = { ...head, stored, progress: currentProgress(), runs: [...runs.values()] };
   // A larger file could not be restored. Only the runs from the database can take that much space.
-  while (backup.runs.length > 0 && blobOf(backup).size > MOST_BYTES)
+  while (backup.runs.length > 0 && blobOf(backup).size > MAX_BACKUP_BYTES)
     backup.runs.length = Math.floor(backup.runs.length * 0.8);
   return {
     backup,
     leftOut: unread + runs.size - backup.runs.length + names.length - Object.keys(stored).length,
-    hasDatabase: shelved !== null,
+    hasDatabase: databaseRuns !== null,
   };
 }
 
-function itemsOf({ stored, runs, progress: { done, answers, marks, rounds } }: Backup): Item[] {
+function itemsOf({ stored, runs, progress: { done, answers, marks, rounds } }: Backup): BackupItem[] {
   const hasProgress = [done, answers, marks, rounds].some((part) => Object.keys(part).length > 0);
   return [
-    ...Object.keys(stored).map((name): Item => [kindOf(name)?.thing ?? 'progress', name]),
-    ...runs.map((_, i): Item => ['kept run', String(i)]),
+    ...Object.keys(stored).map((name): BackupItem => [entryKindOf(name)?.category ?? 'progress', name]),
+    ...runs.map((_, i): BackupItem => ['kept run', String(i)]),
     ...(hasProgress ? [['progress', ''] as const] : []),
   ];
 }
 
 export async function saveBackup(): Promise<void> {
   const { backup, leftOut, hasDatabase } = await currentBackup();
-  const things = listOfThings(itemsOf(backup));
+  const contents = describeItems(itemsOf(backup));
   const day = new Date(backup.savedAtMs - new Date().getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
   const name = `faultline-${day}.backup.json`;
   // An empty backup could overwrite a good one from the same day, which has the same file name.
-  if (things !== '') saveBlob(blobOf(backup), name);
+  if (contents !== '') saveBlob(blobOf(backup), name);
   const nothing = hasDatabase ? 'This browser has no work to save yet.' : 'Nothing was saved.';
   const says =
-    things === '' ? nothing : `Saved ${things} in ${name}. Drop that file on the page to bring it back.`;
+    contents === '' ? nothing : `Saved ${contents} in ${name}. Drop that file on the page to bring it back.`;
   const warnings = [
     ...(leftOut > 0 ? [`Left out as unreadable or too large: ${counted(leftOut, 'item')}.`] : []),
     ...(hasDatabase ? [] : [NO_DATABASE]),
   ];
-  notify([says, ...warnings].join(' '), warnings.length > 0 ? 'warn' : 'calm', undefined, ABOUT);
+  notify([says, ...warnings].join(' '), warnings.length > 0 ? 'warn' : 'calm', undefined, NOTICE_TOPIC);
 }

@@ -1,10 +1,10 @@
 /** Summarises the contents of a backup for a notification. */
 import { counted } from '../../../scenario/wording';
-import type { Thing } from './entries';
+import type { WorkCategory } from './entries';
 
-export const ABOUT = 'backup';
+export const NOTICE_TOPIC = 'backup';
 
-const ORDER: readonly Thing[] = [
+const ORDER: readonly WorkCategory[] = [
   'system',
   'challenge',
   'exercise',
@@ -15,10 +15,10 @@ const ORDER: readonly Thing[] = [
 ];
 
 /** A category and a storage key. Several entries of one exercise count once. */
-export type Item = readonly [thing: Thing, name: string];
+export type BackupItem = readonly [thing: WorkCategory, name: string];
 
 /** `2 systems, 1 exercise and your progress`; empty when there are no items. */
-export function listOfThings(items: readonly Item[]): string {
+export function describeItems(items: readonly BackupItem[]): string {
   const parts = ORDER.flatMap((thing) => {
     const names = items.filter(([one]) => one === thing).map(([, name]) => name.split('.', 3).join());
     if (names.length === 0) return [];

@@ -6,21 +6,21 @@ import { usePersistence } from '../../state/storage/persistence';
 import styles from './work-note.module.css';
 
 /** Claims that the work is safe only if the browser has granted persistent storage. */
-export function WorkSentence() {
-  const isPromised = usePersistence();
+export function StorageStatus() {
+  const isPersistent = usePersistence();
   if (keysWithPrefix('faultline.').some(isUnstored))
     return 'This browser cannot store your work: save it as a file.';
-  return isPromised
+  return isPersistent
     ? 'Your work stays in this browser.'
     : 'This browser may delete your work: save it as a file.';
 }
 
 /** The storage status, with the button that saves all work. */
-export function WorkNote() {
+export function StorageNote() {
   return (
     <div className={styles.note}>
       <span>
-        <WorkSentence />
+        <StorageStatus />
       </span>
       <Button size="small" onClick={saveAllWork}>
         Save all work

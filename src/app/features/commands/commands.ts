@@ -21,7 +21,7 @@ import { editCopy } from '../open-system/edit-copy';
 import { enterStage } from '../../state/stage';
 import { shareCommands } from '../share/actions';
 import { showCanvas, showPanel, type SheetId } from '../../state/sheet';
-import { nextStop, SPEED_STOPS } from '../timeline/speed';
+import { nextSpeed, SPEED_STOPS } from '../timeline/speed';
 import type { ActionGroup, Command } from '../../state/actions/action';
 import {
   healEverything,
@@ -40,13 +40,13 @@ import { nodeOfDigit } from './digits';
 import { shortcutOf } from '../../state/actions/keys';
 import { pickScenarioFile } from './pick-file';
 import { timeToolCommands } from './time-commands';
-import { troubleCommands } from './trouble-commands';
+import { failureSearchCommands } from './failure-search-commands';
 
-type Rest = Omit<Command, 'id' | 'group' | 'title' | 'run'>;
+type CommandOptions = Omit<Command, 'id' | 'group' | 'title' | 'run'>;
 
 /** Returns a function that makes commands of one group. */
-function maker(group: string) {
-  return (id: string, title: string, run: () => void, rest: Rest = {}): Command => ({
+function commandFactory(group: string) {
+  return (id: string, title: string, run: () => void, rest: CommandOptions = {}): Command => ({
     id,
     group,
     title,
@@ -58,7 +58,7 @@ function maker(group: string) {
 
 /** The commands that keys can run: those of the palette, and those that make sense only as keys. */
 export function keyCommands(state: LabState): Command[] {
-  const make = maker('Page');
+  const make = commandFactory('Page');
   return [
     ...timeCommands(state),
     ...timeToolCommands(state),
@@ -95,7 +95,7 @@ export function allCommands(state: LabState, details: ReadonlyMap<string, NodeDe
     ...selectionCommands(state, details),
     ...guideCommands(state),
     ...experimentCommands(state),
-    ...troubleCommands(state),
+    ...failureSearchCommands(state),
     ...presetCommands(state),
     ...compareCommands(state),
     ...shareCommands(),
@@ -111,19 +111,19 @@ export function allCommands(state: LabState, details: ReadonlyMap<string, NodeDe
 }
 
 /** Groups that appear only in search results, because they have too many commands. */
-export const FOUND_ONLY: ReadonlySet<string> = new Set(['Nodes', 'Links', 'Speed']);
+export const SEARCH_ONLY_GROUPS: ReadonlySet<string> = new Set(['Nodes', 'Links', 'Speed']);
 
 function timeCommands({ life, speed }: LabState): Command[] {
-  const make = maker('Time');
+  const make = commandFactory('Time');
   const step =
-    (grain: StepUnit, back = false) =>
+    (unit: StepUnit, back = false) =>
     () =>
-      void takeStep(grain, back);
-  const pace = (up: boolean) => () => {
-    controller.setSpeed(nextStop(speed, up));
+      void takeStep(unit, back);
+  const changeSpeed = (up: boolean) => () => {
+    controller.setSpeed(nextSpeed(speed, up));
   };
-  const fastest = nextStop(speed, true) === speed ? 'This is the highest speed.' : null;
-  const slowest = nextStop(speed, false) === speed ? 'This is the lowest speed.' : null;
+  const fastest = nextSpeed(speed, true) === speed ? 'This is the highest speed.' : null;
+  const slowest = nextSpeed(speed, false) === speed ? 'This is the lowest speed.' : null;
   return [
     make(
       'play',
@@ -146,13 +146,13 @@ function timeCommands({ life, speed }: LabState): Command[] {
     make('restart', 'Start over', () => void startOver(), {
       keywords: ['restart the run from the beginning'],
     }),
-    make('faster', 'Faster', pace(true), { refusal: fastest, keywords: ['speed up'] }),
-    make('slower', 'Slower', pace(false), { refusal: slowest, keywords: ['speed down'] }),
+    make('faster', 'Faster', changeSpeed(true), { refusal: fastest, keywords: ['speed up'] }),
+    make('slower', 'Slower', changeSpeed(false), { refusal: slowest, keywords: ['speed down'] }),
   ];
 }
 
 function speedCommands(): Command[] {
-  const make = maker('Speed');
+  const make = commandFactory('Speed');
   return SPEED_STOPS.map((stop) =>
     make(`speed ${stop}`, `Speed ${formatSpeed(stop)}`, () => {
       controller.setSpeed(stop);
@@ -161,7 +161,7 @@ function speedCommands(): Command[] {
 }
 
 function systemCommands(state: LabState): Command[] {
-  const make = maker('System');
+  const make = commandFactory('System');
   const { selection, summaries } = state;
   const node = selection?.kind === 'node' ? selection.id : null;
   const source = node !== null && isSource(state, node) ? node : sourceIds(state)[0];
@@ -200,7 +200,7 @@ function presentNodes(state: LabState): string[] {
 }
 
 function selectCommand(name: string, id: string): Command {
-  return maker('Nodes')(name, `Select ${id}`, () => {
+  return commandFactory('Nodes')(name, `Select ${id}`, () => {
     showCanvas();
     select({ kind: 'node', id });
   });
@@ -269,12 +269,12 @@ function nodeCommands(state: LabState, details: ReadonlyMap<string, NodeDetails>
 
 /** The actions for every link. The two directions of a link have common commands. */
 function linkCommands(state: LabState): Command[] {
-  const there = new Set(presentNodes(state));
+  const present = new Set(presentNodes(state));
   const seen = new Set<string>();
   const { selection } = state;
   if (selection?.kind === 'link') seen.add(`${selection.from} ${selection.to}`);
   return (state.opened?.links ?? []).flatMap(({ from, to }) => {
-    if (!there.has(from) || !there.has(to)) return [];
+    if (!present.has(from) || !present.has(to)) return [];
     if (seen.has(`${from} ${to}`) || seen.has(`${to} ${from}`)) return [];
     seen.add(`${from} ${to}`);
     return fromActions(linkActions(from, to), 'Links', `${from} ↔ ${to}`, false);
@@ -282,8 +282,8 @@ function linkCommands(state: LabState): Command[] {
 }
 
 function experimentCommands({ lab, trial }: LabState): Command[] {
-  const make = maker('Experiments');
-  const underWay = trial
+  const make = commandFactory('Experiments');
+  const whileRunning = trial
     ? [
         make('leave experiment', 'Back to my run', () => void leaveExperiment()),
         make('skip to verdict', 'Skip to the verdict', () => void skipToVerdict(), {
@@ -297,11 +297,11 @@ function experimentCommands({ lab, trial }: LabState): Command[] {
       keywords: ['experiment', 'run'],
     }),
   );
-  return [...underWay, ...all];
+  return [...whileRunning, ...all];
 }
 
 function presetCommands({ lab }: LabState): Command[] {
-  const make = maker('Start from');
+  const make = commandFactory('Start from');
   return (lab?.presets ?? []).map(({ id, title, help, knobs }) =>
     make(`preset ${id}`, title, () => void restartWithKnobs(knobs), {
       help,
@@ -322,7 +322,7 @@ const PANELS: readonly (readonly [SheetId, string])[] = [
 ];
 
 function pageCommands(): Command[] {
-  const make = maker('Page');
+  const make = commandFactory('Page');
   const { singleKeys, tools, moreCharts } = usePrefs.getState();
   return [
     ...PANELS.map(([id, title]) =>
@@ -359,7 +359,7 @@ function pageCommands(): Command[] {
 }
 
 function labCommands({ labId }: LabState): Command[] {
-  const make = maker('Labs');
+  const make = commandFactory('Labs');
   const others = labEntries.filter(({ id }) => id !== labId);
   return [
     ...others.map(({ id, title, summary }) =>

@@ -9,36 +9,42 @@ import { PlainDialog } from './plain-dialog';
 import { TypeAhead } from './type-ahead';
 
 /** A dialog whose code is loaded when the dialog is first opened. Until then nothing is shown. */
-function dialog(title: string, load: () => Promise<ComponentType<object>>, waiting: ReactNode = null) {
+function lazyDialog(title: string, load: () => Promise<ComponentType<object>>, waiting: ReactNode = null) {
   return lazyComponent(`The dialog “${title}”`, load, {
     waiting,
     frame: (content) => <PlainDialog title={title}>{content}</PlainDialog>,
   });
 }
 
-const Palette = dialog('Commands', async () => (await import('./palette')).Palette, <TypeAhead />);
-const Help = dialog('Keys', async () => (await import('./help')).Help);
-const GuideMaker = dialog('Make a guide', async () => (await import('../guide/maker')).GuideMaker);
-const ChallengeMaker = dialog(
+const Palette = lazyDialog('Commands', async () => (await import('./palette')).Palette, <TypeAhead />);
+const Help = lazyDialog('Keys', async () => (await import('./help')).Help);
+const GuideMaker = lazyDialog('Make a guide', async () => (await import('../guide/maker')).GuideMaker);
+const ChallengeMaker = lazyDialog(
   'Make a challenge of this',
   async () => (await import('../own-challenge/maker')).ChallengeMaker,
 );
-const Sides = dialog('Partition', async () => (await import('./sides')).Sides);
-const ShareDialog = dialog(
+const PartitionDialog = lazyDialog('Partition', async () => (await import('./sides')).PartitionDialog);
+const ShareDialog = lazyDialog(
   'Share this moment',
   async () => (await import('../share/share-dialog')).ShareDialog,
 );
-const KeptRuns = dialog('Your kept runs', async () => (await import('../share/kept-runs')).KeptRuns);
-const Film = dialog('Save a film', async () => (await import('../film/film-dialog')).FilmDialog);
-const Report = dialog(
+const KeptRuns = lazyDialog(
+  'Your kept runs',
+  async () => (await import('../share/kept-runs')).SavedRunsDialog,
+);
+const Film = lazyDialog('Save a film', async () => (await import('../film/film-dialog')).FilmDialog);
+const Report = lazyDialog(
   'Break it for me',
   async () => (await import('../resilience/report-dialog')).ReportDialog,
 );
-const Rescue = dialog(
+const Rescue = lazyDialog(
   'The point of no return',
   async () => (await import('../resilience/rescue-dialog')).RescueDialog,
 );
-const Trouble = dialog('Find a failure', async () => (await import('./trouble')).Trouble);
+const FailureSearchDialog = lazyDialog(
+  'Find a failure',
+  async () => (await import('./trouble')).FailureSearchDialog,
+);
 
 /** Hosts the resilience report (*Break it for me*). It is separate because the builder uses it too. */
 export function ReportHost() {
@@ -49,12 +55,12 @@ export function ReportHost() {
 export function Dialogs({ drop = <FileDrop /> }) {
   const open = useDialogs((dialogs) => dialogs.open);
   useEffect(() => {
-    const end = listenToKeys();
+    const stopListening = listenToKeys();
     // Preload the palette on the first key press, which may be the modifier of the palette's shortcut.
     const preload = (): void => void Palette.preload();
     window.addEventListener('keydown', preload, { once: true });
     return () => {
-      end();
+      stopListening();
       window.removeEventListener('keydown', preload);
       useDialogs.setState({ open: null, resume: false });
       showCanvas();
@@ -67,8 +73,8 @@ export function Dialogs({ drop = <FileDrop /> }) {
       {open === 'help' && <Help />}
       {open === 'guide' && <GuideMaker />}
       {open === 'challenge' && <ChallengeMaker />}
-      {open === 'sides' && <Sides />}
-      {open === 'trouble' && <Trouble />}
+      {open === 'sides' && <PartitionDialog />}
+      {open === 'trouble' && <FailureSearchDialog />}
       <ReportHost />
       {open === 'rescue' && <Rescue />}
       {open === 'share' && <ShareDialog />}

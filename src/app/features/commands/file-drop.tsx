@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import { loadAndRun } from '../../state/loading/on-demand';
 import styles from './file-drop.module.css';
-import { FILE_FIELD } from './pick-file';
+import { FILE_INPUT_ID } from './pick-file';
 
 function open(files: readonly File[]): void {
   void loadAndRun(
@@ -14,7 +14,7 @@ function open(files: readonly File[]): void {
 }
 
 /** Tells whether files are over an element that accepts files itself, such as a list of keys. */
-function hasOtherTaker({ target }: DragEvent): boolean {
+function isOverOtherDropTarget({ target }: DragEvent): boolean {
   return target instanceof Element && target.closest('[data-takes-files]') !== null;
 }
 
@@ -23,11 +23,11 @@ export function FileDrop({
   take = open,
   says = 'Drop a scenario, a recording, a guide or results to open them',
 }) {
-  const [over, setOver] = useState(false);
+  const [isDraggingOver, setOver] = useState(false);
   useEffect(() => {
     const onDragOver = (event: DragEvent): void => {
       if (event.dataTransfer?.types.includes('Files') !== true) return;
-      if (hasOtherTaker(event)) {
+      if (isOverOtherDropTarget(event)) {
         setOver(false);
         return;
       }
@@ -41,7 +41,7 @@ export function FileDrop({
     const onDrop = (event: DragEvent): void => {
       const files = [...(event.dataTransfer?.files ?? [])];
       setOver(false);
-      if (files.length === 0 || hasOtherTaker(event)) return;
+      if (files.length === 0 || isOverOtherDropTarget(event)) return;
       event.preventDefault();
       take(files);
     };
@@ -57,7 +57,7 @@ export function FileDrop({
   return (
     <>
       <input
-        id={FILE_FIELD}
+        id={FILE_INPUT_ID}
         type="file"
         accept=".json,application/json,.mmd,.mermaid,.md,.txt"
         hidden
@@ -68,7 +68,7 @@ export function FileDrop({
           currentTarget.value = '';
         }}
       />
-      {over && <p className={styles.drop}>{says}</p>}
+      {isDraggingOver && <p className={styles.drop}>{says}</p>}
     </>
   );
 }

@@ -2,21 +2,21 @@
 import { defaultFilter } from 'cmdk';
 import { searchLabs } from '../search/search';
 import type { Command } from '../../state/actions/action';
-import { FOUND_ONLY } from './commands';
+import { SEARCH_ONLY_GROUPS } from './commands';
 
 /** The number of results that are shown. */
-const SHOWN = 60;
+const MAX_RESULTS = 60;
 /** A result that scores less than this fraction of the best score is dropped: its letters match only by coincidence. */
-const WEAK = 0.05;
+const MIN_RELATIVE_SCORE = 0.05;
 /** A result with a lower score is left out, even if there is no better one. */
 const MIN_SCORE = 0.05;
 /**
  * Commands of these groups replace the run on screen. They get a lower score, because Enter runs the first result.
  */
-const REPLACING: ReadonlySet<string> = new Set(['Experiments', 'Start from', 'Labs']);
+const RUN_REPLACING_GROUPS: ReadonlySet<string> = new Set(['Experiments', 'Start from', 'Labs']);
 /** The score given to the best match of the lab search. It ranks below a command with the typed words in its title. */
-const BEST_LAB = 0.6;
-const LABS_SHOWN = 5;
+const MAX_LAB_SCORE = 0.6;
+const MAX_LAB_RESULTS = 5;
 
 export interface CommandGroup {
   title: string;
@@ -28,39 +28,39 @@ export interface CommandGroup {
  * commands.
  */
 export function findCommands(commands: readonly Command[], text: string): CommandGroup[] {
-  const wanted = text.trim();
-  if (wanted === '') return grouped(commands.filter(({ group }) => !FOUND_ONLY.has(group)));
-  const own = commands.map((command) => ({ command, score: scoreOf(command, wanted) }));
+  const query = text.trim();
+  if (query === '') return groupCommands(commands.filter(({ group }) => !SEARCH_ONLY_GROUPS.has(group)));
+  const own = commands.map((command) => ({ command, score: scoreOf(command, query) }));
   // A query that starts with a command's first word means that command, even with a typo later, so labs rank below it.
-  const verb = `${wanted.toLowerCase().split(' ')[0] ?? ''} `;
-  const meant = own.filter(
+  const verb = `${query.toLowerCase().split(' ')[0] ?? ''} `;
+  const verbMatches = own.filter(
     ({ command, score }) =>
       score >= MIN_SCORE && command.group !== 'Labs' && command.title.toLowerCase().startsWith(verb),
   );
-  const labs = labScores(wanted, Math.min(BEST_LAB, ...meant.map(({ score }) => score * 0.9)));
+  const labs = labScores(query, Math.min(MAX_LAB_SCORE, ...verbMatches.map(({ score }) => score * 0.9)));
   const scored = own
     .map(({ command, score }) => ({ command, score: Math.max(score, labs.get(command.id) ?? 0) }))
     .sort((a, b) => b.score - a.score);
-  const least = Math.max(MIN_SCORE, (scored[0]?.score ?? 0) * WEAK);
-  const found = scored.filter(({ score }) => score >= least).slice(0, SHOWN);
-  return grouped(found.map(({ command }) => command));
+  const threshold = Math.max(MIN_SCORE, (scored[0]?.score ?? 0) * MIN_RELATIVE_SCORE);
+  const found = scored.filter(({ score }) => score >= threshold).slice(0, MAX_RESULTS);
+  return groupCommands(found.map(({ command }) => command));
 }
 
 /** Scores by the id of the command that opens a lab. A lab must match most of the words, so `crash s9` finds none. */
-function labScores(wanted: string, best: number): Map<string, number> {
-  const hits = searchLabs(wanted)
+function labScores(query: string, best: number): Map<string, number> {
+  const hits = searchLabs(query)
     .filter(({ share }) => share > 0.5)
-    .slice(0, LABS_SHOWN);
+    .slice(0, MAX_LAB_RESULTS);
   return new Map(hits.map(({ lab, score }) => [`lab ${lab.id}`, (best * score) / (hits[0]?.score ?? 1)]));
 }
 
 /** The score of a command for a query. Disabled commands, and those that replace the run, score lower. */
-function scoreOf({ group, title, context = '', keywords = [], refusal }: Command, wanted: string): number {
-  const score = defaultFilter(`${title} ${context}`.trim(), wanted, [`${context} ${title}`, ...keywords]);
-  return typeof refusal === 'string' || REPLACING.has(group) ? score * 0.8 : score;
+function scoreOf({ group, title, context = '', keywords = [], refusal }: Command, query: string): number {
+  const score = defaultFilter(`${title} ${context}`.trim(), query, [`${context} ${title}`, ...keywords]);
+  return typeof refusal === 'string' || RUN_REPLACING_GROUPS.has(group) ? score * 0.8 : score;
 }
 
-function grouped(commands: readonly Command[]): CommandGroup[] {
+function groupCommands(commands: readonly Command[]): CommandGroup[] {
   const groups = new Map<string, Command[]>();
   for (const command of commands) {
     const known = groups.get(command.group);

@@ -1,23 +1,23 @@
 /** Listens for keys and runs their commands. */
 import { usePrefs } from '../../state/storage/prefs';
 import { notify, useLab } from '../../state/run/store';
-import { leadFocus } from './bar-focus';
+import { moveActionBarFocus } from './bar-focus';
 import { keyCommands } from './commands';
 import { useDialogs } from '../../state/dialogs';
 import { commandOf, type KeyContext } from '../../state/actions/keys';
 
-const TYPED_IN =
+const TEXT_INPUTS =
   'textarea, select, input:not([type="checkbox"], [type="radio"], [type="range"], [type="button"], [type="file"])';
 const OVERLAY = 'dialog[open], [role="dialog"]:not([data-sheet]), [role="alertdialog"], [role="menu"]';
 
 function focusOf(element: Element | null): KeyContext['focus'] {
   if (!element || element === document.body) return 'page';
-  if (element.matches(TYPED_IN) || (element as HTMLElement).isContentEditable) return 'text';
+  if (element.matches(TEXT_INPUTS) || (element as HTMLElement).isContentEditable) return 'text';
   if (element.matches('button:not([role]), a[href], summary')) return 'button';
   return element.matches('input, [role], [tabindex]:not([tabindex="-1"])') ? 'control' : 'page';
 }
 
-function currentPlace(): KeyContext {
+function currentKeyContext(): KeyContext {
   const { open } = useDialogs.getState();
   return {
     focus: focusOf(document.activeElement),
@@ -28,10 +28,10 @@ function currentPlace(): KeyContext {
 }
 
 function onKeyDown(event: KeyboardEvent): void {
-  leadFocus(event);
+  moveActionBarFocus(event);
   // A control that uses the key itself has called `preventDefault`.
   if (event.defaultPrevented || event.isComposing) return;
-  const id = commandOf(event, currentPlace());
+  const id = commandOf(event, currentKeyContext());
   const command = id === null ? undefined : keyCommands(useLab.getState()).find((one) => one.id === id);
   if (!command) return;
   event.preventDefault();
@@ -45,9 +45,9 @@ function onKeyDown(event: KeyboardEvent): void {
  */
 export function listenToKeys(): () => void {
   window.addEventListener('keydown', onKeyDown);
-  window.addEventListener('keyup', leadFocus);
+  window.addEventListener('keyup', moveActionBarFocus);
   return () => {
-    window.removeEventListener('keyup', leadFocus);
+    window.removeEventListener('keyup', moveActionBarFocus);
     window.removeEventListener('keydown', onKeyDown);
   };
 }

@@ -15,7 +15,7 @@ import { findCommands } from './find';
 import styles from './palette.module.css';
 
 /** The number of nodes whose kind-specific actions are requested. In a larger system, only the first nodes get them. */
-const NODES_ASKED = 60;
+const MAX_INSPECTED_NODES = 60;
 
 /** The command palette: the user finds every command by typing. */
 export function Palette() {
@@ -79,15 +79,15 @@ export function Palette() {
 /** A disabled command can still get the focus, so that the user can read why it is disabled (`refusal`). */
 function Item({ command }: { command: Command }) {
   const { title, context, help, refusal, shortcut } = command;
-  const refused = typeof refusal === 'string';
-  const under = refused ? refusal : help;
+  const isDisabled = typeof refusal === 'string';
+  const subtitle = isDisabled ? refusal : help;
   return (
     <Menu.Item
       className={styles.item}
       value={`${command.group} ${command.id}`}
-      data-refused={refused || undefined}
+      data-refused={isDisabled || undefined}
       onSelect={() => {
-        if (refused) return;
+        if (isDisabled) return;
         closeDialogs();
         command.run();
       }}
@@ -97,7 +97,7 @@ function Item({ command }: { command: Command }) {
           {title}
           {context !== undefined && <span className={styles.context}> {context}</span>}
         </span>
-        {under !== undefined && <span className={styles.under}>{under}</span>}
+        {subtitle !== undefined && <span className={styles.under}>{subtitle}</span>}
       </span>
       {shortcut !== undefined && <Kbd>{shortcut}</Kbd>}
     </Menu.Item>
@@ -111,10 +111,12 @@ function useDetails(): ReadonlyMap<string, NodeDetails> {
     let ended = false;
     const state = useLab.getState();
     const ids = (state.opened?.nodes ?? []).map(({ id }) => id).filter((id) => isNodePresent(state, id));
-    const asked = ids.slice(0, NODES_ASKED).map((node) => controller.tryRequest('inspect', { node }));
-    void Promise.all(asked).then((answers) => {
+    const requests = ids
+      .slice(0, MAX_INSPECTED_NODES)
+      .map((node) => controller.tryRequest('inspect', { node }));
+    void Promise.all(requests).then((responses) => {
       if (ended) return;
-      setDetails(new Map(answers.flatMap((one) => (one ? [[one.id, one] as const] : []))));
+      setDetails(new Map(responses.flatMap((one) => (one ? [[one.id, one] as const] : []))));
     });
     return () => {
       ended = true;

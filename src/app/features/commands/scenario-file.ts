@@ -23,12 +23,12 @@ import { addFiles } from '../../state/class';
 import { withGuides } from '../guide/with-guides';
 import { loadAndRun } from '../../state/loading/on-demand';
 import { openOwnFile, readInWorker } from '../open-system/file';
-import { isProgress, loadProgress } from '../progress/file';
+import { isProgressFile, loadProgress } from '../progress/file';
 import type { ErrorLocator } from '../../state/run/place';
 import { notify } from '../../state/run/store';
 import { isKnownLab } from '../share/title';
 import { goToLab } from '../share/go-to-lab';
-import { linkOf } from '../share/link';
+import { momentLink } from '../share/link';
 import { openMoment } from '../share/open';
 import { useShare } from '../../state/share';
 import { fieldsOf } from '../../state/storage/storage';
@@ -36,10 +36,10 @@ import { mermaidIn } from '../../../builder/mermaid/sign';
 import { openFlowchart } from '../mermaid/with-mermaid';
 
 /** Matches the `/r/<digit>` part of a link to a student's result, also when it is URL-encoded. */
-const RESULT = /(\/|%2F)r(\/|%2F)\d/i;
+const RESULT_LINK = /(\/|%2F)r(\/|%2F)\d/i;
 
 /** Restores the backups among some files. @returns the other files */
-async function withoutBackups(files: readonly File[]): Promise<File[]> {
+async function restoreBackupsAmong(files: readonly File[]): Promise<File[]> {
   const others: File[] = [];
   for (const file of files) {
     const start = await file
@@ -56,13 +56,16 @@ async function withoutBackups(files: readonly File[]): Promise<File[]> {
  * Opens dropped files: restores backups, adds student results to the class table, and opens anything else in its lab.
  */
 export async function openFiles(dropped: readonly File[]): Promise<void> {
-  const files = await withoutBackups(dropped);
+  const files = await restoreBackupsAmong(dropped);
   const [file] = files;
   const bytes = file && (await bytesOf(file));
   if (!file || !bytes) return;
   const read = bytes.ok ? readFile(file.name, bytes.value) : bytes;
   const isInLab = useShare.getState().hasArrived;
-  if ((files.length > 1 || !(read.ok || (bytes.ok && hasNodes(bytes.value)))) && (await haveResults(files))) {
+  if (
+    (files.length > 1 || !(read.ok || (bytes.ok && hasNodes(bytes.value)))) &&
+    (await containResults(files))
+  ) {
     addFiles(files);
     navigate('/class');
     return;
@@ -85,7 +88,7 @@ function labOf(content: FileContent): string {
 }
 
 /** Tells whether a file is meant as a scenario, or is a recording with one. */
-function holdsSystem(name: string, bytes: Uint8Array): boolean {
+function containsScenario(name: string, bytes: Uint8Array): boolean {
   const json = readJsonFile(name, bytes);
   if (!json.ok) return false;
   const { content } = json.value;
@@ -100,16 +103,16 @@ function hasNodes(bytes: Uint8Array): boolean {
 /**
  * Handles files dropped on the class page. All are treated as student results, except backups and a single scenario.
  */
-export async function openAtClass(files: readonly File[]): Promise<void> {
+export async function openOnClassPage(files: readonly File[]): Promise<void> {
   const bytes = files.length === 1 && files[0] ? await bytesOf(files[0]) : null;
   if (bytes?.ok && hasNodes(bytes.value)) await openFiles(files);
-  else addFiles(await withoutBackups(files));
+  else addFiles(await restoreBackupsAmong(files));
 }
 
 /**
  * Handles files dropped on a challenge page: a scenario becomes the user's design, and anything else opens as usual.
  */
-export async function openAtChallenge(
+export async function openOnChallengePage(
   files: readonly File[],
   take: (design: Scenario) => void,
 ): Promise<void> {
@@ -125,7 +128,7 @@ export async function openAtChallenge(
   }
 }
 
-async function haveResults(files: readonly File[]): Promise<boolean> {
+async function containResults(files: readonly File[]): Promise<boolean> {
   for (const file of files) {
     const text = await file
       .slice(0, LIMITS.fileBytes)
@@ -134,7 +137,7 @@ async function haveResults(files: readonly File[]): Promise<boolean> {
         (bytes) => readText(new Uint8Array(bytes)),
         () => null,
       );
-    if (file.name.endsWith('.eml') || (text?.ok && RESULT.test(text.value.text.replace(/[\s>=]/g, ''))))
+    if (file.name.endsWith('.eml') || (text?.ok && RESULT_LINK.test(text.value.text.replace(/[\s>=]/g, ''))))
       return true;
   }
   return false;
@@ -144,7 +147,7 @@ async function haveResults(files: readonly File[]): Promise<boolean> {
 async function openFile(file: File): Promise<void> {
   const { name } = file;
   const bytes = await bytesOf(file);
-  if (bytes.ok && isProgress(bytes.value)) return loadProgress(file);
+  if (bytes.ok && isProgressFile(bytes.value)) return loadProgress(file);
   if (bytes.ok && isChallenge(bytes.value)) {
     await loadAndRun(
       'The challenges',
@@ -154,7 +157,7 @@ async function openFile(file: File): Promise<void> {
     );
     return;
   }
-  if (bytes.ok && holdsSystem(name, bytes.value)) return openOwnFile(name, bytes.value);
+  if (bytes.ok && containsScenario(name, bytes.value)) return openOwnFile(name, bytes.value);
   const flowchart = bytes.ok ? mermaidIn(bytes.value) : null;
   if (flowchart !== null) return openFlowchart(name, flowchart);
   const checked = bytes.ok ? readFile(name, bytes.value) : bytes;
@@ -166,15 +169,15 @@ async function openFile(file: File): Promise<void> {
     const { guide } = checked.value;
     return withGuides((code) => code.openOwnGuide(guide, name));
   }
-  const placed: ErrorLocator = (sentence, path) => placedInFile(bytes.value, sentence, path);
+  const locateError: ErrorLocator = (sentence, path) => placedInFile(bytes.value, sentence, path);
   const { moment } = checked.value;
   // The exercise page reads its code from the URL, which limits the length.
-  if (moment?.program && (await linkOf(moment, '')).length > PACKED_CHARS)
+  if (moment?.program && (await momentLink(moment, '')).length > PACKED_CHARS)
     notify(
       `${name} was not opened: its code is too long for the page, but “faultline run” repeats it.`,
       'bad',
     );
-  else if (moment) await openMoment(moment, name, placed);
+  else if (moment) await openMoment(moment, name, locateError);
 }
 
 async function bytesOf(file: File): Promise<Checked<Uint8Array>> {

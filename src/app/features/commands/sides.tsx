@@ -18,18 +18,18 @@ const SIDES: readonly (readonly [Side, string])[] = [
 ];
 
 /** The user picks a side for each node from a list, as an alternative to drawing the partition on the diagram. */
-export function Sides() {
+export function PartitionDialog() {
   const opened = useLab((state) => state.opened?.nodes) ?? NONE;
   const [state] = useState(useLab.getState);
   const nodes = opened.filter(({ id }) => isNodePresent(state, id));
   const [sides, setSides] = useState<Readonly<Record<string, Side>>>({});
-  const on = (side: Side): string[] => nodes.map(({ id }) => id).filter((id) => sides[id] === side);
-  const [left, right] = [on('left'), on('right')];
+  const nodesOn = (side: Side): string[] => nodes.map(({ id }) => id).filter((id) => sides[id] === side);
+  const [left, right] = [nodesOn('left'), nodesOn('right')];
   const refusal = left.length > 0 && right.length > 0 ? null : 'Each side needs a node.';
-  const halve = (): void => {
+  const splitInHalf = (): void => {
     const servers = nodes.filter(({ isSource }) => !isSource);
-    const sideOf = (place: number): Side => (place < Math.floor(servers.length / 2) ? 'left' : 'right');
-    setSides(Object.fromEntries(servers.map(({ id }, place) => [id, sideOf(place)])));
+    const sideOf = (index: number): Side => (index < Math.floor(servers.length / 2) ? 'left' : 'right');
+    setSides(Object.fromEntries(servers.map(({ id }, index) => [id, sideOf(index)])));
   };
   return (
     <Dialog title="Partition" onClose={closeDialogs}>
@@ -44,7 +44,7 @@ export function Sides() {
         <p className={styles.lead}>
           No message passes between left and right. A node on neither side reaches both.
         </p>
-        <Button className={styles.halves} onClick={halve}>
+        <Button className={styles.halves} onClick={splitInHalf}>
           Two halves
         </Button>
         <div className={styles.nodes}>

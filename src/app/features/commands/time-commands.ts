@@ -11,9 +11,9 @@ import { openTool } from '../timeline/tools';
 import type { Command } from '../../state/actions/action';
 import { shortcutOf } from '../../state/actions/keys';
 
-type Rest = Omit<Command, 'id' | 'group' | 'title' | 'run'>;
+type CommandOptions = Omit<Command, 'id' | 'group' | 'title' | 'run'>;
 
-function make(id: string, title: string, run: () => void, rest: Rest = {}): Command {
+function make(id: string, title: string, run: () => void, rest: CommandOptions = {}): Command {
   return { id, group: 'Time', title, run, shortcut: shortcutOf(id), ...rest };
 }
 
@@ -34,8 +34,8 @@ export function timeToolCommands(state: LabState): Command[] {
     make('next message', 'Open the next message in flight', chooseNextMessage, {
       keywords: ['drop', 'delay', 'duplicate', 'deliver'],
     }),
-    tool('bookmarks', 'Bookmarks…', ['marks', 'notes']),
-    tool('branches', 'Branches…', ['futures', 'compare', 'rename', 'switch']),
+    toolCommand('bookmarks', 'Bookmarks…', ['marks', 'notes']),
+    toolCommand('branches', 'Branches…', ['futures', 'compare', 'rename', 'switch']),
     make(
       'run until',
       'Run until…',
@@ -57,7 +57,7 @@ export function timeToolCommands(state: LabState): Command[] {
   ];
 }
 
-function tool(id: 'bookmarks' | 'branches', title: string, keywords: readonly string[]): Command {
+function toolCommand(id: 'bookmarks' | 'branches', title: string, keywords: readonly string[]): Command {
   return make(
     id,
     title,
@@ -71,13 +71,13 @@ function tool(id: 'bookmarks' | 'branches', title: string, keywords: readonly st
 /** The most common conditions of *Run until* as commands without a form. */
 function untilCommands({ selection, opened }: LabState): Command[] {
   const node = selection?.kind === 'node' ? selection.id : null;
-  const invariants = (opened?.invariants.length ?? 0) > 0;
-  const until = (id: string, words: string, ...[wanted]: [Parameters<typeof runUntil>[0]]): Command =>
-    make(`until ${id}`, `Run until ${words}`, () => void runUntil(wanted, words));
+  const hasInvariants = (opened?.invariants.length ?? 0) > 0;
+  const until = (id: string, words: string, ...[condition]: [Parameters<typeof runUntil>[0]]): Command =>
+    make(`until ${id}`, `Run until ${words}`, () => void runUntil(condition, words));
   return [
     until('mode', 'the next change of mode', { kind: 'event', what: 'mode' }),
     until('loss', 'a message is lost', { kind: 'event', what: 'loss' }),
-    ...(invariants ? [until('broken', 'a promise is broken', { kind: 'broken', invariant: null })] : []),
+    ...(hasInvariants ? [until('broken', 'a promise is broken', { kind: 'broken', invariant: null })] : []),
     ...(node === null ? [] : [until('message', `${node} gets a message`, { kind: 'message', node })]),
   ];
 }

@@ -11,20 +11,20 @@ import { showCanvas } from '../../state/sheet';
 import { closeDialogs, useDialogs } from '../../state/dialogs';
 import styles from './trouble.module.css';
 
-const RUNS = 2000;
-const MOST_RUNS = 1_000_000;
-const FAULTS = 4;
-const MOST_FAULTS = 10;
+const DEFAULT_RUNS = 2000;
+const MAX_RUNS = 1_000_000;
+const DEFAULT_FAULTS = 4;
+const MAX_FAULTS = 10;
 
 /** The dialog *Find a failure*: the user chooses an outcome, and workers search for a run with this outcome. */
-export function Trouble() {
+export function FailureSearchDialog() {
   const labId = useLab((state) => state.labId);
   const declared = useLab((state) => state.lab?.outcomes) ?? NONE;
   const invariants = useLab((state) => state.opened?.invariants) ?? NONE;
   const outcomes = outcomesOf(declared, invariants);
   const [chosen, setChosen] = useState(useDialogs.getState().outcome);
-  const [runs, setRuns] = useState(RUNS);
-  const [maxFaults, setMaxFaults] = useState(FAULTS);
+  const [runs, setRuns] = useState(DEFAULT_RUNS);
+  const [maxFaults, setMaxFaults] = useState(DEFAULT_FAULTS);
   const [healed, setHealed] = useState(false);
   const busy = useFailureSearch((state) => state.stage !== 'idle');
   const says = useFailureSearch((state) => state.says);
@@ -73,8 +73,8 @@ export function Trouble() {
         </fieldset>
         <fieldset className={styles.limits} disabled={busy}>
           <legend className={styles.hidden}>How far</legend>
-          <Count label="Runs at most" value={runs} max={MOST_RUNS} onChange={setRuns} />
-          <Count label="Faults at most" value={maxFaults} max={MOST_FAULTS} onChange={setMaxFaults} />
+          <CountField label="Runs at most" value={runs} max={MAX_RUNS} onChange={setRuns} />
+          <CountField label="Faults at most" value={maxFaults} max={MAX_FAULTS} onChange={setMaxFaults} />
           <span className={styles.count}>
             <label htmlFor={healedId}>All healed in time</label>
             <Switch id={healedId} checked={healed} onChange={setHealed} />
@@ -102,7 +102,7 @@ export function Trouble() {
   );
 }
 
-function Count({
+function CountField({
   label,
   value,
   max,

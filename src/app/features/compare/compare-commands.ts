@@ -11,8 +11,8 @@ const GROUP = 'Compare';
 /** The commands for comparing runs that are available now. */
 export function compareCommands(state: LabState): Command[] {
   const { baseline, overlay, trial } = state;
-  const busy = trial ? 'An experiment is under way: go back to your run first.' : null;
-  const none = baseline ? null : 'No run is pinned.';
+  const busyReason = trial ? 'An experiment is under way: go back to your run first.' : null;
+  const noBaselineReason = baseline ? null : 'No run is pinned.';
   const systems = state.lab?.sideBySide?.systems.map(({ title }) => title);
   const sideBySide = systems && {
     id: 'side by side',
@@ -26,14 +26,14 @@ export function compareCommands(state: LabState): Command[] {
       id: 'pin',
       title: baseline ? 'Pin this run as baseline instead' : 'Pin as baseline',
       help: 'It stays as a dashed line in every chart. Turn a knob to repeat the run with the new value.',
-      refusal: busy,
+      refusal: busyReason,
       run: () => void pin(),
     },
     {
       id: 'twin',
       title: 'Twin: two runs side by side',
       help: 'The same seed and faults, but other knobs.',
-      refusal: busy,
+      refusal: busyReason,
       run: () => void openTwin(),
     },
     {
@@ -57,10 +57,10 @@ export function compareCommands(state: LabState): Command[] {
     {
       id: 'swap baseline',
       title: 'Swap with the baseline',
-      refusal: busy ?? none,
+      refusal: busyReason ?? noBaselineReason,
       run: () => void swapWithBaseline(),
     },
-    { id: 'unpin', title: 'Unpin the baseline', refusal: none, run: unpinBaseline },
+    { id: 'unpin', title: 'Unpin the baseline', refusal: noBaselineReason, run: unpinBaseline },
   ];
   return list.map((one) => ({
     ...one,

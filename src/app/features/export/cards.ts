@@ -4,17 +4,17 @@ import { cardSummary } from '../../diagram/canvas/group-summary';
 import type { Scene } from '../../diagram/canvas/scene';
 import { drawDetail } from '../../diagram/widgets/card';
 import { drawWires } from '../../diagram/widgets/wires';
-import type { Picture } from '../../diagram/layout/types';
+import type { Diagram } from '../../diagram/layout/types';
 import { drawMarks, type Tokens } from '../../diagram/widgets/paint';
 import type { Pen } from '../../../ui/pen';
 
-export interface Placed {
-  picture: Picture;
+export interface DiagramLayout {
+  picture: Diagram;
   scene: Scene;
   links: RunDescription['links'];
 }
 
-interface Shows {
+interface CardContent {
   summaries: readonly SummaryView[];
   details: DetailsView;
   /** The label of the fault that the user has injected on a card; empty if there is none. */
@@ -23,8 +23,8 @@ interface Shows {
 
 export function drawDetails(
   pen: Pen,
-  { picture, scene, links }: Placed,
-  { summaries, details, faultOn }: Shows,
+  { picture, scene, links }: DiagramLayout,
+  { summaries, details, faultOn }: CardContent,
   tokens: Tokens,
 ): void {
   for (const card of picture.cards.filter(({ level }) => level === 'opened')) {

@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import { fileName } from './names';
-import { escapeXml, opaque, SvgPen } from './svg-pen';
+import { escapeXml, splitOpacity, SvgPen } from './svg-pen';
 import { frameOf } from './topology';
 
 describe('names of files', () => {
   it('have the lab, the seed and the time', () => {
-    const parts = { labId: 'load-balancing', seed: 7, what: 'topology', atUs: 12_345_000, ending: 'svg' };
+    const parts = { labId: 'load-balancing', seed: 7, what: 'topology', atUs: 12_345_000, extension: 'svg' };
     expect(fileName(parts)).toBe('load-balancing-seed7-12.345s-topology.svg');
-    expect(fileName({ ...parts, what: 'space-time', toUs: 13_000_000, ending: 'png' })).toBe(
+    expect(fileName({ ...parts, what: 'space-time', toUs: 13_000_000, extension: 'png' })).toBe(
       'load-balancing-seed7-12.345s-13s-space-time.png',
     );
   });
 
   it('have nothing in them that a file system minds', () => {
-    expect(fileName({ labId: '../a b', seed: 1, what: 'x', atUs: 0, ending: 'csv' })).toBe(
+    expect(fileName({ labId: '../a b', seed: 1, what: 'x', atUs: 0, extension: 'csv' })).toBe(
       '.._a_b-seed1-0s-x.csv',
     );
   });
@@ -70,8 +70,8 @@ describe('a pen that writes SVG', () => {
   });
 
   it('keeps the opacity of a colour apart', () => {
-    expect(opaque('#d78fbd80')).toEqual({ colour: '#d78fbd', opacity: 128 / 255 });
-    expect(opaque('#d78fbd')).toEqual({ colour: '#d78fbd', opacity: 1 });
+    expect(splitOpacity('#d78fbd80')).toEqual({ colour: '#d78fbd', opacity: 128 / 255 });
+    expect(splitOpacity('#d78fbd')).toEqual({ colour: '#d78fbd', opacity: 1 });
     const pen = new SvgPen();
     pen.globalAlpha = 0.5;
     pen.fillStyle = '#00000080';

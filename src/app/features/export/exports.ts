@@ -3,7 +3,7 @@ import type { ChartData, ShivizLog } from '../../../protocol/messages';
 import { fileStem } from '../../../scenario/file-names';
 import { shownSignals } from '../../charts/live/signal-figures';
 import { csvOf } from '../../charts/csv';
-import { pairsOf } from '../../charts/model/shapes';
+import { pointsFromPairs } from '../../charts/model/shapes';
 import { COUNTED_US } from '../../../scenario/signals';
 import { readTokens } from '../../../ui/colours';
 import { useOverlay } from '../../diagram/canvas/overlay';
@@ -14,8 +14,8 @@ import { controller } from '../../state/run/controller';
 import { faultLabelOf } from '../../state/run/active-faults';
 import { notify, useLab } from '../../state/run/store';
 import { drawSpaceTime } from '../../views/space-time/draw';
-import { sight } from '../../views/space-time/geometry';
-import { lensNow, pictureNow, useStage } from '../../views/space-time/stage';
+import { visibleRange } from '../../views/space-time/geometry';
+import { currentViewport, currentScene, useSpaceTime } from '../../views/space-time/store';
 import { drawDetails } from './cards';
 import { drawMarks } from '../../diagram/widgets/paint';
 import { fileName, type NameParts } from './names';
@@ -25,33 +25,33 @@ import { frameOf } from './topology';
 import { traceCard } from './trace-card';
 
 /** The source text of an SVG image, and its size. */
-interface Drawing {
+interface SvgImage {
   text: string;
   width: number;
   height: number;
 }
 
-function nameOf(what: string, ending: string, span: Pick<NameParts, 'atUs' | 'toUs'>): string {
+function exportFileName(what: string, extension: string, span: Pick<NameParts, 'atUs' | 'toUs'>): string {
   const { labId, lab, spec } = useLab.getState();
-  return fileName({ labId: fileStem(labId, lab?.scenario), seed: spec?.seed ?? 0, what, ending, ...span });
+  return fileName({ labId: fileStem(labId, lab?.scenario), seed: spec?.seed ?? 0, what, extension, ...span });
 }
 
 function nowUs(): number {
   return (controller.frames.latest?.position ?? useLab.getState().position).us;
 }
 
-async function savePicture(
-  drawing: Drawing,
-  form: 'svg' | 'png',
+async function saveImage(
+  drawing: SvgImage,
+  format: 'svg' | 'png',
   what: string,
   span: { atUs: number; toUs?: number },
 ): Promise<void> {
-  const blob = form === 'svg' ? new Blob([drawing.text], { type: 'image/svg+xml' }) : await pngOf(drawing);
-  saveBlob(blob, nameOf(what, form, span));
+  const blob = format === 'svg' ? new Blob([drawing.text], { type: 'image/svg+xml' }) : await pngOf(drawing);
+  saveBlob(blob, exportFileName(what, format, span));
 }
 
 /** Measures texts in the fonts of the browser. */
-function measurer(): ((font: string, text: string) => number) | null {
+function createTextMeasurer(): ((font: string, text: string) => number) | null {
   const context = document.createElement('canvas').getContext('2d');
   if (!context) return null;
   return (font, text) => {
@@ -65,7 +65,7 @@ function titleOf(what: string): string {
 }
 
 /** The topology as it is now. */
-export async function exportTopology(form: 'svg' | 'png'): Promise<void> {
+export async function exportTopology(format: 'svg' | 'png'): Promise<void> {
   const shown = shownTopology();
   if (!shown?.placed || shown.boxes.size === 0) {
     notify('Open the topology first: only a visible view can be saved.');
@@ -73,7 +73,7 @@ export async function exportTopology(form: 'svg' | 'png'): Promise<void> {
   }
   const state = useLab.getState();
   const frame = frameOf(shown.boxes.values());
-  const pen = new SvgPen(measurer());
+  const pen = new SvgPen(createTextMeasurer());
   pen.fillStyle = shown.palette.ground;
   pen.fillRect(frame.x, frame.y, frame.width, frame.height);
   shown.drawInto(pen);
@@ -83,39 +83,39 @@ export async function exportTopology(form: 'svg' | 'png'): Promise<void> {
   }
   const { details } = useDetails.getState();
   if (details) {
-    const shows = {
+    const content = {
       summaries: Object.values(state.summaries),
       details,
       faultOn: (id: string) => faultLabelOf(state, id),
     };
-    drawDetails(pen, { ...shown.placed, links: state.opened?.links ?? [] }, shows, readTokens());
+    drawDetails(pen, { ...shown.placed, links: state.opened?.links ?? [] }, content, readTokens());
   }
   drawMarks(pen, useOverlay.getState().marks, readTokens());
-  await savePicture({ ...frame, text: pen.file(frame, titleOf('topology')) }, form, 'topology', {
+  await saveImage({ ...frame, text: pen.file(frame, titleOf('topology')) }, format, 'topology', {
     atUs: nowUs(),
   });
 }
 
 /** Saves the visible part of the space-time diagram. */
-export async function exportSpaceTime(form: 'svg' | 'png'): Promise<void> {
-  const { width, height } = useStage.getState();
-  const lens = lensNow();
-  if (width === 0 || !useStage.getState().data) {
+export async function exportSpaceTime(format: 'svg' | 'png'): Promise<void> {
+  const { width, height } = useSpaceTime.getState();
+  const lens = currentViewport();
+  if (width === 0 || !useSpaceTime.getState().data) {
     notify('Open the space-time view first: only a visible view can be saved.');
     return;
   }
-  const pen = new SvgPen(measurer());
-  drawSpaceTime(pen, lens, pictureNow());
-  const { fromUs, toUs } = sight(lens);
+  const pen = new SvgPen(createTextMeasurer());
+  drawSpaceTime(pen, lens, currentScene());
+  const { fromUs, toUs } = visibleRange(lens);
   const text = pen.file({ x: 0, y: 0, width, height }, titleOf('space-time'));
   const span = { atUs: Math.max(0, fromUs), toUs: Math.min(toUs, nowUs()) };
-  await savePicture({ width, height, text }, form, 'space-time', span);
+  await saveImage({ width, height, text }, format, 'space-time', span);
 }
 
 /** Exports the trace for ShiViz: the range of the space-time view, or otherwise the whole run so far. */
 export async function exportShiviz(): Promise<void> {
-  const { width, data } = useStage.getState();
-  const seen = width > 0 && data ? sight(lensNow()) : { fromUs: 0, toUs: Infinity };
+  const { width, data } = useSpaceTime.getState();
+  const seen = width > 0 && data ? visibleRange(currentViewport()) : { fromUs: 0, toUs: Infinity };
   const span = { fromUs: Math.max(0, seen.fromUs), toUs: Math.min(seen.toUs, nowUs()) };
   const log = await controller.request('shiviz', span);
   if (!log) return;
@@ -125,13 +125,13 @@ export async function exportShiviz(): Promise<void> {
   }
   saveBlob(
     new Blob([log.text], { type: 'text/plain' }),
-    nameOf('shiviz', 'log', { atUs: log.fromUs, toUs: log.toUs }),
+    exportFileName('shiviz', 'log', { atUs: log.fromUs, toUs: log.toUs }),
   );
-  notify(savedWords(log));
+  notify(describeSavedLog(log));
 }
 
 /** Describes what a saved log contains and, if it was truncated, how to export the rest. */
-function savedWords({ events, isCut, fromUs, toUs }: ShivizLog): string {
+function describeSavedLog({ events, isCut, fromUs, toUs }: ShivizLog): string {
   const saved = `Saved ${formatNumber(events)} events, from ${formatMoment(fromUs)} to ${formatMoment(toUs)}.`;
   if (!isCut) return saved;
   return `${saved} Later events were left out, because ShiViz cannot show more. Choose another range in the space-time view.`;
@@ -155,7 +155,7 @@ export async function exportMetrics(): Promise<void> {
   const text = csvOf('', [...signals, ...lines], range);
   saveBlob(
     new Blob([text], { type: 'text/csv;charset=utf-8' }),
-    nameOf('metrics', 'csv', { atUs: 0, toUs: range.toUs }),
+    exportFileName('metrics', 'csv', { atUs: 0, toUs: range.toUs }),
   );
 }
 
@@ -166,6 +166,6 @@ function columnTitle(chart: string, label: string, unit: string): string {
 function linesOf(chart: string, unit: string, data: ChartData | undefined) {
   return (data?.lines ?? []).map((line) => ({
     title: columnTitle(chart, line.label, unit),
-    points: pairsOf(line.points, 1e6),
+    points: pointsFromPairs(line.points, 1e6),
   }));
 }

@@ -13,12 +13,12 @@ export interface NameParts {
   /** The time, or the start of the time range. */
   atUs: number;
   toUs?: number;
-  ending: string;
+  extension: string;
 }
 
 /** The name of an exported file, such as `load-balancing-seed7-12.345s-topology.svg`. */
-export function fileName({ labId, seed, what, atUs, toUs, ending }: NameParts): string {
+export function fileName({ labId, seed, what, atUs, toUs, extension }: NameParts): string {
   const time = toUs === undefined ? timeName(atUs) : `${timeName(atUs)}-${timeName(toUs)}`;
-  const bare = [labId, `seed${seed}`, time, what].join('-');
-  return `${bare.replace(/[^\p{L}\p{M}\p{N}_.-]+/gu, '_')}.${ending}`;
+  const stem = [labId, `seed${seed}`, time, what].join('-');
+  return `${stem.replace(/[^\p{L}\p{M}\p{N}_.-]+/gu, '_')}.${extension}`;
 }

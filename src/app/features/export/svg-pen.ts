@@ -18,7 +18,7 @@ export function escapeXml(text: string): string {
 }
 
 /** An opaque colour and its opacity as separate values, which old SVG readers need. */
-export function opaque(colour: string): { colour: string; opacity: number } {
+export function splitOpacity(colour: string): { colour: string; opacity: number } {
   const match = /^#([0-9a-f]{6})([0-9a-f]{2})$/i.exec(colour);
   if (!match) return { colour, opacity: 1 };
   return { colour: `#${match[1] ?? ''}`, opacity: Number.parseInt(match[2] ?? 'ff', 16) / 255 };
@@ -128,9 +128,9 @@ export class SvgPen implements Pen {
   }
 
   private paint(name: 'fill' | 'stroke', style: string | CanvasGradient | CanvasPattern): string {
-    const { colour, opacity } = opaque(typeof style === 'string' ? style : '#000000');
-    const share = opacity * this.globalAlpha;
-    return `${name}="${escapeXml(colour)}"${share < 1 ? ` ${name}-opacity="${n(share)}"` : ''}`;
+    const { colour, opacity } = splitOpacity(typeof style === 'string' ? style : '#000000');
+    const alpha = opacity * this.globalAlpha;
+    return `${name}="${escapeXml(colour)}"${alpha < 1 ? ` ${name}-opacity="${n(alpha)}"` : ''}`;
   }
 
   /** The SVG file of everything that was drawn inside a frame. */

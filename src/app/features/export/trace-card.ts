@@ -5,46 +5,46 @@ import { drawMarks } from '../../diagram/widgets/paint';
 import type { Pen } from '../../../ui/pen';
 
 /** Converts screen coordinates to image coordinates. */
-type Placing = (rect: DOMRect) => Box;
+type ToImageBox = (rect: DOMRect) => Box;
 
 /** Icons and widgets cannot be traced as boxes and text, and an image needs no buttons. */
-const LEFT_OUT = 'svg, button, .visually-hidden';
+const SKIPPED_ELEMENTS = 'svg, button, .visually-hidden';
 
 /** @param place the card's box in image coordinates */
 export function traceCard(pen: Pen, card: Element, place: Box): void {
-  const seen = card.getBoundingClientRect();
-  if (seen.width === 0) return;
-  const scale = place.width / seen.width;
-  const placing: Placing = ({ x, y, width, height }) => ({
-    x: place.x + (x - seen.x) * scale,
-    y: place.y + (y - seen.y) * scale,
+  const screenRect = card.getBoundingClientRect();
+  if (screenRect.width === 0) return;
+  const scale = place.width / screenRect.width;
+  const toImageBox: ToImageBox = ({ x, y, width, height }) => ({
+    x: place.x + (x - screenRect.x) * scale,
+    y: place.y + (y - screenRect.y) * scale,
     width: width * scale,
     height: height * scale,
   });
-  for (const part of card.children) trace(pen, part, { placing, bottom: Infinity, zoom: 1 });
+  for (const part of card.children) traceElement(pen, part, { toImageBox, bottom: Infinity, zoom: 1 });
 }
 
 /** What an element inherits from its ancestors. */
-interface Around {
-  placing: Placing;
+interface TraceContext {
+  toImageBox: ToImageBox;
   /** The screen coordinate below which content is clipped. */
   bottom: number;
   zoom: number;
 }
 
-function trace(pen: Pen, element: Element, around: Around): void {
+function traceElement(pen: Pen, element: Element, context: TraceContext): void {
   const [style, rect] = [getComputedStyle(element), element.getBoundingClientRect()];
   const isHidden = style.display === 'none' || style.visibility === 'hidden' || style.opacity === '0';
-  if (isHidden || element.matches(LEFT_OUT) || rect.top > around.bottom) return;
-  const within = {
-    placing: around.placing,
-    bottom: style.overflowY === 'visible' ? around.bottom : Math.min(around.bottom, rect.bottom),
-    zoom: around.zoom * (Number(style.zoom) || 1),
+  if (isHidden || element.matches(SKIPPED_ELEMENTS) || rect.top > context.bottom) return;
+  const childContext = {
+    toImageBox: context.toImageBox,
+    bottom: style.overflowY === 'visible' ? context.bottom : Math.min(context.bottom, rect.bottom),
+    zoom: context.zoom * (Number(style.zoom) || 1),
   };
-  drawBox(pen, around.placing(rect), style);
+  drawBox(pen, context.toImageBox(rect), style);
   for (const child of element.childNodes) {
-    if (child instanceof Element) trace(pen, child, within);
-    else if (child instanceof Text) write(pen, child, style, within);
+    if (child instanceof Element) traceElement(pen, child, childContext);
+    else if (child instanceof Text) drawText(pen, child, style, childContext);
   }
 }
 
@@ -59,12 +59,17 @@ function drawBox(pen: Pen, place: Box, style: CSSStyleDeclaration): void {
   drawMarks(pen, [shape], (ink) => (ink === 'panel' ? fill : stroke));
 }
 
-function write(pen: Pen, text: Text, style: CSSStyleDeclaration, { placing, bottom, zoom }: Around): void {
+function drawText(
+  pen: Pen,
+  text: Text,
+  style: CSSStyleDeclaration,
+  { toImageBox, bottom, zoom }: TraceContext,
+): void {
   pen.font = `${style.fontWeight} ${parseFloat(style.fontSize) * zoom}px ${style.fontFamily}`;
   [pen.textAlign, pen.textBaseline, pen.fillStyle] = ['left', 'middle', hexOf(style.color)];
   for (const line of linesOf(text)) {
     const rect = line.getBoundingClientRect();
-    const { x, y, width, height } = placing(rect);
+    const { x, y, width, height } = toImageBox(rect);
     if (width > 0 && rect.top + rect.height / 2 < bottom)
       pen.fillText(line.toString(), x, y + height / 2, width);
   }
@@ -88,9 +93,9 @@ function linesOf(text: Text): Range[] {
 /** A computed colour as `#rrggbbaa`. A mixed one comes as `color(srgb …)`, which many readers of SVG do not know. */
 function hexOf(colour: string): string {
   const [red = 0, green = 0, blue = 0, alpha = 1] = colour.match(/[\d.]+/g)?.map(Number) ?? [];
-  const most = colour.startsWith('color(') ? 1 : 255;
-  const shares = [red / most, green / most, blue / most, alpha];
-  return `#${shares
+  const scale = colour.startsWith('color(') ? 1 : 255;
+  const channels = [red / scale, green / scale, blue / scale, alpha];
+  return `#${channels
     .map((share) =>
       Math.round(share * 255)
         .toString(16)

@@ -1,25 +1,25 @@
 /** The GIF and video encoders of an exported film. An encoder reads each frame from a canvas. */
 import { applyPalette, GIFEncoder } from 'gifenc';
 import { readTokens } from '../../../ui/colours';
-import { FILM, FRAME_MS } from './stretch';
+import { FILM_SIZE, FRAME_MS } from './frame-times';
 
 export interface Encoder {
-  ending: string;
-  take: () => Promise<void> | undefined;
+  extension: string;
+  addFrame: () => Promise<void> | undefined;
   /** @param shouldContinue cancels the encoding by returning false */
-  finish: (goesOn: () => boolean) => Promise<Blob>;
+  finish: (shouldContinue: () => boolean) => Promise<Blob>;
 }
 
 /** The transparent palette index, after all colours. Such a pixel shows the previous frame. */
 const UNCHANGED = 255;
-const KEEPS_PICTURE = 1;
+const DO_NOT_DISPOSE = 1;
 
-const GROUNDS = ['ground', 'panel', 'raised', 'hover', 'line', 'line2', 'acc2', 'on-acc'];
-const INKS = ['ink', 'ink2', 'link', 'acc', 'ok', 'warn', 'bad', 'you'];
+const BACKGROUNDS = ['ground', 'panel', 'raised', 'hover', 'line', 'line2', 'acc2', 'on-acc'];
+const FOREGROUNDS = ['ink', 'ink2', 'link', 'acc', 'ok', 'warn', 'bad', 'you'];
 const SERIES = ['r1', 'r2', 'r3', 'r4', 'r5', 'r6', 'r7', 'r8'];
 
 /** The theme's colours, plus shades between backgrounds and foregrounds for anti-aliased edges and tints. */
-function coloursOf(pen: CanvasRenderingContext2D): number[][] {
+function buildPalette(pen: CanvasRenderingContext2D): number[][] {
   const token = readTokens();
   const rgb = (name: string): number[] => {
     pen.fillStyle = token(name);
@@ -35,21 +35,21 @@ function coloursOf(pen: CanvasRenderingContext2D): number[][] {
         ),
       );
   return [
-    ...GROUNDS.map(rgb),
-    ...shades('ground', INKS, 13),
-    ...shades('raised', INKS, 8),
+    ...BACKGROUNDS.map(rgb),
+    ...shades('ground', FOREGROUNDS, 13),
+    ...shades('raised', FOREGROUNDS, 8),
     ...shades('ground', SERIES, 9),
   ];
 }
 
 export function gifEncoder(pen: CanvasRenderingContext2D): Encoder {
-  const { width, height } = FILM;
+  const { width, height } = FILM_SIZE;
   const gif = GIFEncoder();
-  const colours = coloursOf(pen);
+  const colours = buildPalette(pen);
   let before: Uint32Array | null = null;
   return {
-    ending: 'gif',
-    take: () => {
+    extension: 'gif',
+    addFrame: () => {
       const { data } = pen.getImageData(0, 0, width, height);
       const [now, pixels] = [new Uint32Array(data.buffer), applyPalette(data, colours)];
       if (before) for (let i = 0; i < now.length; i++) if (now[i] === before[i]) pixels[i] = UNCHANGED;
@@ -58,7 +58,7 @@ export function gifEncoder(pen: CanvasRenderingContext2D): Encoder {
         delay: FRAME_MS,
         transparent: before !== null,
         transparentIndex: UNCHANGED,
-        dispose: KEEPS_PICTURE,
+        dispose: DO_NOT_DISPOSE,
       });
       before = now;
       return undefined;
@@ -79,27 +79,27 @@ export function videoType(): string | undefined {
 /** `MediaRecorder` records in real time, but a frame may take longer to draw. So all are drawn first, then replayed. */
 export function videoEncoder(pen: CanvasRenderingContext2D): Encoder {
   const type = videoType() ?? '';
-  const pictures: Blob[] = [];
+  const frames: Blob[] = [];
   return {
-    ending: type.slice('video/'.length),
-    take: async () => {
-      const picture = await new Promise<Blob | null>((done) => {
+    extension: type.slice('video/'.length),
+    addFrame: async () => {
+      const frame = await new Promise<Blob | null>((done) => {
         pen.canvas.toBlob(done);
       });
-      if (!picture) throw new Error('The browser gives no picture.');
-      pictures.push(picture);
+      if (!frame) throw new Error('The browser gives no picture.');
+      frames.push(frame);
     },
-    finish: async (goesOn) => {
+    finish: async (shouldContinue) => {
       const recorder = new MediaRecorder(pen.canvas.captureStream(), { mimeType: type });
       let dueMs = 0;
-      for (const picture of pictures) {
-        const image = await createImageBitmap(picture);
+      for (const frame of frames) {
+        const image = await createImageBitmap(frame);
         await new Promise((done) => setTimeout(done, dueMs - performance.now()));
         dueMs = Math.max(dueMs + FRAME_MS, performance.now() + FRAME_MS / 2);
         pen.drawImage(image, 0, 0);
         image.close();
         if (recorder.state === 'inactive') recorder.start();
-        if (!goesOn()) break;
+        if (!shouldContinue()) break;
       }
       await new Promise((done) => setTimeout(done, FRAME_MS));
       return new Promise((done) => {

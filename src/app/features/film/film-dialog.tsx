@@ -7,14 +7,14 @@ import { Dialog } from '../../../ui/dialog';
 import { useRowSetting } from '../../charts/live/use-row';
 import { closeDialogs, useDialogs } from '../../state/dialogs';
 import type { DiagramContent } from '../../views/picture';
-import { useOpenedCards, useShownPicture } from '../../diagram/detail/open-cards';
+import { useOpenedCards, useShownView } from '../../diagram/detail/open-cards';
 import { useLab } from '../../state/run/store';
 import { COMPARISON_VIEWS, TOPOLOGY } from '../../state/view-choice';
 import { useShownViews } from '../../views/use-shown-views';
 import { gifEncoder, videoEncoder, videoType } from './encoders';
 import { saveFilm } from './film';
 import styles from './film.module.css';
-import { FILM, timesOf } from './stretch';
+import { FILM_SIZE, frameTimesOf } from './frame-times';
 
 const FIELDS = [
   ['from', 'From (s)'],
@@ -23,23 +23,27 @@ const FIELDS = [
 ] as const;
 
 /** The default length of the film. */
-const OFFERED_SEC = 10;
+const DEFAULT_LENGTH_SEC = 10;
 
 /** Rounds up to 0.1 s: a run is often paused at a failure, and the film must not end just before it. */
-const tenthsOf = (us: number): number => Math.ceil((10 * us) / US_PER_S) / 10;
-const numberIn = (text: string, unit: string): number =>
-  typedAmount(text.replace(',', '.'), { unit, max: Infinity });
+const secondsRoundedUp = (us: number): number => Math.ceil((10 * us) / US_PER_S) / 10;
+const parseAmount = (status: string, unit: string): number =>
+  typedAmount(status.replace(',', '.'), { unit, max: Infinity });
 
-function offered(): Record<(typeof FIELDS)[number][0], string> {
+function defaultForm(): Record<(typeof FIELDS)[number][0], string> {
   const { position, speed } = useLab.getState();
-  const fromUs = Math.max(0, position.us - OFFERED_SEC * speed * US_PER_S);
-  return { from: String(tenthsOf(fromUs)), to: String(tenthsOf(position.us)), speed: String(speed) };
+  const fromUs = Math.max(0, position.us - DEFAULT_LENGTH_SEC * speed * US_PER_S);
+  return {
+    from: String(secondsRoundedUp(fromUs)),
+    to: String(secondsRoundedUp(position.us)),
+    speed: String(speed),
+  };
 }
 
 /** The open views and expanded cards. A film shows one run, so views that compare runs are left out. */
-function useFilmed(): { shown: DiagramContent; leavesOut: boolean } {
+function useFilmContent(): { shown: DiagramContent; leavesOut: boolean } {
   const views = useShownViews();
-  const canvas = useShownPicture(({ shown }) => shown);
+  const canvas = useShownView(({ shown }) => shown);
   const opening = canvas ? canvas.opening : views.opening;
   const opened = useOpenedCards(opening);
   const open = views.open.filter((id) => !COMPARISON_VIEWS.includes(id));
@@ -53,32 +57,35 @@ function useFilmed(): { shown: DiagramContent; leavesOut: boolean } {
 
 /** Asks for a time range and a speed, and shows the progress of the export. */
 export function FilmDialog() {
-  const [form, setForm] = useState(offered);
-  const [done, setDone] = useState<number | null>(null);
-  const [text, setSaid] = useState('');
+  const [form, setForm] = useState(defaultForm);
+  const [done, setProgress] = useState<number | null>(null);
+  const [status, setStatus] = useState('');
   const canvas = useRef<HTMLCanvasElement>(null);
-  const { shown, leavesOut } = useFilmed();
+  const { shown, leavesOut } = useFilmContent();
   const subject = useRowSetting('row')?.subject;
-  const endSec = useLab(({ headUs }) => tenthsOf(headUs));
-  const speed = numberIn(form.speed, '×');
-  const times = timesOf({ fromSec: numberIn(form.from, 's'), toSec: numberIn(form.to, 's'), speed }, endSec);
+  const endSec = useLab(({ headUs }) => secondsRoundedUp(headUs));
+  const speed = parseAmount(form.speed, '×');
+  const times = frameTimesOf(
+    { fromSec: parseAmount(form.from, 's'), toSec: parseAmount(form.to, 's'), speed },
+    endSec,
+  );
   const refusal = !times.ok ? times.problem : done === null ? null : 'The film is being drawn.';
   const save = async (encode: typeof gifEncoder): Promise<void> => {
     if (!times.ok || !canvas.current || !subject) return;
     const dialog = useDialogs.getState();
-    const goesOn = (share: number): boolean => {
-      setDone(share);
+    const shouldContinue = (share: number): boolean => {
+      setProgress(share);
       return useDialogs.getState() === dialog;
     };
-    setDone(0);
+    setProgress(0);
     const isSaved = await saveFilm(
       { times: times.value, speed, shown, subject },
       canvas.current,
       encode,
-      goesOn,
+      shouldContinue,
     ).catch(() => false);
-    setSaid(isSaved ? 'The film is saved.' : 'The film could not be made. Try a shorter stretch.');
-    setDone(null);
+    setStatus(isSaved ? 'The film is saved.' : 'The film could not be made. Try a shorter stretch.');
+    setProgress(null);
   };
   return (
     <Dialog title="Save a film" onClose={closeDialogs}>
@@ -111,8 +118,13 @@ export function FilmDialog() {
         )}
         {done !== null && <progress aria-label="Pictures drawn" value={done} />}
       </div>
-      <canvas ref={canvas} {...FILM} className={styles.preview} hidden={done === null && text === ''} />
-      <p role="status">{refusal ?? text}</p>
+      <canvas
+        ref={canvas}
+        {...FILM_SIZE}
+        className={styles.preview}
+        hidden={done === null && status === ''}
+      />
+      <p role="status">{refusal ?? status}</p>
     </Dialog>
   );
 }

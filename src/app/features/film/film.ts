@@ -12,11 +12,11 @@ import { currentTheme } from '../../state/storage/prefs';
 import { controller } from '../../state/run/controller';
 import { useLab, type ResumePoint } from '../../state/run/store';
 import type { Encoder } from './encoders';
-import type { SetFrame, Shot, Take } from './shot';
-import { FILM } from './stretch';
+import type { RenderIframe, FilmSpec, DrawFrame } from './shot';
+import { FILM_SIZE } from './frame-times';
 
 /** How long to wait for the iframe's page to start. */
-const STARTS_WITHIN_MS = 60_000;
+const LOAD_TIMEOUT_MS = 60_000;
 
 export interface Film {
   times: readonly number[];
@@ -25,7 +25,7 @@ export interface Film {
   subject: Subject;
 }
 
-function shotOf({ lab, spec }: ResumePoint, { times, speed, shown, subject }: Film): Shot {
+function filmSpecOf({ lab, spec }: ResumePoint, { times, speed, shown, subject }: Film): FilmSpec {
   const state = useLab.getState();
   const invitation = [{ text: invitationOf(state)?.is ?? lab.scenario.title }];
   return {
@@ -37,23 +37,23 @@ function shotOf({ lab, spec }: ResumePoint, { times, speed, shown, subject }: Fi
     selection: state.selection?.kind === 'node' ? state.selection : null,
     theme: currentTheme(),
     fromUs: times[0] ?? 0,
-    lineAt: (us, narration) =>
+    captionAt: (us, narration) =>
       narration
         ? (lessonStepNarration({ ...state, position: { ...state.position, us } }) ?? narration).parts
         : invitation,
   };
 }
 
-function openSet(frame: HTMLIFrameElement, labId: string, shot: Shot): Promise<Take> {
+function openRenderFrame(frame: HTMLIFrameElement, labId: string, shot: FilmSpec): Promise<DrawFrame> {
   return new Promise((done, fail) => {
-    const timer = setTimeout(fail, STARTS_WITHIN_MS);
-    const onReady: SetFrame['onReady'] = (take) => {
+    const timer = setTimeout(fail, LOAD_TIMEOUT_MS);
+    const onReady: RenderIframe['onReady'] = (take) => {
       clearTimeout(timer);
       done(take);
     };
     // An iframe may not have exactly the URL of its parent page, hence the query string.
     const src = `${location.pathname}?film#/${labId}/embed`;
-    Object.assign(frame, FILM, { shot, onReady, src, inert: true });
+    Object.assign(frame, FILM_SIZE, { shot, onReady, src, inert: true });
     frame.dataset.film = '';
     frame.style.cssText = 'position:fixed;top:0;left:0;border:0;opacity:0';
     document.body.append(frame);
@@ -69,33 +69,33 @@ export async function saveFilm(
   film: Film,
   canvas: HTMLCanvasElement,
   encode: (pen: CanvasRenderingContext2D) => Encoder,
-  goesOn: (share: number) => boolean,
+  shouldContinue: (share: number) => boolean,
 ): Promise<boolean> {
-  const [place, { times }] = [controller.resumePoint(), film];
+  const [resumePoint, { times }] = [controller.resumePoint(), film];
   const pen = canvas.getContext('2d', { willReadFrequently: true });
-  if (!place || !pen) return false;
-  const { take, finish, ending } = encode(pen);
+  if (!resumePoint || !pen) return false;
+  const { addFrame: take, finish, extension: ending } = encode(pen);
   const frame = document.createElement('iframe');
   try {
-    const draw = await openSet(frame, place.labId, shotOf(place, film));
+    const draw = await openRenderFrame(frame, resumePoint.labId, filmSpecOf(resumePoint, film));
     for (const [i, us] of times.entries()) {
-      if (!goesOn(i / times.length)) return false;
+      if (!shouldContinue(i / times.length)) return false;
       await draw(us, pen);
       await take();
     }
   } finally {
     frame.remove();
   }
-  const file = await finish(() => goesOn(1));
-  if (!goesOn(1)) return false;
+  const file = await finish(() => shouldContinue(1));
+  if (!shouldContinue(1)) return false;
   const span = { atUs: times[0] ?? 0, toUs: times.at(-1) };
   saveBlob(
     file,
     fileName({
-      labId: fileStem(place.labId, place.lab.scenario),
-      seed: place.spec.seed,
+      labId: fileStem(resumePoint.labId, resumePoint.lab.scenario),
+      seed: resumePoint.spec.seed,
       what: 'film',
-      ending,
+      extension: ending,
       ...span,
     }),
   );

@@ -2,37 +2,41 @@
 import { useEffect, useRef } from 'react';
 import { useSize } from '../../../ui/use-size';
 import { AllCharts } from '../../charts/live/chart-row';
-import { Picture } from '../../views/picture';
+import { ViewLayout } from '../../views/picture';
 import { formatSince } from '../../../ui/format';
 import { useLab } from '../../state/run/store';
 import { useShare } from '../../state/share';
 import styles from './set.module.css';
-import type { SetFrame } from './shot';
-import { FILM } from './stretch';
-import { prepare, useTaken } from './take';
+import type { RenderIframe } from './shot';
+import { FILM_SIZE } from './frame-times';
+import { prepareFilm, useFilmFrame } from './render-frames';
 
-const ROOM = { width: FILM.width - 32, height: FILM.height - 206 };
+const DIAGRAM_SIZE = { width: FILM_SIZE.width - 32, height: FILM_SIZE.height - 206 };
 
 /** Shows the diagram, the narration, the clock and the charts. */
-export function FilmSet() {
-  const set = useRef<HTMLDivElement>(null);
-  const picture = useRef<HTMLDivElement>(null);
-  const height = useSize(picture)?.height ?? ROOM.height;
+export function FilmPage() {
+  const root = useRef<HTMLDivElement>(null);
+  const diagram = useRef<HTMLDivElement>(null);
+  const height = useSize(diagram)?.height ?? DIAGRAM_SIZE.height;
   const hasArrived = useShare((share) => share.hasArrived);
-  const { shot, line, row } = useTaken();
+  const { shot, line, row } = useFilmFrame();
   const clock = useLab(({ position }) => formatSince(position.us));
   useEffect(() => {
-    const frame = window.frameElement as SetFrame;
-    if (hasArrived && set.current) frame.onReady(prepare(frame.shot, set.current));
+    const frame = window.frameElement as RenderIframe;
+    if (hasArrived && root.current) frame.onReady(prepareFilm(frame.shot, root.current));
   }, [hasArrived]);
   return (
-    <div ref={set} className={styles.set} style={FILM}>
+    <div ref={root} className={styles.set} style={FILM_SIZE}>
       <div
-        ref={picture}
+        ref={diagram}
         className={styles.picture}
-        style={{ width: ROOM.width, minHeight: ROOM.height, scale: Math.min(1, ROOM.height / height) }}
+        style={{
+          width: DIAGRAM_SIZE.width,
+          minHeight: DIAGRAM_SIZE.height,
+          scale: Math.min(1, DIAGRAM_SIZE.height / height),
+        }}
       >
-        {shot && <Picture width={ROOM.width} {...shot.shown} />}
+        {shot && <ViewLayout width={DIAGRAM_SIZE.width} {...shot.shown} />}
       </div>
       <div className={styles.line}>
         <p>

@@ -7,7 +7,7 @@ import type { Theme } from '../../state/storage/prefs';
 import type { Selection } from '../../state/run/store';
 
 /** What to render: the run, and the views that are open. */
-export interface Shot {
+export interface FilmSpec {
   lab: Lab;
   spec: RunSpec;
   shown: DiagramContent;
@@ -21,11 +21,14 @@ export interface Shot {
    * The caption below the diagram.
    * @param narration the run's narration at that time
    */
-  lineAt: (us: number, narration: Narration | null) => Narration['parts'];
+  captionAt: (us: number, narration: Narration | null) => Narration['parts'];
 }
 
 /** Draws the frame for a simulated time. It must be called with increasing times. */
-export type Take = (us: number, pen: CanvasRenderingContext2D) => Promise<void>;
+export type DrawFrame = (us: number, pen: CanvasRenderingContext2D) => Promise<void>;
 
 /** The iframe element carries the film's spec (`shot`), and a callback for when its page is ready. */
-export type SetFrame = HTMLIFrameElement & { shot: Shot; onReady: (take: Promise<Take>) => void };
+export type RenderIframe = HTMLIFrameElement & {
+  shot: FilmSpec;
+  onReady: (take: Promise<DrawFrame>) => void;
+};

@@ -2,26 +2,26 @@
 import { Zap } from 'lucide-react';
 import { taskInput } from '../../../scenario/guide';
 import { Button } from '../../../ui/button';
-import { useAimAt } from '../../diagram/canvas/aimed';
+import { usePreviewTarget } from '../../diagram/canvas/previewed-target';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import styles from './guide-card.module.css';
 import { doTask, guess } from './player';
 import { useGuide, type AtStop } from '../../state/guide';
 
-const GoalAsking = lazyComponent('The task', async () => (await import('./goal')).GoalAsking);
+const GoalPrompt = lazyComponent('The task', async () => (await import('./goal')).GoalPrompt);
 
 /** The question of a stop with its answers, and its task or goal. */
-export function Asking(at: AtStop) {
-  return at.stop.goal ? <GoalAsking {...at} goal={at.stop.goal} /> : <Prediction {...at} />;
+export function StopPrompt(at: AtStop) {
+  return at.stop.goal ? <GoalPrompt {...at} goal={at.stop.goal} /> : <Prediction {...at} />;
 }
 
 function Prediction({ guide, index, stop: { question, task, clock } }: AtStop) {
   const guessed = useGuide(({ guesses }) => guesses[index]);
   const input = taskInput(guide, index);
   // In an outage the target is not outlined: that colour marks the trigger, which has not happened yet.
-  useAimAt(clock === undefined ? (input?.target ?? null) : null);
+  usePreviewTarget(clock === undefined ? (input?.target ?? null) : null);
   const hasNodes = question?.answers.some(({ node }) => node !== undefined) === true;
-  const way = input?.action === 'set' ? 'Or do it under Knobs.' : 'Or do it in the picture.';
+  const alternativeHint = input?.action === 'set' ? 'Or do it under Knobs.' : 'Or do it in the picture.';
   return (
     <div className={styles.column} role="group" aria-label={question ? 'Prediction' : 'Task'}>
       <h3 className={styles.asks}>{question?.asks ?? 'Your turn'}</h3>
@@ -40,7 +40,7 @@ function Prediction({ guide, index, stop: { question, task, clock } }: AtStop) {
           {task.says.replace(/\.$/, '')}
         </Button>
       )}
-      {!question && <p className={styles.hint}>{way}</p>}
+      {!question && <p className={styles.hint}>{alternativeHint}</p>}
       {!task && (
         <p className={styles.hint}>
           {hasNodes ? 'Or click it in the picture.' : 'Make a guess. The run will show the answer.'}

@@ -3,7 +3,7 @@ import type { JobRequest, JobKind, Jobs } from '../../../protocol/messages';
 import { controller } from '../../state/run/controller';
 
 /** Runs a job in the current run's worker. If it is rejected, the user is notified and the result is null. */
-export function doJob<K extends JobKind>(
+export function runJob<K extends JobKind>(
   kind: K,
   plan: Jobs[K]['plan'],
   job: Jobs[K]['job'],

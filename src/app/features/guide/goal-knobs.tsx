@@ -14,23 +14,23 @@ import { KnobControl } from '../panels/knob';
 import { knobProblem, isKnobRelevant } from '../../state/run/knob-spec';
 import { knobValue, useLab } from '../../state/run/store';
 import styles from './dialogs.module.css';
-import { specsOf, startedWith, troubleOf } from './fair-knobs';
+import { withSpecs, labStateWithKnobs, faultContextOf } from './knob-specs';
 import { tryGoal } from './player';
 import { useGuide, type Knobs } from '../../state/guide';
 
 const NONE: Knobs = {};
 /** A longer list gets a search field. */
-const SHORT = 8;
+const MAX_WITHOUT_SEARCH = 8;
 
 export function GoalKnobs({ onTry }: { onTry?: () => void }) {
   const guide = useGuide((state) => state.guide);
   const index = useGuide((state) => state.index);
   const lab = useLab((state) => state.lab);
   const goal = guide?.stops[index]?.goal;
-  return guide && goal && lab && <List key={index} {...{ guide, index, goal, lab, onTry }} />;
+  return guide && goal && lab && <KnobList key={index} {...{ guide, index, goal, lab, onTry }} />;
 }
 
-function List({
+function KnobList({
   guide,
   index,
   goal,
@@ -45,13 +45,13 @@ function List({
 }) {
   const turned = useGuide((state) => state.turned[index] ?? NONE);
   const [search, setSearch] = useState('');
-  const [refused, setRefused] = useState<{ target: string; why: string | null } | null>(null);
+  const [rejected, setRejected] = useState<{ target: string; why: string | null } | null>(null);
   const { own, trouble, knobs } = useMemo(() => {
     const { knobs: own, inputs } = stopSetup(lab, guide, index);
-    const trouble = troubleOf(lab, inputs, guide.stops[index]?.atSec ?? 0);
-    return { own, trouble, knobs: specsOf(allowedKnobs(trouble, goal)) };
+    const trouble = faultContextOf(lab, inputs, guide.stops[index]?.atSec ?? 0);
+    return { own, trouble, knobs: withSpecs(allowedKnobs(trouble, goal)) };
   }, [lab, guide, index, goal]);
-  const [before, now] = [startedWith(own), startedWith({ ...own, ...turned })];
+  const [before, now] = [labStateWithKnobs(own), labStateWithKnobs({ ...own, ...turned })];
   const set = (to: Knobs): void => {
     useGuide.setState((state) => ({ turned: { ...state.turned, [index]: to } }));
   };
@@ -59,8 +59,9 @@ function List({
   const shown = knobs.filter(({ target, section = '', spec }) => {
     const text = [target, section, spec.title, spec.help].join(' ').toLowerCase();
     // A short list shows inactive knobs too, because the goal may not include the knob that activates them.
-    const isThere = target in turned || isKnobRelevant(now, target, spec) || knobs.length <= SHORT;
-    return isThere && words.every((word) => text.includes(word));
+    const isVisible =
+      target in turned || isKnobRelevant(now, target, spec) || knobs.length <= MAX_WITHOUT_SEARCH;
+    return isVisible && words.every((word) => text.includes(word));
   });
   const count = Object.keys(turned).length;
   const problem = knobsProblem(trouble, goal, turned);
@@ -69,7 +70,7 @@ function List({
       <p>
         <b>{goal.says}</b> {allowedWords(goal)} The traffic and the fault stay as they are.
       </p>
-      {knobs.length > SHORT && (
+      {knobs.length > MAX_WITHOUT_SEARCH && (
         <input
           type="search"
           placeholder="Search knobs"
@@ -88,7 +89,7 @@ function List({
           const rest = Object.entries(useGuide.getState().turned[index] ?? NONE).filter(
             ([one]) => one !== target,
           );
-          setRefused({ target, why });
+          setRejected({ target, why });
           if (why === null)
             set({ ...Object.fromEntries(rest), ...(to !== knobValue(before, target) && { [target]: to }) });
         };
@@ -104,9 +105,9 @@ function List({
                 turn={turn}
                 problem={problemOf}
               />
-              {refused?.target === target && refused.why !== null && (
+              {rejected?.target === target && rejected.why !== null && (
                 <p className={styles.problem} role="alert">
-                  {refused.why}
+                  {rejected.why}
                 </p>
               )}
             </div>

@@ -7,30 +7,30 @@ import { allowedWords, judgedWords, verdictWords, type Judged } from '../../../s
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
 import { useLab } from '../../state/run/store';
-import { doJob } from './do-job';
+import { runJob } from './do-job';
 import { GoalKnobs } from './goal-knobs';
 import styles from './guide-card.module.css';
 import { guideLab } from './player';
 import { useGuide, type AtStop } from '../../state/guide';
 import { VerdictLine } from './verdict-line';
 
-export function GoalAsking({ guide, index, stop, goal }: AtStop & { goal: Goal }) {
+export function GoalPrompt({ guide, index, stop, goal }: AtStop & { goal: Goal }) {
   const attempt = useGuide((state) => state.attempt);
-  const kept = useGuide((state) => state.judged[index]);
+  const submitted = useGuide((state) => state.judged[index]);
   const lab = useLab((state) => state.lab);
-  const [isTurning, setTurning] = useState(false);
-  const [untouched, setUntouched] = useState<{ goal: Goal; judged: Judged | null } | null>(null);
+  const [isDialogOpen, setDialogOpen] = useState(false);
+  const [baseline, setBaseline] = useState<{ goal: Goal; judged: Judged | null } | null>(null);
   useEffect(() => {
     if (lab)
-      void doJob('tryGoal', { lab: guideLab(lab), guide, index }, {}).then((judged) => {
-        setUntouched({ goal, judged });
+      void runJob('tryGoal', { lab: guideLab(lab), guide, index }, {}).then((judged) => {
+        setBaseline({ goal, judged });
       });
   }, [lab, guide, index, goal]);
   const isTrying = attempt?.isOver === false;
-  const shown = attempt?.judged ?? kept;
-  const before = untouched?.goal === goal && untouched.judged && judgedWords(goal, untouched.judged);
+  const shown = attempt?.judged ?? submitted;
+  const before = baseline?.goal === goal && baseline.judged && judgedWords(goal, baseline.judged);
   const close = (): void => {
-    setTurning(false);
+    setDialogOpen(false);
   };
   return (
     <div className={styles.column} role="group" aria-label="Goal">
@@ -51,18 +51,21 @@ export function GoalAsking({ guide, index, stop, goal }: AtStop & { goal: Goal }
         <p className={styles.text}>
           {before && `With no knob turned: ${before}.`}
           {before && !shown && ' At least half of the good answers must stay.'}
-          {!isTrying && kept?.isMet && !shown?.isMet && ' Your earlier try has met the goal, and it counts.'}
+          {!isTrying &&
+            submitted?.isMet &&
+            !shown?.isMet &&
+            ' Your earlier try has met the goal, and it counts.'}
         </p>
       </div>
       <Button
-        className={kept?.isMet && !isTrying ? styles.again : styles.task}
+        className={submitted?.isMet && !isTrying ? styles.again : styles.task}
         onClick={() => {
-          setTurning(true);
+          setDialogOpen(true);
         }}
       >
         <SlidersHorizontal size={18} aria-hidden="true" /> {shown ? 'Try other knobs…' : 'Turn knobs…'}
       </Button>
-      {isTurning && (
+      {isDialogOpen && (
         <Dialog title="Turn knobs" onClose={close}>
           <GoalKnobs onTry={close} />
         </Dialog>

@@ -1,19 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import { onOff } from '../../../kernel/params';
 import { lesson } from '../../../labs/work-queue/lesson';
-import { aimsOf, goalWords, offersOf, solve } from './goals';
+import { candidateAims, describeGoal, suggestGoals, solveGoal } from './goals';
 
 describe('the goals of the maker', () => {
   it('begin with one that the run misses, and leave out requests where there are none', () => {
-    const aims = aimsOf(lesson, []);
-    const said = (figures: number[]) => offersOf(aims, figures).map((offer) => goalWords(offer.aims));
+    const aims = candidateAims(lesson, []);
+    const said = (figures: number[]) => suggestGoals(aims, figures).map((offer) => describeGoal(offer.aims));
     expect(said([3, 50, 200, 4])[0]).toBe('No request may fail or hang.');
     expect(said([0, 50, 200, 4])[0]).toBe('Zero jobs lost.');
     expect(said([0, 0, 0, 4])).toEqual(['Zero jobs lost.']);
   });
 
   it('say what may happen, and not what has happened', () => {
-    expect(goalWords([{ ...aimsOf(null, [])[0], atMost: 3 }])).toBe('At most 3 requests may fail or hang.');
+    expect(describeGoal([{ ...candidateAims(null, [])[0], atMost: 3 }])).toBe(
+      'At most 3 requests may fail or hang.',
+    );
   });
 
   it.each([
@@ -21,7 +23,7 @@ describe('the goals of the maker', () => {
     [1, { 'n.a': true }, false],
   ])('are searched knob by knob, with at most %d', async (most, knobs, isMet) => {
     const spec = onOff({ title: '', help: '', default: false });
-    const best = await solve({
+    const best = await solveGoal({
       aims: [{ says: '', metric: '*', stat: 'failed', atMost: 0 }],
       cure: {},
       most,

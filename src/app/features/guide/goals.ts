@@ -8,12 +8,12 @@ import type { Aim } from '../../../scenario/guide';
 import { figureWords, type Judged } from '../../../scenario/guide-goal';
 import type { Knobs } from '../../state/guide';
 
-const FAILED: Aim = { says: 'requests failed', metric: '*', stat: 'failed' };
-const TIME: Aim = { says: 'ms response time (p95)', metric: 'responseTimeMs', stat: 'p95' };
-const ANSWERS: Aim = { says: 'good answers', metric: 'throughputPerSec', stat: 'count' };
+const FAILED_REQUESTS: Aim = { says: 'requests failed', metric: '*', stat: 'failed' };
+const P95_LATENCY: Aim = { says: 'ms response time (p95)', metric: 'responseTimeMs', stat: 'p95' };
+const SUCCESSFUL_REQUESTS: Aim = { says: 'good answers', metric: 'throughputPerSec', stat: 'count' };
 
 /** The lesson's impact metric, unless the standard aims (failed requests, latency) already cover it. */
-function impactOf(lesson: Lesson | null): Aim[] {
+function impactAimsOf(lesson: Lesson | null): Aim[] {
   if (!lesson || !('impact' in lesson)) return [];
   const { metric, stat } = lesson.impact;
   // A goal has its own time range, so the window is removed from the label.
@@ -21,18 +21,24 @@ function impactOf(lesson: Lesson | null): Aim[] {
   const source = /^([\w-]+)\.requests\.\{failed/.exec(metric)?.[1];
   if (source !== undefined)
     return [
-      { says: says === FAILED.says ? `requests of ${source} failed` : says, metric: source, stat: 'failed' },
+      {
+        says: says === FAILED_REQUESTS.says ? `requests of ${source} failed` : says,
+        metric: source,
+        stat: 'failed',
+      },
     ];
-  return stat === 'max' || ['errorsPerSec', TIME.metric].includes(metric) ? [] : [{ says, metric, stat }];
+  return stat === 'max' || ['errorsPerSec', P95_LATENCY.metric].includes(metric)
+    ? []
+    : [{ says, metric, stat }];
 }
 
 /** Every metric that a goal can bound, without the bounds. One run measures them all. */
-export function aimsOf(lesson: Lesson | null, invariants: RunDescription['invariants']): Aim[] {
+export function candidateAims(lesson: Lesson | null, invariants: RunDescription['invariants']): Aim[] {
   const allInvariants = invariants.map(({ id, title }): Aim => ({ says: title, metric: id, stat: 'broken' }));
-  return [FAILED, ANSWERS, TIME, ...impactOf(lesson), ...allInvariants];
+  return [FAILED_REQUESTS, SUCCESSFUL_REQUESTS, P95_LATENCY, ...impactAimsOf(lesson), ...allInvariants];
 }
 
-export interface Offer {
+export interface SuggestedGoal {
   title: string;
   aims: Aim[];
   /** The run misses the goal with no knob changed. */
@@ -43,19 +49,19 @@ export interface Offer {
  * Suggests goals with initial bounds. Those that the run misses come first.
  * @param figures the measured value of each aim of `candidateAims`
  */
-export function offersOf(aims: readonly Aim[], figures: Judged['figures']): Offer[] {
+export function suggestGoals(aims: readonly Aim[], figures: Judged['figures']): SuggestedGoal[] {
   const [failed = 0, answers = 0, time = 0] = figures.map((figure) => figure ?? 0);
   const round = (value: number): number => Number(value.toPrecision(2));
-  const own = aims.slice(3).map((aim, i): Offer => {
+  const own = aims.slice(3).map((aim, i): SuggestedGoal => {
     const figure = figures[i + 3] ?? 0;
     const atMost = aim.stat === 'last' ? Math.floor(round(figure / 4)) : 0;
     const title = aim.stat === 'broken' ? `“${aim.says}” must hold` : `At most … ${aim.says}`;
     return { title, aims: [{ ...aim, atMost }], isMissed: figure > atMost };
   });
-  const ofRequests: Offer[] = [
+  const ofRequests: SuggestedGoal[] = [
     {
       title: 'No request may fail or hang, or only few',
-      aims: [{ ...FAILED, atMost: 0 }],
+      aims: [{ ...FAILED_REQUESTS, atMost: 0 }],
       isMissed: failed > 0,
     },
     ...own.filter(({ aims: [aim] }) => aim?.stat !== 'broken'),
@@ -64,14 +70,14 @@ export function offersOf(aims: readonly Aim[], figures: Judged['figures']): Offe
     {
       title: 'Fast answers',
       aims: [
-        { ...TIME, atMost: round(0.75 * time) },
-        { ...FAILED, atMost: failed },
+        { ...P95_LATENCY, atMost: round(0.75 * time) },
+        { ...FAILED_REQUESTS, atMost: failed },
       ],
       isMissed: time > 0,
     },
     {
       title: 'More good answers',
-      aims: [{ ...ANSWERS, atLeast: Math.ceil(1.1 * answers) + 1 }],
+      aims: [{ ...SUCCESSFUL_REQUESTS, atLeast: Math.ceil(1.1 * answers) + 1 }],
       isMissed: true,
     },
   ];
@@ -80,7 +86,7 @@ export function offersOf(aims: readonly Aim[], figures: Judged['figures']): Offe
 }
 
 /** `No request may fail or hang.` */
-export function goalWords(aims: readonly Aim[]): string {
+export function describeGoal(aims: readonly Aim[]): string {
   const sentences = aims.map((aim) => {
     const { says, metric, stat, atLeast, atMost = 0 } = aim;
     if (stat === 'broken') return `“${says}” must hold.`;
@@ -95,7 +101,7 @@ export function goalWords(aims: readonly Aim[]): string {
 }
 
 /** Other values of a knob that are worth trying. */
-function valuesOf(spec: ParamSpec, value: ParamValue): ParamValue[] {
+function candidateValues(spec: ParamSpec, value: ParamValue): ParamValue[] {
   if (spec.type === 'switch') return [!value];
   if (spec.type === 'choice')
     return spec.options.map((option) => option.value).filter((one) => one !== value);
@@ -107,7 +113,7 @@ function valuesOf(spec: ParamSpec, value: ParamValue): ParamValue[] {
   return [...new Set(fitting)].filter((one) => one !== value);
 }
 
-export interface Search {
+export interface GoalSearch {
   aims: readonly Aim[];
   /** The knobs that have an effect once `turned` is applied, with their values then. */
   knobsWith: (turned: Knobs) => { target: string; spec: ParamSpec; value: ParamValue }[];
@@ -124,15 +130,21 @@ export interface Solution {
   judged: Judged;
 }
 
-const MOST_TRIES = 150;
-const MOST_KNOBS = 4;
-const ORDER = ['switch', 'choice', 'number'];
+const MAX_ATTEMPTS = 150;
+const MAX_CHANGED_KNOBS = 4;
+const KNOB_TYPE_ORDER = ['switch', 'choice', 'number'];
 
 /**
  * A greedy search: tries the lab's fix, then one knob at a time, and continues from the best result.
  * @returns the first solution that meets the goal, or else the closest
  */
-export async function solve({ aims, knobsWith, cure, most, judge }: Search): Promise<Solution | null> {
+export async function solveGoal({
+  aims,
+  knobsWith,
+  cure,
+  most,
+  judge,
+}: GoalSearch): Promise<Solution | null> {
   const distance = ({ figures, refusal, shortfall }: Judged): number =>
     aims.reduce((sum, { atLeast = -Infinity, atMost = Infinity }, i) => {
       const figure = figures[i] ?? null;
@@ -141,20 +153,22 @@ export async function solve({ aims, knobsWith, cure, most, judge }: Search): Pro
         : sum + Math.max(0, figure - atMost, atLeast - figure);
     }, 0);
   let best = null as Solution | null;
-  let tries = 0;
+  let attempts = 0;
   for (
     let round = 0, base: Knobs | null = null;
-    round < MOST_KNOBS && base !== (best?.knobs ?? undefined);
+    round < MAX_CHANGED_KNOBS && base !== (best?.knobs ?? undefined);
     round++
   ) {
     const from: Knobs = best?.knobs ?? {};
     base = from;
     const singles = knobsWith(from)
-      .toSorted((a, b) => ORDER.indexOf(a.spec.type) - ORDER.indexOf(b.spec.type))
-      .flatMap(({ target, spec, value }) => valuesOf(spec, value).map((one) => ({ ...from, [target]: one })));
+      .toSorted((a, b) => KNOB_TYPE_ORDER.indexOf(a.spec.type) - KNOB_TYPE_ORDER.indexOf(b.spec.type))
+      .flatMap(({ target, spec, value }) =>
+        candidateValues(spec, value).map((one) => ({ ...from, [target]: one })),
+      );
     for (const knobs of [...(round === 0 ? [from, cure] : []), ...singles]) {
       if (Object.keys(knobs).length > most) continue;
-      const judged = tries++ < MOST_TRIES ? await judge(knobs) : null;
+      const judged = attempts++ < MAX_ATTEMPTS ? await judge(knobs) : null;
       if (!judged) return best;
       if (judged.isMet) return { knobs, judged };
       if (!best || distance(judged) < distance(best.judged)) best = { knobs, judged };

@@ -7,10 +7,10 @@ type Input = Clip['input'];
 /** `trying`: the user is changing the task's knob, but has not reached the required value. */
 type GuideAction = 'nothing' | 'task' | 'trying' | 'other';
 
-const CURES = ['heal', 'restart', 'resume', 'restore'];
+const HEALING_ACTIONS = ['heal', 'restart', 'resume', 'restore'];
 
 /** A canonical form of a target, independent of the order of its sides and of their nodes. */
-function plain(target: string): string {
+function normalizeTarget(target: string): string {
   const sides = target.replaceAll(' ', '').split(/\||<?->/);
   return sides
     .map((side) => side.split(',').sort().join())
@@ -24,10 +24,10 @@ function healsAll({ action, target }: Input): boolean {
 
 /** The strength and duration of a fault are ignored, because the page's buttons offer only some values. */
 function fulfils(input: Input, task: Input): boolean {
-  const isThere = plain(input.target) === plain(task.target);
-  if (CURES.includes(input.action) && CURES.includes(task.action))
-    return isThere || healsAll(input) || healsAll(task);
-  if (!isThere || input.action !== task.action) return false;
+  const isSameTarget = normalizeTarget(input.target) === normalizeTarget(task.target);
+  if (HEALING_ACTIONS.includes(input.action) && HEALING_ACTIONS.includes(task.action))
+    return isSameTarget || healsAll(input) || healsAll(task);
+  if (!isSameTarget || input.action !== task.action) return false;
   // A spike of 0 stops the traffic.
   if (task.action === 'spike') return (input.args[0] === 0) === (task.args[0] === 0);
   return task.action !== 'do' || input.args[0] === task.args[0];
@@ -37,19 +37,19 @@ function fulfils(input: Input, task: Input): boolean {
  * Classifies the inputs that a run has in addition to the guide's.
  * @param knobAliases all names of the knob that the task sets
  */
-export function actionIn(
+export function classifyUserAction(
   inputs: readonly Input[],
   expected: readonly Input[],
   task: Input | null,
-  knob: ReadonlySet<string>,
+  knobAliases: ReadonlySet<string>,
 ): GuideAction {
   const active = inputs.filter(({ muted }) => !muted);
   const known = new Set(expected.map(formatInput));
-  const own = active.filter((input) => !known.has(formatInput(input)));
-  if (active.length - own.length !== expected.length) return 'other';
-  if (own.length === 0) return 'nothing';
+  const userInputs = active.filter((input) => !known.has(formatInput(input)));
+  if (active.length - userInputs.length !== expected.length) return 'other';
+  if (userInputs.length === 0) return 'nothing';
   if (!task) return 'other';
-  if (task.action !== 'set') return own.every((input) => fulfils(input, task)) ? 'task' : 'other';
-  if (!own.every(({ action, target }) => action === 'set' && knob.has(target))) return 'other';
-  return own.at(-1)?.args[0] === task.args[0] ? 'task' : 'trying';
+  if (task.action !== 'set') return userInputs.every((input) => fulfils(input, task)) ? 'task' : 'other';
+  if (!userInputs.every(({ action, target }) => action === 'set' && knobAliases.has(target))) return 'other';
+  return userInputs.at(-1)?.args[0] === task.args[0] ? 'task' : 'trying';
 }

@@ -9,15 +9,15 @@ import { classes } from '../../../ui/classes';
 import { ActionButtons } from '../../diagram/canvas/action-buttons';
 import { useBarPlace } from '../../diagram/canvas/bar-place';
 import { formatSince } from '../../../ui/format';
-import { followLine, useHeldLine } from '../narration/held-narration';
+import { followNarration, useHeldNarration } from '../narration/held-narration';
 import line from '../narration/narration-bar.module.css';
-import { StepButton, StepWords } from '../narration/step-narration';
+import { StepButton, StepText } from '../narration/step-narration';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { WIDE_SCREEN } from '../../state/sheet';
-import { speedWords } from '../timeline/speed';
-import { Asking } from './asking';
+import { describeSpeed } from '../timeline/speed';
+import { StopPrompt } from './asking';
 import styles from './guide-card.module.css';
 import { goToStop, leaveGuide, nextStop, previousStop, restartGuide } from './player';
 import { offersStep } from './steps';
@@ -40,7 +40,7 @@ export function GuideCard() {
       <Button look="primary" onClick={() => void goToStop(index)}>
         Back to the guide
       </Button>
-      <Leave />
+      <LeaveButton />
     </section>
   );
 }
@@ -51,12 +51,12 @@ function Card(at: AtStop) {
   const card = useRef<HTMLElement>(null);
   const isPlaying = state.phase === 'playing';
   const verdict = verdictOf(guide, index - 1, state);
-  const asks = !isPlaying && (stop.question ?? stop.task ?? stop.goal) !== undefined;
+  const hasPrompt = !isPlaying && (stop.question ?? stop.task ?? stop.goal) !== undefined;
   const chart = stop.look?.chart;
   const step = useLab((lab) => lab.step);
   const isOfOutage = isOutage(guide);
   // The narration could give the cause of an outage away.
-  useEffect(() => (isOfOutage ? undefined : followLine()), [isOfOutage]);
+  useEffect(() => (isOfOutage ? undefined : followNarration()), [isOfOutage]);
   useEffect(() => {
     // The button that was pressed may be gone.
     if (document.activeElement === document.body) card.current?.focus({ preventScroll: true });
@@ -71,7 +71,7 @@ function Card(at: AtStop) {
     return (
       <section ref={card} className="outage-card" aria-label="Guide" tabIndex={-1}>
         <OutageCard {...at}>
-          <Where {...at} />
+          <StopPosition {...at} />
           <Actions />
         </OutageCard>
         {state.showsResult && <ResultDialog guide={guide} />}
@@ -83,7 +83,7 @@ function Card(at: AtStop) {
       <div className={styles.columns}>
         <div className={styles.column} aria-live="polite">
           {isPlaying ? (
-            <OnTheWay {...at} />
+            <PlayingText {...at} />
           ) : (
             <>
               {index === 0 && <p className={styles.hint}>{guide.title}</p>}
@@ -93,23 +93,23 @@ function Card(at: AtStop) {
             </>
           )}
         </div>
-        {asks && <Asking {...at} />}
-        {step && !asks && <StepWords step={step} />}
-        {(isPlaying || (!asks && !step && verdict && chart === undefined)) && <Told />}
+        {hasPrompt && <StopPrompt {...at} />}
+        {step && !hasPrompt && <StepText step={step} />}
+        {(isPlaying || (!hasPrompt && !step && verdict && chart === undefined)) && <GuideNarration />}
         {chart !== undefined && (
           <div className={styles.chart}>
             <SingleChart id={chart} />
           </div>
         )}
       </div>
-      <Foot {...at} />
+      <Footer {...at} />
       {state.showsResult && <ResultDialog guide={guide} />}
     </section>
   );
 }
 
 /** Shown while the run plays to the next stop: the pending question or task, and a progress bar. */
-function OnTheWay({ guide, index, stop }: AtStop) {
+function PlayingText({ guide, index, stop }: AtStop) {
   const { guesses, done } = useGuide();
   const us = useLab(({ position }) => position.us);
   const speed = useLab((state) => state.speed);
@@ -132,59 +132,59 @@ function OnTheWay({ guide, index, stop }: AtStop) {
           max={Math.max(1, toUs - fromUs)}
           value={us - fromUs}
         />
-        at {formatSince(us)} · {speedWords(speed)}
+        at {formatSince(us)} · {describeSpeed(speed)}
       </p>
     </>
   );
 }
 
 /** The narration as plain text. Nothing in it is clickable, so hints to click are left out. */
-function Told() {
-  const narration = useHeldLine(({ held }) => held?.narration);
-  const isSecret = useGuide(awaitsPrediction) && narration?.rule === 'invariant';
+function GuideNarration() {
+  const narration = useHeldNarration(({ held }) => held?.narration);
+  const revealsAnswer = useGuide(awaitsPrediction) && narration?.rule === 'invariant';
   // A guide stops the traffic only to count the clients' results, which is not a fault worth narrating.
-  const isAside = useLab(({ clips }) =>
+  const isTrafficStop = useLab(({ clips }) =>
     clips.some(
       ({ input }) => input.id === narration?.aboutInput && input.action === 'spike' && input.args[0] === 0,
     ),
   );
-  if (!narration || isSecret || isAside) return null;
+  if (!narration || revealsAnswer || isTrafficStop) return null;
   const shown = narration.parts.flatMap((part, i) => {
-    if (isOffer(part)) return [];
-    return isOffer(narration.parts[i + 1]) ? { ...part, text: part.text.trimEnd() } : part;
+    if (isClickHint(part)) return [];
+    return isClickHint(narration.parts[i + 1]) ? { ...part, text: part.text.trimEnd() } : part;
   });
   return (
     <p className={styles.told}>{shown.map(({ text, link }, i) => (link ? <b key={i}>{text}</b> : text))}</p>
   );
 }
 
-function isOffer(part: NarrationPart | undefined): boolean {
+function isClickHint(part: NarrationPart | undefined): boolean {
   return part?.link !== undefined && part.text.startsWith('(');
 }
 
-function Foot({ guide, index, stop }: AtStop) {
+function Footer({ guide, index, stop }: AtStop) {
   const state = useGuide();
   const isRunning = useLab(({ life }) => life === 'running');
   const isPlaying = state.phase === 'playing';
   const isLast = index === guide.stops.length - 1;
   const hasResult = scoreOf(guide, state) !== '';
   const isTrying = state.attempt?.isOver === false;
-  const isOpen = stop.goal !== undefined && (isTrying || !state.judged[index]?.isMet);
-  const waits =
+  const isGoalUnmet = stop.goal !== undefined && (isTrying || !state.judged[index]?.isMet);
+  const skipPromptLabel =
     stop.question && !(index in state.guesses)
       ? 'Go on without a guess'
-      : isOpen
+      : isGoalUnmet
         ? 'Go on without the goal'
         : stop.task && 'Let the guide do it';
   const step = useLab((lab) => (lab.step && offersStep(guide, index, lab.step) ? lab.step : null));
-  const quiet = isPlaying || isTrying ? 'Skip ahead' : step ? 'Skip the steps' : waits;
+  const skipLabel = isPlaying || isTrying ? 'Skip ahead' : step ? 'Skip the steps' : skipPromptLabel;
   return (
     <div className={styles.foot}>
-      <Where guide={guide} index={index}>
+      <StopPosition guide={guide} index={index}>
         {!isPlaying && !isTrying && (
-          <span className={styles.stands}>{isLast && !isOpen ? 'finished' : 'the run waits'}</span>
+          <span className={styles.stands}>{isLast && !isGoalUnmet ? 'finished' : 'the run waits'}</span>
         )}
-      </Where>
+      </StopPosition>
       <Actions />
       <div className={styles.moves}>
         {(index > 0 || isPlaying) && (
@@ -207,12 +207,12 @@ function Foot({ guide, index, stop }: AtStop) {
             <Button look="ghost" onClick={() => void restartGuide()}>
               <RotateCcw size={16} aria-hidden="true" /> Start over
             </Button>
-            <Button look={hasResult ? 'ghost' : 'primary'} onClick={goOnAlone}>
+            <Button look={hasResult ? 'ghost' : 'primary'} onClick={leaveAndPlay}>
               Explore on your own
             </Button>
             {hasResult && (
               <Button
-                look={isOpen ? 'plain' : 'primary'}
+                look={isGoalUnmet ? 'plain' : 'primary'}
                 onClick={() => {
                   useGuide.setState({ showsResult: true });
                 }}
@@ -222,8 +222,8 @@ function Foot({ guide, index, stop }: AtStop) {
             )}
           </>
         ) : (
-          <Button look={quiet ? 'ghost' : 'primary'} title="PageDown" onClick={() => void nextStop()}>
-            {quiet ?? 'Next'} <ArrowRight size={16} aria-hidden="true" />
+          <Button look={skipLabel ? 'ghost' : 'primary'} title="PageDown" onClick={() => void nextStop()}>
+            {skipLabel ?? 'Next'} <ArrowRight size={16} aria-hidden="true" />
           </Button>
         )}
         {step && <StepButton step={step} className={styles.step} />}
@@ -232,7 +232,7 @@ function Foot({ guide, index, stop }: AtStop) {
   );
 }
 
-function Where({ guide, index, children }: Omit<AtStop, 'stop'> & { children?: ReactNode }) {
+function StopPosition({ guide, index, children }: Omit<AtStop, 'stop'> & { children?: ReactNode }) {
   return (
     <div className={styles.where}>
       <span className={styles.dots} aria-hidden="true">
@@ -242,14 +242,14 @@ function Where({ guide, index, children }: Omit<AtStop, 'stop'> & { children?: R
       </span>
       {index + 1} of {guide.stops.length}
       {children}
-      <Leave />
+      <LeaveButton />
     </div>
   );
 }
 
 /** The action bar of the selection, when the diagram has no space for it. */
 function Actions() {
-  const isAtThing = useBarPlace((bar) => bar.isAtThing);
+  const isAtThing = useBarPlace((bar) => bar.isAtSelection);
   const selection = useLab((state) => state.selection);
   if (isAtThing || !selection || selection.kind === 'message') return null;
   return (
@@ -259,14 +259,14 @@ function Actions() {
   );
 }
 
-function goOnAlone(): void {
+function leaveAndPlay(): void {
   leaveGuide();
   controller.play();
 }
 
-function Leave() {
+function LeaveButton() {
   return (
-    <Button look="ghost" className={styles.leave} onClick={goOnAlone}>
+    <Button look="ghost" className={styles.leave} onClick={leaveAndPlay}>
       Leave the guide <X size={14} aria-hidden="true" />
     </Button>
   );

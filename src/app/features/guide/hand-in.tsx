@@ -5,7 +5,7 @@ import { Dialog } from '../../../ui/dialog';
 import { CopyButton } from './copy-button';
 import styles from './dialogs.module.css';
 import { useNameField } from './name-field';
-import { LINK_CHARS } from '../share/link';
+import { MAX_LINK_CHARS } from '../share/link';
 import { useLink } from '../share/use-link';
 
 interface Props {
@@ -16,7 +16,7 @@ interface Props {
 }
 
 /** The button and the dialog that put a name and a piece of work into a link. */
-export function HandInWork(props: Props) {
+export function SubmitWork(props: Props) {
   const [isOpen, setOpen] = useState(false);
   return (
     <>
@@ -60,7 +60,7 @@ function Form({ what, pathOf, onSave }: Props) {
       <p className={styles.hint}>
         Send the link to your teacher or a friend. It holds your name, the date and your {what}, which is
         checked again there. This page sends nothing.
-        {(link?.length ?? 0) > LINK_CHARS && ' Some chats cut a link of this length: send it by mail.'}
+        {(link?.length ?? 0) > MAX_LINK_CHARS && ' Some chats cut a link of this length: send it by mail.'}
       </p>
     </div>
   );

@@ -6,7 +6,7 @@ import { pack } from '../../../scenario/pack';
 import { unpackCode } from '../share/read-link';
 
 /** The path of a guide; null when it has a scenario of its own, which only files carry. */
-export async function ownPath(own: OwnGuide): Promise<string | null> {
+export async function ownGuidePath(own: OwnGuide): Promise<string | null> {
   if (own.scenario) return null;
   return `/${own.lab}/g/${GUIDE_VERSION}.${await pack(JSON.stringify(writeGuide(own)))}${END}`;
 }
@@ -17,14 +17,14 @@ export function linkTo(path: string): string {
 
 /** Reads what follows `/g/`. The result is the guide, or one sentence about the problem. */
 export async function readGuideLink(lab: string, code: string): Promise<Checked<OwnGuide>> {
-  const refused = (why: string): Checked<never> => ({
+  const rejected = (why: string): Checked<never> => ({
     ok: false,
     problem: `The link was not opened: ${why}`,
   });
   const { version, content } = await unpackCode(code);
-  if (version > GUIDE_VERSION) return refused('a newer version of Faultline has made it.');
+  if (version > GUIDE_VERSION) return rejected('a newer version of Faultline has made it.');
   const checked = content.ok ? checkGuide(content.value) : content;
-  if (!checked.ok) return refused(checked.problem);
-  if (checked.value.lab !== lab) return refused(`its guide belongs to the lab ${checked.value.lab}.`);
-  return checked.value.scenario ? refused('only a file can bring a scenario of its own.') : checked;
+  if (!checked.ok) return rejected(checked.problem);
+  if (checked.value.lab !== lab) return rejected(`its guide belongs to the lab ${checked.value.lab}.`);
+  return checked.value.scenario ? rejected('only a file can bring a scenario of its own.') : checked;
 }

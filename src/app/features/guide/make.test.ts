@@ -6,8 +6,8 @@ import { readFile } from '../../../scenario/file';
 import { stopSetup } from '../../../scenario/guide';
 import { writeGuide, type OwnGuide } from '../../../scenario/guide-file';
 import { formatInput } from '../../../scenario/words';
-import { ownPath, readGuideLink } from './link';
-import { placesOf, stopProblem, stopsOf, withTask } from './make';
+import { ownGuidePath, readGuideLink } from './link';
+import { stopCandidatesOf, stopProblem, stopsOf, withTask } from './make';
 
 const words = ['2000001us crash s2', '3s spike clients 10x 2s', '4s..5s slow s1 5', '20s heal'];
 const { inputs } = experimentSetup(lab, { inputs: words }, false);
@@ -36,7 +36,7 @@ const read = (content: object) => readFile('g.json', new TextEncoder().encode(JS
 
 describe('an own guide', () => {
   it('can stop at bookmarks, and before the inputs that a task can tell', () => {
-    expect(placesOf(log).map(({ us }) => us)).toEqual([2_000_000, 2_999_999, 9_000_000]);
+    expect(stopCandidatesOf(log).map(({ us }) => us)).toEqual([2_000_000, 2_999_999, 9_000_000]);
     expect(stops.map(({ task }) => task?.says)).toEqual(['Crash s2', 'More!', undefined]);
   });
 
@@ -60,7 +60,7 @@ describe('an own guide', () => {
   });
 
   it('comes back from its link, and not from a damaged one', async () => {
-    const code = (await ownPath(own))?.split('/g/')[1] ?? '';
+    const code = (await ownGuidePath(own))?.split('/g/')[1] ?? '';
     expect(await readGuideLink(own.lab, `${code}).`)).toEqual({ ok: true, value: own });
     for (const bad of [code.slice(0, 40), `2${code.slice(1)}`, ''])
       expect((await readGuideLink(own.lab, bad)).ok).toBe(false);
@@ -69,7 +69,7 @@ describe('an own guide', () => {
 
   it('takes an own scenario along in its file', async () => {
     const guide = { ...own, scenario: lab.scenario };
-    expect(await ownPath(guide)).toBeNull();
+    expect(await ownGuidePath(guide)).toBeNull();
     expect(read(writeGuide(guide))).toMatchObject({ value: { guide } });
   });
 

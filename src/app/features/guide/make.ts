@@ -6,20 +6,20 @@ import type { Fact, Goal, Stop } from '../../../scenario/guide';
 import type { Moment } from '../../../scenario/moment';
 import { formatInput, inputWords } from '../../../scenario/words';
 import { formatSince } from '../../../ui/format';
-import { goalWords } from './goals';
+import { describeGoal } from './goals';
 
 type Input = Clip['input'];
 export type Question = NonNullable<Stop['question']>;
 
 /** A time at which a guide can stop: at a bookmark, right before an input, or both. */
-export interface Place {
+export interface StopCandidate {
   us: number;
   bookmark?: Bookmark;
   input?: Input;
 }
 
 /** What the author has entered for a candidate stop. */
-export interface Choice {
+export interface StopChoice {
   caption?: string;
   /** The text of the task, if the user is to perform the input. */
   task?: string;
@@ -32,25 +32,25 @@ export interface Choice {
 }
 
 /** Choices by the time of their candidate stop, in microseconds. */
-export type Choices = Readonly<Record<number, Choice>>;
+export type StopChoices = Readonly<Record<number, StopChoice>>;
 
 /** The user waits at most this many real seconds for the next stop. */
-const LONGEST_WAY_SEC = 12;
+const MAX_WAIT_SEC = 12;
 
-export function inputsOf(log: InputLog): Input[] {
+export function activeInputsOf(log: InputLog): Input[] {
   return currentBranch(log).inputs.filter(({ muted }) => !muted);
 }
 
 /** The candidate stops of the current branch, up to its last bookmark. */
-export function placesOf(log: InputLog): Place[] {
+export function stopCandidatesOf(log: InputLog): StopCandidate[] {
   const marks = (log.bookmarks ?? []).filter(
     ({ branch, us }) => us <= sharedUntilUs(log, branch, log.current),
   );
-  const places = new Map<number, Place>(
+  const places = new Map<number, StopCandidate>(
     marks.map((bookmark) => [bookmark.us, { us: bookmark.us, bookmark }]),
   );
   const lastUs = Math.max(...places.keys());
-  const inputs = inputsOf(log);
+  const inputs = activeInputsOf(log);
   for (const input of inputs) {
     const us = input.atUs - 1;
     // A task cannot express an end time, except for a spike. Simultaneous inputs are excluded: a task would reorder
@@ -64,14 +64,14 @@ export function placesOf(log: InputLog): Place[] {
 }
 
 /** The candidates that become stops: those with a bookmark or a task. */
-export function chosenPlaces(log: InputLog, choices: Choices): Place[] {
-  return placesOf(log).filter(
+export function chosenStops(log: InputLog, choices: StopChoices): StopCandidate[] {
+  return stopCandidatesOf(log).filter(
     ({ us, bookmark }) => bookmark !== undefined || choices[us]?.task !== undefined,
   );
 }
 
 /** An input as an instruction: `Crash s2`. */
-export function orderOf(input: Input): string {
+export function instructionFor(input: Input): string {
   const { action, target } = input;
   const text = inputWords(input);
   if (action === 'do') return text;
@@ -81,38 +81,41 @@ export function orderOf(input: Input): string {
 }
 
 function taskOf(input: Input, says: string): Stop['task'] {
-  const lasts = input.untilUs === null ? '' : ` ${input.untilUs - input.atUs}us`;
-  return { says: says.trim() || orderOf(input), does: formatInput(input).replace(/^\S+ /, '') + lasts };
+  const duration = input.untilUs === null ? '' : ` ${input.untilUs - input.atUs}us`;
+  return {
+    says: says.trim() || instructionFor(input),
+    does: formatInput(input).replace(/^\S+ /, '') + duration,
+  };
 }
 
 export function stopsOf(
   { log, knobs, seed, views, speed }: Pick<Moment, 'log' | 'knobs' | 'seed' | 'views' | 'speed'>,
-  choices: Choices,
+  choices: StopChoices,
 ): Stop[] {
-  const places = chosenPlaces(log, choices);
+  const places = chosenStops(log, choices);
   const tasks = new Set(places.map(({ us, input }) => choices[us]?.task !== undefined && input));
   const lastUs = places.at(-1)?.us ?? 0;
-  const inputs = inputsOf(log)
+  const inputs = activeInputsOf(log)
     .filter((input) => !tasks.has(input) && input.atUs <= lastUs)
     .map(formatInput);
   return places.map(({ us, bookmark, input }, i) => {
     const next = places[i + 1];
     const { caption = bookmark?.note ?? '', task, question, goal, notes = '' } = choices[us] ?? {};
     const isAsking = (input && task !== undefined) === true || (next && question) !== undefined;
-    const least = ((next?.us ?? us) - us) / US_PER_S / LONGEST_WAY_SEC;
+    const minPace = ((next?.us ?? us) - us) / US_PER_S / MAX_WAIT_SEC;
     return {
       ...(i === 0 && { run: { knobs, seed, inputs } }),
       atSec: us / US_PER_S,
       caption: caption.trim() || `The run at ${formatSince(us)}.`,
       ...(views.length > 0 && { look: { views } }),
-      ...(next && { pace: Number(Math.max(speed, least).toPrecision(2)) }),
+      ...(next && { pace: Number(Math.max(speed, minPace).toPrecision(2)) }),
       ...(input && task !== undefined && { task: taskOf(input, task) }),
-      ...(next && question && { question: askedAt(us, question) }),
+      ...(next && question && { question: measuredFrom(us, question) }),
       ...(goal &&
         !isAsking && {
           goal: {
             ...goal,
-            says: goal.says.trim() || goalWords(goal.aims),
+            says: goal.says.trim() || describeGoal(goal.aims),
             fromSec: goalStartUs(log, places, us) / US_PER_S,
           },
         }),
@@ -122,7 +125,7 @@ export function stopsOf(
 }
 
 /** Identifies a question by the conditions of its answers, ignoring its text and the time of its stop. */
-export function subjectOf({ answers }: Question): string {
+export function questionKey({ answers }: Question): string {
   return JSON.stringify(
     answers.map(({ when }) => when),
     (name, value: unknown) => (name === 'fromSec' ? undefined : value),
@@ -135,7 +138,7 @@ export function isOwnQuestion({ answers }: Question): boolean {
 }
 
 /** The question with its metrics measured from this stop on. */
-function askedAt(us: number, { asks, answers }: Question): Question {
+function measuredFrom(us: number, { asks, answers }: Question): Question {
   const from = (fact: Fact): Fact => ('fromSec' in fact ? { ...fact, fromSec: us / US_PER_S } : fact);
   return { asks, answers: answers.map((answer) => ({ ...answer, when: answer.when.map(from) })) };
 }
@@ -145,9 +148,14 @@ function askedAt(us: number, { asks, answers }: Question): Question {
  * just before that stop, and its answer does not change.
  * @param task its text; undefined for no task
  */
-export function withTask(log: InputLog, choices: Choices, us: number, task: string | undefined): Choices {
+export function withTask(
+  log: InputLog,
+  choices: StopChoices,
+  us: number,
+  task: string | undefined,
+): StopChoices {
   const changed = { ...choices, [us]: { ...choices[us], task } };
-  const [was, is] = [chosenPlaces(log, choices), chosenPlaces(log, changed)];
+  const [was, is] = [chosenStops(log, choices), chosenStops(log, changed)];
   const before = is.findLast((place) => place.us < us)?.us;
   if (was.length === is.length || before === undefined) return changed;
   const [from, to] = task === undefined ? [us, before] : [before, us];
@@ -157,10 +165,10 @@ export function withTask(log: InputLog, choices: Choices, us: number, task: stri
 }
 
 /** A goal is measured from the first stop, or from just before the first input if that is earlier. */
-export function goalStartUs(log: InputLog, places: readonly Place[], us: number): number {
+export function goalStartUs(log: InputLog, places: readonly StopCandidate[], us: number): number {
   const times = [
     ...places.map((place) => place.us),
-    ...inputsOf(log).map(({ atUs }) => Math.max(0, atUs - 1)),
+    ...activeInputsOf(log).map(({ atUs }) => Math.max(0, atUs - 1)),
   ];
   const first = Math.min(...times);
   return first < us ? first : 0;
@@ -182,6 +190,6 @@ export function stopProblem(
   if ([question.asks, ...question.answers.map(({ text }) => text)].some((text) => text.trim() === ''))
     return `Write the question of ${stop}, and each of its answers.`;
   const isClear =
-    isOwnQuestion(question) || !offered || offered.some((one) => subjectOf(one) === subjectOf(question));
+    isOwnQuestion(question) || !offered || offered.some((one) => questionKey(one) === questionKey(question));
   return isClear ? undefined : `The question of ${stop} has no clear answer any more. Choose another.`;
 }

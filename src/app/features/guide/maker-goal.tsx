@@ -16,37 +16,49 @@ import { lessonFor } from '../../state/lesson/store';
 import { formatSince } from '../../../ui/format';
 import { isKnobRelevant } from '../../state/run/knob-spec';
 import { knobValue, useLab } from '../../state/run/store';
-import { doJob } from './do-job';
+import { runJob } from './do-job';
 import styles from './dialogs.module.css';
-import { nameOf, valueWords, specsOf, startedWith, troubleOf } from './fair-knobs';
-import { aimsOf, goalWords, offersOf, solve, type Solution } from './goals';
-import type { Choice } from './make';
-import type { RowProps } from './maker-row';
+import { knobLabel, formatKnobValue, withSpecs, labStateWithKnobs, faultContextOf } from './knob-specs';
+import { candidateAims, describeGoal, suggestGoals, solveGoal, type Solution } from './goals';
+import type { StopChoice } from './make';
+import type { StopRowProps } from './maker-row';
 import { guideLab } from './player';
 import type { Knobs } from '../../state/guide';
 
-type Chosen = NonNullable<Choice['goal']>;
-type Place = Pick<RowProps, 'lab' | 'bare' | 'index' | 'fromUs'>;
+type ChosenGoal = NonNullable<StopChoice['goal']>;
+type GoalContext = Pick<StopRowProps, 'lab' | 'bare' | 'index' | 'fromUs'>;
 
 /** The search for a solution begins when nothing has been changed for so long. */
 const SEARCH_AFTER_MS = 400;
 
-function judge({ lab, bare, index, fromUs }: Place, chosen: Chosen, knobs: Knobs): Promise<Judged | null> {
+function evaluateGoal(
+  { lab, bare, index, fromUs }: GoalContext,
+  chosen: ChosenGoal,
+  knobs: Knobs,
+): Promise<Judged | null> {
   const goal: Goal = { ...chosen, fromSec: fromUs / US_PER_S };
   const guide: Guide = {
     ...bare,
     stops: bare.stops.map((stop, i) => (i === index ? { ...stop, goal } : stop)),
   };
-  return doJob('tryGoal', { lab: guideLab(lab), guide, index }, knobs);
+  return runJob('tryGoal', { lab: guideLab(lab), guide, index }, knobs);
 }
 
-const isSame = (a: Aim | undefined, b: Aim | undefined): boolean =>
+const isSameMetric = (a: Aim | undefined, b: Aim | undefined): boolean =>
   a?.metric === b?.metric && a?.stat === b?.stat;
 
-export function GoalForm({ lab, bare, index, fromUs, place: { us }, choice: { goal }, choose }: RowProps) {
+export function GoalForm({
+  lab,
+  bare,
+  index,
+  fromUs,
+  place: { us },
+  choice: { goal },
+  choose,
+}: StopRowProps) {
   const at = useMemo(() => ({ lab, bare, index, fromUs }), [lab, bare, index, fromUs]);
-  const [known, setKnown] = useState<{
-    at: Place;
+  const [baseline, setBaseline] = useState<{
+    at: GoalContext;
     aims: Aim[];
     figures: Judged['figures'];
     hung: number;
@@ -54,30 +66,32 @@ export function GoalForm({ lab, bare, index, fromUs, place: { us }, choice: { go
   useEffect(() => {
     let isNewest = true;
     const state = useLab.getState();
-    const aims = aimsOf(lessonFor(state), state.opened?.invariants ?? []);
-    void judge(at, { says: '', aims }, {}).then((judged) => {
-      if (isNewest && judged) setKnown({ at, aims, figures: judged.figures, hung: judged.hung });
+    const aims = candidateAims(lessonFor(state), state.opened?.invariants ?? []);
+    void evaluateGoal(at, { says: '', aims }, {}).then((judged) => {
+      if (isNewest && judged) setBaseline({ at, aims, figures: judged.figures, hung: judged.hung });
     });
     return () => {
       isNewest = false;
     };
   }, [at]);
-  const offers = known ? offersOf(known.aims, known.figures) : [];
-  const first = known?.at === at && goal?.aims.length === 0 ? offers[0] : undefined;
+  const offers = baseline ? suggestGoals(baseline.aims, baseline.figures) : [];
+  const first = baseline?.at === at && goal?.aims.length === 0 ? offers[0] : undefined;
   useEffect(() => {
     if (first) choose({ goal: { says: '', aims: first.aims } });
   });
   const figures =
-    goal?.aims.map((aim) => known?.figures[known.aims.findIndex((one) => isSame(one, aim))] ?? null) ?? [];
+    goal?.aims.map(
+      (aim) => baseline?.figures[baseline.aims.findIndex((one) => isSameMetric(one, aim))] ?? null,
+    ) ?? [];
   const isMet = goal?.aims.every((aim, i) => isWithin(aim, figures[i] ?? null)) === true;
-  const set = (change: Partial<Chosen>): void => {
+  const set = (change: Partial<ChosenGoal>): void => {
     if (goal) choose({ goal: { ...goal, ...change } });
   };
   return (
     <>
       <select
         aria-label={`Goal at stop ${index + 1}`}
-        value={offers.findIndex(({ aims }) => isSame(aims[0], goal?.aims[0]))}
+        value={offers.findIndex(({ aims }) => isSameMetric(aims[0], goal?.aims[0]))}
         onChange={({ target }) => {
           const aims = offers[Number(target.value)]?.aims;
           choose({ goal: aims && { ...goal, says: '', aims } });
@@ -93,7 +107,7 @@ export function GoalForm({ lab, bare, index, fromUs, place: { us }, choice: { go
       {goal && goal.aims.length > 0 && (
         <>
           {goal.aims.map((aim, i) => (
-            <Bound
+            <BoundField
               key={`${aim.metric} ${aim.stat}`}
               aim={aim}
               set={(to) => {
@@ -101,12 +115,15 @@ export function GoalForm({ lab, bare, index, fromUs, place: { us }, choice: { go
               }}
             />
           ))}
-          {known?.at === at && (
+          {baseline?.at === at && (
             <div className={styles.offer} role="status">
               <p>
                 With no knob turned, from {formatSince(fromUs)} to {formatSince(us)}:{' '}
                 <b>
-                  {judgedWords({ ...goal, fromSec: 0 }, { isMet, figures, hung: known.hung, refusal: null })}
+                  {judgedWords(
+                    { ...goal, fromSec: 0 },
+                    { isMet, figures, hung: baseline.hung, refusal: null },
+                  )}
                 </b>
                 .{' '}
                 {isMet ? (
@@ -118,28 +135,28 @@ export function GoalForm({ lab, bare, index, fromUs, place: { us }, choice: { go
                   'That misses the goal, so students have to act.'
                 )}
               </p>
-              {!isMet && <Solvable at={at} goal={goal} set={set} />}
+              {!isMet && <SolvabilityCheck at={at} goal={goal} set={set} />}
             </div>
           )}
           <label>
             The goal in your words
             <input
               value={goal.says}
-              placeholder={goalWords(goal.aims)}
+              placeholder={describeGoal(goal.aims)}
               maxLength={GUIDE_LIMITS.caption}
               onChange={({ target }) => {
                 set({ says: target.value });
               }}
             />
           </label>
-          <Allowed at={at} goal={goal} set={set} />
+          <AllowedKnobs at={at} goal={goal} set={set} />
         </>
       )}
     </>
   );
 }
 
-function Bound({ aim, set }: { aim: Aim; set: (aim: Aim) => void }) {
+function BoundField({ aim, set }: { aim: Aim; set: (aim: Aim) => void }) {
   const [typed, setTyped] = useState<string | null>(null);
   if (aim.stat === 'broken') return null;
   const side = aim.atLeast === undefined ? 'atMost' : 'atLeast';
@@ -166,19 +183,19 @@ function Bound({ aim, set }: { aim: Aim; set: (aim: Aim) => void }) {
 }
 
 interface PartProps {
-  at: Place;
-  goal: Chosen;
-  set: (change: Partial<Chosen>) => void;
+  at: GoalContext;
+  goal: ChosenGoal;
+  set: (change: Partial<ChosenGoal>) => void;
 }
 
-function runOf({ lab, bare, index }: Place) {
+function setupOf({ lab, bare, index }: GoalContext) {
   const { knobs, inputs } = stopSetup(lab, bare, index);
-  return { own: knobs, trouble: troubleOf(lab, inputs, bare.stops[index]?.atSec ?? 0) };
+  return { own: knobs, trouble: faultContextOf(lab, inputs, bare.stops[index]?.atSec ?? 0) };
 }
 
-function Allowed({ at, goal: { knobs, most }, set }: PartProps) {
-  const { trouble } = runOf(at);
-  const all = specsOf(goalKnobs(at.lab)).map((knob) => ({
+function AllowedKnobs({ at, goal: { knobs, most }, set }: PartProps) {
+  const { trouble } = setupOf(at);
+  const all = withSpecs(goalKnobs(at.lab)).map((knob) => ({
     ...knob,
     why: fixedBecause(trouble, knob.target),
   }));
@@ -222,7 +239,7 @@ function Allowed({ at, goal: { knobs, most }, set }: PartProps) {
                     set({ knobs: checked ? [...knobs, target] : knobs.filter((one) => one !== target) });
                   }}
                 />
-                {nameOf({ target, spec })}
+                {knobLabel({ target, spec })}
               </label>
             ),
           )}
@@ -232,7 +249,7 @@ function Allowed({ at, goal: { knobs, most }, set }: PartProps) {
         <summary>Students cannot remove the fault or the traffic</summary>
         <p className={styles.hint}>
           Each try has your inputs, and must keep at least half of the good answers.{' '}
-          {fixed.length > 0 && `These knobs are locked: ${fixed.map(nameOf).join(', ')}.`}
+          {fixed.length > 0 && `These knobs are locked: ${fixed.map(knobLabel).join(', ')}.`}
         </p>
       </details>
     </>
@@ -240,27 +257,27 @@ function Allowed({ at, goal: { knobs, most }, set }: PartProps) {
 }
 
 /** Looks for knobs that meet the goal, so that no class gets a task without a solution. */
-function Solvable({ at, goal, set }: PartProps) {
+function SolvabilityCheck({ at, goal, set }: PartProps) {
   const key = JSON.stringify({ ...goal, says: '' });
-  const [found, setFound] = useState<{ key: string; at: Place; best: Solution | null } | null>(null);
+  const [found, setFound] = useState<{ key: string; at: GoalContext; best: Solution | null } | null>(null);
   useEffect(() => {
     let isNewest = true;
-    const chosen = JSON.parse(key) as Chosen;
-    const { own, trouble } = runOf(at);
-    const knobs = specsOf(allowedKnobs(trouble, chosen));
+    const chosen = JSON.parse(key) as ChosenGoal;
+    const { own, trouble } = setupOf(at);
+    const knobs = withSpecs(allowedKnobs(trouble, chosen));
     const lesson = lessonFor(useLab.getState());
     const search = async (): Promise<void> => {
-      const best = await solve({
+      const best = await solveGoal({
         aims: chosen.aims,
         most: chosen.most ?? Infinity,
         cure: (lesson && 'cure' in lesson ? lesson.cure.knobs : undefined) ?? {},
         knobsWith: (turned) => {
-          const state = startedWith({ ...own, ...turned });
+          const state = labStateWithKnobs({ ...own, ...turned });
           return knobs
             .filter(({ target, spec }) => isKnobRelevant(state, target, spec))
             .map(({ target, spec }) => ({ target, spec, value: knobValue(state, target) ?? spec.default }));
         },
-        judge: async (turned) => (isNewest ? judge(at, chosen, turned) : null),
+        judge: async (turned) => (isNewest ? evaluateGoal(at, chosen, turned) : null),
       });
       if (isNewest) setFound({ key, at, best });
     };
@@ -272,9 +289,9 @@ function Solvable({ at, goal, set }: PartProps) {
   }, [at, key]);
   if (found?.key !== key || found.at !== at) return <p>Looking for a solution…</p>;
   const { best } = found;
-  const turned = specsOf(goalKnobs(at.lab)).flatMap((knob) => {
+  const turned = withSpecs(goalKnobs(at.lab)).flatMap((knob) => {
     const value = best?.knobs[knob.target];
-    return value === undefined ? [] : [`${nameOf(knob)} ${valueWords(knob, value)}`];
+    return value === undefined ? [] : [`${knobLabel(knob)} ${formatKnobValue(knob, value)}`];
   });
   if (!best || turned.length === 0)
     return (

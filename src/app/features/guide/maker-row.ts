@@ -2,10 +2,10 @@
 import type { SuggestedQuestion } from '../../../protocol/messages';
 import type { Guide } from '../../../scenario/guide';
 import type { Lab } from '../../../scenario/types';
-import type { Choice, Place } from './make';
+import type { StopChoice, StopCandidate } from './make';
 
-export interface RowProps {
-  place: Place;
+export interface StopRowProps {
+  place: StopCandidate;
   /** The index of the stop; −1 for an input that the guide performs itself. */
   index: number;
   lab: Lab;
@@ -15,7 +15,7 @@ export interface RowProps {
   fromUs: number;
   /** The questions that the run can answer at the next stop; undefined until they are known. */
   offered: readonly SuggestedQuestion[] | undefined;
-  choice: Choice;
-  choose: (change: Choice) => void;
+  choice: StopChoice;
+  choose: (change: StopChoice) => void;
   setTask: (task: string | undefined) => void;
 }

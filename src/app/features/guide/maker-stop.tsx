@@ -7,11 +7,11 @@ import { classes } from '../../../ui/classes';
 import { formatMoment } from '../../../ui/format';
 import { renameBookmark } from '../timeline/bookmark-actions';
 import styles from './dialogs.module.css';
-import { isOwnQuestion, orderOf, subjectOf, type Question } from './make';
+import { isOwnQuestion, instructionFor, questionKey, type Question } from './make';
 import { GoalForm } from './maker-goal';
-import type { RowProps } from './maker-row';
+import type { StopRowProps } from './maker-row';
 
-export function Row(props: RowProps) {
+export function StopRow(props: StopRowProps) {
   const { place, index, bare, fromUs, choice, choose, setTask } = props;
   const { us, bookmark, input } = place;
   const number = String(index + 1);
@@ -43,10 +43,10 @@ export function Row(props: RowProps) {
             type="checkbox"
             checked={choice.task !== undefined}
             onChange={({ target }) => {
-              setTask(target.checked ? orderOf(input) : undefined);
+              setTask(target.checked ? instructionFor(input) : undefined);
             }}
           />
-          Make “{orderOf(input)}” a task for the visitor
+          Make “{instructionFor(input)}” a task for the visitor
         </label>
       )}
       {input && choice.task !== undefined && (
@@ -80,12 +80,12 @@ export function Row(props: RowProps) {
 }
 
 const ownAnswer = (isRight: boolean): GuideAnswer => ({ text: '', when: [{ isRight }] });
-const OWN: Question = { asks: '', answers: [ownAnswer(true), ownAnswer(false)] };
+const BLANK_QUESTION: Question = { asks: '', answers: [ownAnswer(true), ownAnswer(false)] };
 
-function Prediction({ index, offered, choice: { question, right }, choose }: RowProps) {
+function Prediction({ index, offered, choice: { question, right }, choose }: StopRowProps) {
   const isOwn = question !== undefined && isOwnQuestion(question);
-  const chosen = offered?.findIndex((one) => question && subjectOf(one) === subjectOf(question)) ?? -1;
-  const now = offered?.[chosen]?.right;
+  const chosen = offered?.findIndex((one) => question && questionKey(one) === questionKey(question)) ?? -1;
+  const currentAnswer = offered?.[chosen]?.right;
   const textOf = (answer: number): string => question?.answers[answer]?.text ?? '';
   return (
     <>
@@ -95,7 +95,7 @@ function Prediction({ index, offered, choice: { question, right }, choose }: Row
         onChange={({ target: { value } }) => {
           const one = offered?.[Number(value)];
           choose({
-            question: value === 'own' ? OWN : one && { asks: one.asks, answers: one.answers },
+            question: value === 'own' ? BLANK_QUESTION : one && { asks: one.asks, answers: one.answers },
             right: one?.right,
           });
         }}
@@ -126,9 +126,9 @@ function Prediction({ index, offered, choice: { question, right }, choose }: Row
         <>
           <p className={styles.hint} role="status">
             The answer of the run at the next stop:{' '}
-            <b>{now === undefined ? (offered ? 'none' : '…') : textOf(now)}</b>
+            <b>{currentAnswer === undefined ? (offered ? 'none' : '…') : textOf(currentAnswer)}</b>
           </p>
-          {now !== undefined && right !== undefined && now !== right && (
+          {currentAnswer !== undefined && right !== undefined && currentAnswer !== right && (
             <p className={styles.problem} role="alert">
               The answer was “{textOf(right)}” when you chose this question. The stops have changed since.
             </p>
@@ -147,7 +147,7 @@ function Answers({
   question,
   isOwn,
   choose,
-}: { question: Question; isOwn: boolean } & Pick<RowProps, 'choose'>) {
+}: { question: Question; isOwn: boolean } & Pick<StopRowProps, 'choose'>) {
   const { answers } = question;
   const set = (to: readonly GuideAnswer[]): void => {
     choose({ question: { ...question, answers: to } });

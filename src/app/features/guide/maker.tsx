@@ -15,15 +15,31 @@ import { useLab } from '../../state/run/store';
 import { openMoment } from '../share/open';
 import { momentAt } from '../share/take';
 import { addBookmark } from '../timeline/bookmark-actions';
-import { doJob } from './do-job';
+import { runJob } from './do-job';
 import styles from './dialogs.module.css';
-import { belongsTo, followDrafts, keepDraft, keptDraft, otherDrafts, swapDraft, type Draft } from './draft';
-import { chosenPlaces, goalStartUs, placesOf, stopProblem, stopsOf, withTask, type Choice } from './make';
+import {
+  isDraftOfRun,
+  watchDrafts,
+  saveGuideDraft,
+  loadGuideDraft,
+  otherDrafts,
+  swapDraft,
+  type Draft,
+} from './draft';
+import {
+  chosenStops,
+  goalStartUs,
+  stopCandidatesOf,
+  stopProblem,
+  stopsOf,
+  withTask,
+  type StopChoice,
+} from './make';
 
-import { Row } from './maker-stop';
+import { StopRow } from './maker-stop';
 import { guideLab } from './player';
-import { Sending } from './sending';
-import { ownTrouble, stopsForGoal } from './set-task';
+import { GuideSharing } from './sending';
+import { defaultFaultTitle, addStopsForGoal } from './set-task';
 
 const EMPTY: Draft = { title: '', choices: {} };
 
@@ -42,14 +58,14 @@ export function GuideMaker() {
 function Form({ spec, log, lab }: { spec: RunSpec; log: InputLog; lab: Lab }) {
   const nowUs = useLab(({ position }) => position.us);
   const labId = useLab((state) => state.labId);
-  const [kept, setKept] = useState(() => keptDraft(labId));
-  const [draft, setDraft] = useState<Draft>(kept && belongsTo(kept.moment, log) ? kept : EMPTY);
+  const [stored, setStored] = useState(() => loadGuideDraft(labId));
+  const [draft, setDraft] = useState<Draft>(stored && isDraftOfRun(stored.moment, log) ? stored : EMPTY);
   useEffect(
     () =>
-      followDrafts(labId, () => {
-        const now = keptDraft(labId);
-        setKept(now);
-        if (now && belongsTo(now.moment, log)) setDraft((own) => (own === EMPTY ? now : own));
+      watchDrafts(labId, () => {
+        const now = loadGuideDraft(labId);
+        setStored(now);
+        if (now && isDraftOfRun(now.moment, log)) setDraft((own) => (own === EMPTY ? now : own));
       }),
     [labId, log],
   );
@@ -59,33 +75,33 @@ function Form({ spec, log, lab }: { spec: RunSpec; log: InputLog; lab: Lab }) {
     return place && momentAt({ ...place, spec: { ...spec, log } }, null);
   }, [spec, log]);
   useEffect(() => {
-    if (moment && draft !== EMPTY) keepDraft(draft, moment);
+    if (moment && draft !== EMPTY) saveGuideDraft(draft, moment);
   }, [draft, moment]);
   const name = title.trim() || spec.scenario.title.slice(0, GUIDE_LIMITS.title);
   const stops = useMemo(() => (moment ? stopsOf(moment, choices) : []), [moment, choices]);
-  const made = useMemo(
+  const checked = useMemo(
     () => moment && checkGuide(writeGuide({ ...moment, title: name, stops })),
     [moment, name, stops],
   );
-  const bare = useBare(stops);
-  const offered = useQuestions(lab, bare);
-  const places = chosenPlaces(log, choices);
+  const bare = useGuideSkeleton(stops);
+  const offered = useSuggestedQuestions(lab, bare);
+  const places = chosenStops(log, choices);
   const problem = places.map((_, i) => stopProblem(stops[i], offered?.[i], i + 1)).find(Boolean);
-  const choose = (us: number, change: Choice): void => {
+  const choose = (us: number, change: StopChoice): void => {
     setDraft((now) => ({ ...now, choices: { ...now.choices, [us]: { ...now.choices[us], ...change } } }));
   };
-  const goOn = async (): Promise<void> => {
-    if (kept && (await openMoment(kept.moment, 'Your draft'))) setDraft(kept);
+  const resumeDraft = async (): Promise<void> => {
+    if (stored && (await openMoment(stored.moment, 'Your draft'))) setDraft(stored);
   };
   return (
     <div className={styles.parts}>
-      {kept && draft === EMPTY && (
-        <Button className={styles.long} onClick={() => void goOn()}>
-          Go on with your draft{kept.title && ` “${kept.title}”`}
+      {stored && draft === EMPTY && (
+        <Button className={styles.long} onClick={() => void resumeDraft()}>
+          Go on with your draft{stored.title && ` “${stored.title}”`}
         </Button>
       )}
       <OtherDrafts labId={labId} take={setDraft} />
-      {stops.every(({ goal }) => !goal) && <SetTask choose={choose} />}
+      {stops.every(({ goal }) => !goal) && <GoalShortcut choose={choose} />}
       <p className={styles.hint}>
         A guide leads through this run, and each bookmark is a stop. A stop can ask a question, give a task,
         or set a goal. For more stops, close this, go to a moment and bookmark it (B).
@@ -102,10 +118,10 @@ function Form({ spec, log, lab }: { spec: RunSpec; log: InputLog; lab: Lab }) {
         />
       </label>
       <ol className={styles.parts}>
-        {placesOf(log).map((place) => {
+        {stopCandidatesOf(log).map((place) => {
           const index = places.findIndex(({ us }) => us === place.us);
           return (
-            <Row
+            <StopRow
               key={place.us}
               {...{ place, index, lab, bare }}
               fromUs={goalStartUs(log, places, place.us)}
@@ -124,15 +140,15 @@ function Form({ spec, log, lab }: { spec: RunSpec; log: InputLog; lab: Lab }) {
       {places.every(({ us }) => us !== nowUs) && (
         <Button onClick={() => void addBookmark()}>Add a stop here, at {formatMoment(nowUs)}</Button>
       )}
-      {stops.length === 0 || !made ? (
+      {stops.length === 0 || !checked ? (
         <p className={styles.hint}>
           Have your students sent results? Paste them into <Link href="/class">Results of a class</Link>.
         </p>
-      ) : made.ok && !problem ? (
-        <Sending own={made.value} />
+      ) : checked.ok && !problem ? (
+        <GuideSharing own={checked.value} />
       ) : (
         <p className={styles.problem} role="alert">
-          {problem ?? (made.ok ? '' : made.problem)}
+          {problem ?? (checked.ok ? '' : checked.problem)}
         </p>
       )}
     </div>
@@ -152,12 +168,12 @@ function OtherDrafts({ labId, take }: { labId: string; take: (draft: Draft) => v
   ));
 }
 
-function SetTask({ choose }: { choose: (us: number, change: Choice) => void }) {
-  const trouble = useLab(ownTrouble);
+function GoalShortcut({ choose }: { choose: (us: number, change: StopChoice) => void }) {
+  const faultTitle = useLab(defaultFaultTitle);
   const [isBusy, setBusy] = useState(false);
   const set = async (): Promise<void> => {
     setBusy(true);
-    const us = await stopsForGoal();
+    const us = await addStopsForGoal();
     if (us !== undefined) choose(us, { goal: { says: '', aims: [] }, task: undefined, question: undefined });
     setBusy(false);
   };
@@ -168,15 +184,15 @@ function SetTask({ choose }: { choose: (us: number, change: Choice) => void }) {
       </Button>
       <p className={styles.hint}>
         Students see the trouble, and turn knobs until the run meets your goal, such as “No request may fail”.
-        {trouble !== undefined &&
-          ` Nothing is broken yet, so the trouble will be “${trouble}”. For another, close this and break something first.`}
+        {faultTitle !== undefined &&
+          ` Nothing is broken yet, so the trouble will be “${faultTitle}”. For another, close this and break something first.`}
       </p>
     </div>
   );
 }
 
 /** The guide reduced to its run, times and task inputs. It keeps its identity while only texts are edited. */
-function useBare(stops: Guide['stops']): Guide {
+function useGuideSkeleton(stops: Guide['stops']): Guide {
   const text = JSON.stringify(
     stops.map(({ run, atSec, task }) => ({ run, atSec, caption: '', task: task && { ...task, says: '' } })),
   );
@@ -184,11 +200,11 @@ function useBare(stops: Guide['stops']): Guide {
 }
 
 /** The questions that each stop can ask; undefined until the run has reported them. */
-function useQuestions(lab: Lab, guide: Guide): SuggestedQuestion[][] | undefined {
+function useSuggestedQuestions(lab: Lab, guide: Guide): SuggestedQuestion[][] | undefined {
   const [known, setKnown] = useState<{ guide: Guide; questions: SuggestedQuestion[][] } | null>(null);
   useEffect(() => {
     let isNewest = true;
-    void doJob('questions', { lab: guideLab(lab), guide }, null).then((questions) => {
+    void runJob('questions', { lab: guideLab(lab), guide }, null).then((questions) => {
       if (isNewest && questions) setKnown({ guide, questions });
     });
     return () => {

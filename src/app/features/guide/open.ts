@@ -14,24 +14,24 @@ import { notify, useLab } from '../../state/run/store';
 import { goToLab } from '../share/go-to-lab';
 import { isKnownLab } from '../share/title';
 import { useShare } from '../../state/share';
-import { doJob } from './do-job';
-import { ownPath, readGuideLink } from './link';
+import { runJob } from './do-job';
+import { ownGuidePath, readGuideLink } from './link';
 import { goToStop, guideLab, restartGuide, startGuide } from './player';
 import { useGuide } from '../../state/guide';
-import { keepWalk, leftIn } from './walks';
+import { autosaveProgress, progressToResume } from './walks';
 
 export { leaveGuide, nextStop, previousStop, restartGuide } from './player';
 
 const ownPaths = new WeakMap<Guide, string | null>();
-const ownMarks = new WeakMap<Guide, string>();
+const ownFingerprints = new WeakMap<Guide, string>();
 
 /** The digits that identify this guide in a result (its `mark`). */
-export function markTo(guide: Guide): string {
-  return ownMarks.get(guide) ?? markOf(guide);
+export function guideFingerprint(guide: Guide): string {
+  return ownFingerprints.get(guide) ?? markOf(guide);
 }
 
 /** The path of a guide of the open lab; null when it can only be shared as a file. */
-export function pathTo(guide: Guide): string | null {
+export function guidePath(guide: Guide): string | null {
   const own = ownPaths.get(guide);
   return own === undefined ? `/${useShare.getState().home?.id ?? ''}/guide/${guide.id}` : own;
 }
@@ -43,7 +43,7 @@ export async function showGuide(id: string, purpose: Purpose = 'begin'): Promise
   const { guide } = (await loadOrNotify('The guide', load, () => void showGuide(id, purpose))) ?? {};
   if (guide === null) notify(`This lab has no guide called “${id.slice(0, 40)}”.`, 'bad');
   // A copy, so that the guesses from an earlier pass through the guide are not reused.
-  if (guide && useShare.getState().home === home) await begin({ ...guide }, purpose);
+  if (guide && useShare.getState().home === home) await beginGuide({ ...guide }, purpose);
 }
 
 /** Starts a user-made guide with the scenario that it was made for. A guide of another lab opens that lab first. */
@@ -55,10 +55,10 @@ export async function openOwnGuide(own: OwnGuide, name: string, purpose: Purpose
     return;
   }
   if (home?.id !== own.lab) {
-    openElsewhere(own, name);
+    openInOtherLab(own, name);
     return;
   }
-  const load = async () => ({ lab: await labAtRevision(own, home.lab), path: await ownPath(own) });
+  const load = async () => ({ lab: await labAtRevision(own, home.lab), path: await ownGuidePath(own) });
   const made = await loadOrNotify(
     'The scenario of this guide',
     load,
@@ -67,8 +67,8 @@ export async function openOwnGuide(own: OwnGuide, name: string, purpose: Purpose
   if (!made || useShare.getState().home !== home) return;
   const guide = { id: 'own', title: own.title, stops: own.stops };
   ownPaths.set(guide, made.path);
-  ownMarks.set(guide, markOf(own));
-  await begin(guide, purpose, made.lab ?? home.lab);
+  ownFingerprints.set(guide, markOf(own));
+  await beginGuide(guide, purpose, made.lab ?? home.lab);
   if (!made.lab || own.engine !== ENGINE_REVISION) notify(OTHER_VERSION, 'warn');
 }
 
@@ -79,7 +79,7 @@ function isRunning({ nodes }: Scenario): boolean {
   return hasArrived && home?.id === OWN_LAB && idsOf(home.lab.scenario.nodes) === idsOf(nodes);
 }
 
-function openElsewhere(own: OwnGuide, name: string): void {
+function openInOtherLab(own: OwnGuide, name: string): void {
   if (!isKnownLab(own.lab)) {
     notify(`${name} was not opened: there is no lab called ${own.lab}.`, 'bad');
     return;
@@ -92,28 +92,32 @@ export async function openGuidePath(path: string): Promise<void> {
   const lab = useShare.getState().home?.id ?? '';
   const [, kind, code = '', mark, work = ''] = path.slice(lab.length + 1).split('/');
   const before = useGuide.getState().guide;
-  const isKept = mark !== 'r';
-  if (kind === 'guide') await showGuide(/^[a-z]*/i.exec(code)?.[0] ?? '', isKept ? 'goOn' : 'look');
+  const savesProgress = mark !== 'r';
+  if (kind === 'guide') await showGuide(/^[a-z]*/i.exec(code)?.[0] ?? '', savesProgress ? 'goOn' : 'look');
   else {
     const read = await readGuideLink(lab, code);
-    if (read.ok) await openOwnGuide(read.value, 'The link', isKept ? 'goOn' : 'look');
+    if (read.ok) await openOwnGuide(read.value, 'The link', savesProgress ? 'goOn' : 'look');
     else notify(read.problem, 'bad');
   }
   const { guide } = useGuide.getState();
-  if (!guide || guide === before || isKept) return;
-  const read = await resultIn(work, guide.id === 'own' ? markTo(guide) : null, `${lab}/${guide.id}`);
+  if (!guide || guide === before || savesProgress) return;
+  const read = await readResultCode(
+    work,
+    guide.id === 'own' ? guideFingerprint(guide) : null,
+    `${lab}/${guide.id}`,
+  );
   const sent = read.ok ? readWork(guide, read.value.answers, read.value.tries, read.value.acts) : null;
   if (!read.ok) notify(`The result in the link was not opened: ${read.problem}`, 'bad');
-  else if (read.value.mark !== markTo(guide) && kind === 'guide')
+  else if (read.value.mark !== guideFingerprint(guide) && kind === 'guide')
     notify(
       `The answers in the link are for an older ${guide.id}, so they were not judged. This is the present one.`,
       'warn',
     );
-  else if (!sent || read.value.mark !== markTo(guide))
+  else if (!sent || read.value.mark !== guideFingerprint(guide))
     notify('The answers in the link do not fit this guide, so it opens at its first stop.', 'bad');
   else {
     await goToStop(guide.stops.length - 1);
-    if (await takeWork(guide, sent)) useGuide.setState({ sender: read.value, showsResult: true });
+    if (await applyWork(guide, sent)) useGuide.setState({ sender: read.value, showsResult: true });
   }
 }
 
@@ -121,7 +125,7 @@ export async function openGuidePath(path: string): Promise<void> {
  * Reads what follows `/r/`. Version 1 has the answers, and for a lab's guide its revision.
  * @param mark the fingerprint of a user-made guide, which is itself in the link
  */
-async function resultIn(
+async function readResultCode(
   code: string,
   mark: string | null,
   guide: string,
@@ -137,15 +141,15 @@ async function resultIn(
  * Loads these answers as the user's progress, and has the worker judge them.
  * @returns whether the guide is still open
  */
-async function takeWork(guide: Guide, work: Work): Promise<boolean> {
+async function applyWork(guide: Guide, work: Work): Promise<boolean> {
   const { lab } = useLab.getState();
   if (!lab || useGuide.getState().guide !== guide) return false;
   useGuide.setState({ ...work, turned: work.tries });
-  const ask = { lab: guideLab(lab), guide };
-  const right = await doJob('rights', ask, null);
+  const plan = { lab: guideLab(lab), guide };
+  const right = await runJob('rights', plan, null);
   const judged: Record<number, Judged> = {};
   for (const [stop, knobs] of Object.entries(work.tries)) {
-    const verdict = await doJob('tryGoal', { ...ask, index: Number(stop) }, knobs);
+    const verdict = await runJob('tryGoal', { ...plan, index: Number(stop) }, knobs);
     if (verdict) judged[Number(stop)] = verdict;
   }
   if (useGuide.getState().guide !== guide) return false;
@@ -159,16 +163,16 @@ async function takeWork(guide: Guide, work: Work): Promise<boolean> {
 /** `goOn`: resume where this browser left the guide. `look`: view somebody else's result, without saving progress. */
 type Purpose = 'begin' | 'goOn' | 'look';
 
-async function begin(guide: Guide, purpose: Purpose, lab?: Lab): Promise<void> {
-  const mark = markTo(guide);
-  const left = purpose === 'goOn' ? leftIn(guide, mark) : null;
-  await startGuide(guide, left?.index ?? 0, lab);
-  if (left && (await takeWork(guide, left.work)) && !left.isReload)
+async function beginGuide(guide: Guide, purpose: Purpose, lab?: Lab): Promise<void> {
+  const mark = guideFingerprint(guide);
+  const saved = purpose === 'goOn' ? progressToResume(guide, mark) : null;
+  await startGuide(guide, saved?.index ?? 0, lab);
+  if (saved && (await applyWork(guide, saved.work)) && !saved.isReload)
     notify('You go on where you were, with your answers.', 'calm', {
       title: 'Start over',
       run: () => void restartGuide(),
     });
-  if (purpose !== 'look') keepWalk(guide, mark);
+  if (purpose !== 'look') autosaveProgress(guide, mark);
 }
 
 // Keep the open guide in the URL, so that it can be copied and survives a reload. Unrelated URLs are left unchanged.
@@ -179,8 +183,8 @@ useGuide.subscribe(({ guide }, before) => {
   const changed = guide ?? before.guide;
   // The plain URL of an outage already implies its guide.
   if (changed && isOutage(changed) && hash === `#/${lab}`) return;
-  const path = guide && pathTo(guide);
-  const isOld = before.guide !== null && hash.startsWith(`#${pathTo(before.guide) ?? '#'}`);
+  const path = guide && guidePath(guide);
+  const isOld = before.guide !== null && hash.startsWith(`#${guidePath(before.guide) ?? '#'}`);
   if (path !== null && hash.startsWith(`#${path}`)) return;
   if (isOld || hash === `#/${lab}`) history.replaceState(null, '', `#${path ?? `/${lab}`}`);
 });

@@ -192,7 +192,16 @@ describe('on call', () => {
   });
 
   it('lets the run judge each act, rewinds, and goes on with what they did', async () => {
-    const { done, tryAct, nextStop, previousStop, standsAt, now, hash, state } = await openGuide(1, outage);
+    const {
+      done,
+      tryResponse: tryAct,
+      nextStop,
+      previousStop,
+      standsAt,
+      now,
+      hash,
+      state,
+    } = await openGuide(1, outage);
     const hasPlayed = async (index: number, hasEnded: boolean) => {
       await vi.waitFor(async () => {
         await settle();
@@ -223,7 +232,7 @@ describe('on call', () => {
   });
 
   it('gives no verdict on an act that the visitor has mixed with another', async () => {
-    const { done, tryAct, act: give, now } = await openGuide(1, outage);
+    const { done, tryResponse: tryAct, act: give, now } = await openGuide(1, outage);
     await done(tryAct(0));
     await give('restart', 'back');
     await animate(100);

@@ -8,7 +8,7 @@ import { CopyButton } from './copy-button';
 import styles from './dialogs.module.css';
 import { linkTo } from './link';
 import { useNameField } from './name-field';
-import { markTo, pathTo } from './open';
+import { guideFingerprint, guidePath } from './open';
 import { resultText, scoreOf, verdictsOf } from './result';
 import { useGuide } from '../../state/guide';
 import { VerdictLine } from './verdict-line';
@@ -17,7 +17,7 @@ import { VerdictLine } from './verdict-line';
 export function ResultDialog({ guide }: { guide: Guide }) {
   const state = useGuide();
   const { sender } = state;
-  const from = sender
+  const senderDetails = sender
     ? [sender.name || 'No name', ...(sender.atSec === null ? [] : [dateWords(sender.atSec)])]
     : [];
   return (
@@ -31,7 +31,7 @@ export function ResultDialog({ guide }: { guide: Guide }) {
         <p className={styles.lead}>
           {guide.title}
           <br />
-          {from.map((words, i) => (
+          {senderDetails.map((words, i) => (
             <span key={i}>
               <bdi>{words}</bdi> ·{' '}
             </span>
@@ -50,37 +50,37 @@ export function ResultDialog({ guide }: { guide: Guide }) {
         </ol>
         {sender ? (
           <div className={styles.buttons}>
-            <CopyButton text={resultText(guide, state, [from.join(', ')], [location.href])}>
+            <CopyButton text={resultText(guide, state, [senderDetails.join(', ')], [location.href])}>
               Copy as text
             </CopyButton>
           </div>
         ) : (
-          <HandIn guide={guide} />
+          <SubmitResult guide={guide} />
         )}
       </div>
     </Dialog>
   );
 }
 
-function HandIn({ guide }: { guide: Guide }) {
+function SubmitResult({ guide }: { guide: Guide }) {
   const state = useGuide();
   const labId = useLab((lab) => lab.labId);
   const { name, atSec, field } = useNameField();
-  const [made, setMade] = useState<{ name: string; link: string } | null>(null);
+  const [encoded, setEncoded] = useState<{ name: string; link: string } | null>(null);
   const [answers, { tries, acts }] = [workCode(guide, state), state];
   useEffect(() => {
     let isNewest = true;
-    void resultCode({ mark: markTo(guide), name, atSec, answers, tries, acts }).then((code) => {
-      if (isNewest) setMade({ name, link: linkTo(`${pathTo(guide) ?? `/${labId}`}/r/${code}`) });
+    void resultCode({ mark: guideFingerprint(guide), name, atSec, answers, tries, acts }).then((code) => {
+      if (isNewest) setEncoded({ name, link: linkTo(`${guidePath(guide) ?? `/${labId}`}/r/${code}`) });
     });
     return () => {
       isNewest = false;
     };
   }, [guide, labId, name, atSec, answers, tries, acts]);
-  const link = made?.link ?? '';
+  const link = encoded?.link ?? '';
   const lacksName = name === '' && guide.id === 'own';
-  const refusal = lacksName ? 'Type your name first.' : made?.name === name ? null : 'One moment.';
-  const from = name === '' ? [] : [`Name: ${name}, ${dateWords(atSec)}`];
+  const refusal = lacksName ? 'Type your name first.' : encoded?.name === name ? null : 'One moment.';
+  const senderDetails = name === '' ? [] : [`Name: ${name}, ${dateWords(atSec)}`];
   return (
     <div className={styles.sending}>
       {field}
@@ -88,7 +88,7 @@ function HandIn({ guide }: { guide: Guide }) {
         <CopyButton look="primary" refusal={refusal} text={link}>
           Copy as link
         </CopyButton>
-        <CopyButton refusal={refusal} text={resultText(guide, state, from, [link])}>
+        <CopyButton refusal={refusal} text={resultText(guide, state, senderDetails, [link])}>
           Copy as text
         </CopyButton>
       </div>

@@ -2,9 +2,9 @@
 import { triedWords, type Guide, type OnCall } from '../../../scenario/guide';
 import { ENDING, verdictWords } from '../../../scenario/guide-goal';
 import type { GuideState } from '../../state/guide';
-import { labelledKnobs } from './fair-knobs';
+import { describeKnobs } from './knob-specs';
 
-type Marked = Pick<GuideState, 'guesses' | 'done' | 'tries' | 'right' | 'judged' | 'acts'>;
+type GradedWork = Pick<GuideState, 'guesses' | 'done' | 'tries' | 'right' | 'judged' | 'acts'>;
 
 export interface GuideVerdict {
   /** The question or the task. */
@@ -16,22 +16,26 @@ export interface GuideVerdict {
 }
 
 /** The verdict on the question of a stop; null until the run has given one. */
-export function verdictOf({ stops }: Guide, index: number, { guesses, right }: Marked): GuideVerdict | null {
-  const [question, held, guess] = [stops[index]?.question, right[index], guesses[index]];
-  if (!question || !held) return null;
+export function verdictOf(
+  { stops }: Guide,
+  index: number,
+  { guesses, right }: GradedWork,
+): GuideVerdict | null {
+  const [question, correct, guess] = [stops[index]?.question, right[index], guesses[index]];
+  if (!question || !correct) return null;
   const about = question.asks;
   const quoted = (i: number): string => `“${question.answers[i]?.text ?? ''}”`;
-  const isSaid = question.answers.some(({ when }) => when.some((fact) => 'isRight' in fact));
+  const isSetByAuthor = question.answers.some(({ when }) => when.some((fact) => 'isRight' in fact));
   const truth =
-    held.length > 0
-      ? `${isSaid ? 'The right answer is' : 'The run shows'} ${held.map(quoted).join(' and ')}.`
+    correct.length > 0
+      ? `${isSetByAuthor ? 'The right answer is' : 'The run shows'} ${correct.map(quoted).join(' and ')}.`
       : 'No answer came true.';
   if (guess === undefined) return { about, outcome: 'skipped', says: `No guess. ${truth}` };
-  if (held.includes(guess)) return { about, outcome: 'good', says: `You were right: ${quoted(guess)}.` };
+  if (correct.includes(guess)) return { about, outcome: 'good', says: `You were right: ${quoted(guess)}.` };
   return { about, outcome: 'bad', says: `You guessed ${quoted(guess)}. ${truth}` };
 }
 
-function actsVerdict({ acts }: OnCall, { acts: tried = [], right }: Marked): GuideVerdict {
+function responsesVerdict({ acts }: OnCall, { acts: tried = [], right }: GradedWork): GuideVerdict {
   const [about, ending] = ['End the outage.', right[ENDING] ?? []];
   if (tried.length === 0) return { about, outcome: 'skipped', says: 'Not tried.' };
   const outcome = tried.some((i) => ending.includes(i)) ? 'good' : 'bad';
@@ -44,7 +48,7 @@ function actsVerdict({ acts }: OnCall, { acts: tried = [], right }: Marked): Gui
 }
 
 /** A verdict for each question, task and goal, and for the responses to an outage. */
-export function verdictsOf(guide: Guide, work: Marked): GuideVerdict[] {
+export function verdictsOf(guide: Guide, work: GradedWork): GuideVerdict[] {
   return guide.stops.flatMap(({ question, task, goal, onCall }, i) => {
     const verdicts: GuideVerdict[] = [];
     if (question)
@@ -55,22 +59,22 @@ export function verdictsOf(guide: Guide, work: Marked): GuideVerdict[] {
     else if (task) verdicts.push({ about: task.says, outcome: 'skipped', says: 'Left to the guide.' });
     const [judged, knobs = {}] = [work.judged[i], work.tries[i]];
     if (goal && judged) {
-      const says = `${verdictWords(goal, judged)} Knobs: ${labelledKnobs(knobs) || 'none'}.`;
+      const says = `${verdictWords(goal, judged)} Knobs: ${describeKnobs(knobs) || 'none'}.`;
       verdicts.push({ about: goal.says, outcome: judged.isMet ? 'good' : 'bad', says });
     } else if (goal) verdicts.push({ about: goal.says, outcome: 'skipped', says: 'Not tried.' });
-    return onCall ? [...verdicts, actsVerdict(onCall, work)] : verdicts;
+    return onCall ? [...verdicts, responsesVerdict(onCall, work)] : verdicts;
   });
 }
 
 /** `1 of 2 predictions right, 1 of 1 task done`; empty for a guide that asks for nothing. */
-export function scoreOf(guide: Guide, work: Marked): string {
+export function scoreOf(guide: Guide, work: GradedWork): string {
   const part = (good: number, all: number, thing: string, how: string): string[] =>
     all === 0 ? [] : [`${good} of ${all} ${thing}${all === 1 ? '' : 's'} ${how}`];
   const { stops } = guide;
   const right = stops.filter((_, i) => verdictOf(guide, i, work)?.outcome === 'good');
   const calls = stops.flatMap(({ onCall }) => onCall ?? []);
   const causes = right.filter(({ onCall }) => onCall).length;
-  const ended = calls.filter((onCall) => actsVerdict(onCall, work).outcome === 'good').length;
+  const ended = calls.filter((onCall) => responsesVerdict(onCall, work).outcome === 'good').length;
   const predictions = stops.filter(({ question, onCall }) => question && !onCall).length;
   return [
     ...part(right.length - causes, predictions, 'prediction', 'right'),
@@ -89,7 +93,7 @@ export function scoreOf(guide: Guide, work: Marked): string {
 /** The result as text for an email. The link follows the score, where the class results page looks for it. */
 export function resultText(
   guide: Guide,
-  work: Marked,
+  work: GradedWork,
   from: readonly string[] = [],
   link: readonly string[] = [],
 ): string {

@@ -8,18 +8,18 @@ import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { closeDialogs } from '../../state/dialogs';
 import { saveBlob } from '../../../ui/save-file';
-import { LINK_CHARS } from '../share/link';
+import { MAX_LINK_CHARS } from '../share/link';
 import { CopyButton } from './copy-button';
 import styles from './dialogs.module.css';
-import { linkTo, ownPath } from './link';
+import { linkTo, ownGuidePath } from './link';
 import { openOwnGuide } from './open';
 
 /** Offers the guide as a link or a file, and explains how to collect the students' results. */
-export function Sending({ own }: { own: OwnGuide }) {
+export function GuideSharing({ own }: { own: OwnGuide }) {
   const [link, setLink] = useState<string | null>(null);
   useEffect(() => {
     let isNewest = true;
-    void ownPath(own).then((path) => {
+    void ownGuidePath(own).then((path) => {
       if (isNewest) setLink(path && linkTo(path));
     });
     return () => {
@@ -55,7 +55,7 @@ export function Sending({ own }: { own: OwnGuide }) {
       <p className={styles.hint}>
         {own.scenario && 'A guide with your own scenario can only be shared as a file. '}
         {link !== null &&
-          link.length > LINK_CHARS &&
+          link.length > MAX_LINK_CHARS &&
           'Many programs cut a link of this length: send the file. '}
         Send the link to your students. At the end, each copies a result and sends it to you. Paste them all
         into <Link href="/class">Results of a class</Link> to get a table.

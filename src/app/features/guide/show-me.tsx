@@ -10,9 +10,9 @@ import { withGuides } from './with-guides';
 /** Starts the lab's tour. Hidden if the lab has none, or if its original scenario has been replaced. */
 export function ShowMe() {
   const home = useShare((state) => (state.hasArrived ? state.home : null));
-  const isHome = useLab(({ lab }) => lab === home?.lab);
+  const isOriginalLab = useLab(({ lab }) => lab === home?.lab);
   const isOpen = useGuide(({ guide }) => guide !== null);
-  if (!home || !isHome || isOpen || !guideIds(home.id).includes('tour')) return null;
+  if (!home || !isOriginalLab || isOpen || !guideIds(home.id).includes('tour')) return null;
   return (
     <Button
       title="A guided tour of one to two minutes"

@@ -3,7 +3,7 @@ import type { NarratedStep } from '../../../protocol/messages';
 import { stopUs, type Guide, type Stop } from '../../../scenario/guide';
 
 /** Stepping is not allowed from a stop with a task or a question, because it would skip them. */
-export function mayStepOn({ step, task, question }: Stop): boolean {
+export function allowsStepping({ step, task, question }: Stop): boolean {
   return step !== undefined && !task && !question;
 }
 
@@ -14,6 +14,6 @@ export function offersStep(
   { next, follows }: Pick<NarratedStep, 'next' | 'follows'>,
 ): boolean {
   const [stop, after] = [stops[index], stops[index + 1]];
-  if (!stop || !next || !mayStepOn(stop) || (stop.step !== true && stop.step !== follows)) return false;
+  if (!stop || !next || !allowsStepping(stop) || (stop.step !== true && stop.step !== follows)) return false;
   return !after || after.run !== undefined || next.atUs <= stopUs(after);
 }

@@ -14,22 +14,22 @@ import {
 } from '../../state/storage/storage';
 import { useGuide } from '../../state/guide';
 
-const NAME = 'faultline.guides';
-const FORM: StorageFormat = { subject: 'progress in guides', version: 1, migrations: {} };
-const WALKS_KEPT = 20;
+const STORAGE_KEY = 'faultline.guides';
+const PROGRESS_FORMAT: StorageFormat = { subject: 'progress in guides', version: 1, migrations: {} };
+const MAX_SAVED_GUIDES = 20;
 
-function stored(): { name: string; walks: unknown[] } {
-  const { name, walks } = loadFields(NAME, FORM);
+function loadStored(): { name: string; walks: unknown[] } {
+  const { name, walks } = loadFields(STORAGE_KEY, PROGRESS_FORMAT);
   return { name: typeof name === 'string' ? name : '', walks: Array.isArray(walks) ? walks : [] };
 }
 
 /** The name that the user last entered for a result. */
-export function keptName(): string {
-  return stored().name;
+export function loadUserName(): string {
+  return loadStored().name;
 }
 
-export function keepName(name: string): void {
-  saveFields(NAME, FORM, { ...stored(), name });
+export function saveUserName(name: string): void {
+  saveFields(STORAGE_KEY, PROGRESS_FORMAT, { ...loadStored(), name });
 }
 
 /** Presentation mode and embeds always begin at the first stop. */
@@ -37,16 +37,19 @@ function isWholePage(): boolean {
   return displayModeOf(location.hash).length === 0;
 }
 
-function walkIn(guide: Guide, mark: string): { index: number; work: Work } | null {
-  const { stop, result } = fieldsOf(stored().walks.find((walk) => fieldsOf(walk).mark === mark));
+function loadGuideProgress(guide: Guide, mark: string): { index: number; work: Work } | null {
+  const { stop, result } = fieldsOf(loadStored().walks.find((walk) => fieldsOf(walk).mark === mark));
   const read = checkResult(result);
   const work = read.ok ? readWork(guide, read.value.answers, read.value.tries, read.value.acts) : null;
   return work && Number.isInteger(stop) ? { index: Number(stop), work } : null;
 }
 
 /** Where the user has left a guide. Any guide resumes after a reload, and a user-made one also on a later visit. */
-export function leftIn(guide: Guide, mark: string): { index: number; work: Work; isReload: boolean } | null {
-  const walk = walkIn(guide, mark);
+export function progressToResume(
+  guide: Guide,
+  mark: string,
+): { index: number; work: Work; isReload: boolean } | null {
+  const walk = loadGuideProgress(guide, mark);
   if (!walk || !isWholePage()) return null;
   const { work } = walk;
   const isReload = fieldsOf(history.state).guide === mark;
@@ -55,12 +58,12 @@ export function leftIn(guide: Guide, mark: string): { index: number; work: Work;
 }
 
 /** Saves every change of progress, until the guide is closed. */
-export function keepWalk(guide: Guide, mark: string): void {
+export function autosaveProgress(guide: Guide, mark: string): void {
   if (useGuide.getState().guide !== guide) return;
   // Merge the answers that a backup restores, or the next save would overwrite them. A restore's storage events are
   // dispatched by this page, so they are not `isTrusted`.
-  const endFollowing = watchStorage(NAME, ({ isTrusted }) => {
-    const work = isTrusted ? null : walkIn(guide, mark)?.work;
+  const stopWatching = watchStorage(STORAGE_KEY, ({ isTrusted }) => {
+    const work = isTrusted ? null : loadGuideProgress(guide, mark)?.work;
     if (!work || !isWholePage()) return;
     useGuide.setState(({ guesses, done, tries, acts = [] }) => ({
       guesses: { ...work.guesses, ...guesses },
@@ -69,8 +72,8 @@ export function keepWalk(guide: Guide, mark: string): void {
       acts: [...new Set([...acts, ...(work.acts ?? [])])],
     }));
   });
-  const end = useGuide.subscribe((state, before) => {
-    if (state.guide !== guide) for (const one of [end, endFollowing]) one();
+  const unsubscribe = useGuide.subscribe((state, before) => {
+    if (state.guide !== guide) for (const one of [unsubscribe, stopWatching]) one();
     if (state.guide !== guide || !isWholePage()) return;
     if (
       (['index', 'guesses', 'done', 'tries', 'acts'] as const).every((part) => state[part] === before[part])
@@ -84,11 +87,11 @@ export function keepWalk(guide: Guide, mark: string): void {
       tries: state.tries,
       acts: state.acts,
     });
-    const { name, walks } = stored();
+    const { name, walks } = loadStored();
     const others = walks.filter((walk) => fieldsOf(walk).mark !== mark);
-    saveFields(NAME, FORM, {
+    saveFields(STORAGE_KEY, PROGRESS_FORMAT, {
       name,
-      walks: [{ mark, stop: state.index, result }, ...others].slice(0, WALKS_KEPT),
+      walks: [{ mark, stop: state.index, result }, ...others].slice(0, MAX_SAVED_GUIDES),
     });
     // `history.state` survives a reload but not a new visit, which tells the two apart.
     history.replaceState({ ...fieldsOf(history.state), guide: mark }, '');

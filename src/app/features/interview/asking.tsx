@@ -10,11 +10,11 @@ import { StoryNodes } from '../panels/story-nodes';
 import story from '../panels/story.module.css';
 import { useLoaded } from '../panels/use-loaded';
 import {
-  ANSWERS,
+  ANSWERS_PREFIX,
   answersOf,
-  keepAnswers,
-  keepMarks,
-  keepRound,
+  saveAnswers,
+  saveMarks,
+  saveRound,
   marksOf,
   type Mark,
   type Round,
@@ -22,10 +22,17 @@ import {
 } from '../progress/answers';
 import { isUnstored } from '../../state/storage/storage';
 import { Heading } from './heading';
-import { turnTo } from './turn';
+import { showRound } from './turn';
 import styles from './interview.module.css';
-import { loadAsked, proofsOf, runPath, titleOf, withoutLab, type Question } from './questions';
-import { isRepeat, isSame, outcomesOf, withMark, withShown } from './round';
+import {
+  loadQuestionsAndExperiments,
+  linkedExperimentIds,
+  runPath,
+  titleOf,
+  toStandaloneAnswer,
+  type Question,
+} from './questions';
+import { isRepeat, isSameQuestion, outcomesOf, withMark, withAnswerShown } from './round';
 
 export interface RoundProps {
   /** The name under which the round is stored. */
@@ -38,21 +45,21 @@ export interface RoundProps {
 /**
  * Shows a field for the user's answer and, on request, a model answer, its experiments and the self-assessment buttons.
  */
-export function Asking({ id, round, isInLab }: RoundProps) {
+export function QuestionScreen({ id, round, isInLab }: RoundProps) {
   const { at, steps } = round;
   const step = steps[at];
   if (!step) return null;
   const { lab, words, isShown = false } = step;
   const goTo = (to: number) => (): void => {
-    turnTo(id, { ...round, at: to });
+    showRound(id, { ...round, at: to });
   };
   const mark = (is: Mark['is']) => (): void => {
-    keepMarks(lab, marksOf(lab).set(words, { is, atMs: Date.now() }));
-    turnTo(id, withMark(round, is));
+    saveMarks(lab, marksOf(lab).set(words, { is, atMs: Date.now() }));
+    showRound(id, withMark(round, is));
   };
   return (
     <>
-      <Place round={round} step={step} isInLab={isInLab} />
+      <RoundPosition round={round} step={step} isInLab={isInLab} />
       <Heading isInLab={isInLab}>{words}</Heading>
       <OwnAnswer {...step} />
       <Button
@@ -60,7 +67,7 @@ export function Asking({ id, round, isInLab }: RoundProps) {
         className={styles.compare}
         aria-expanded={isShown}
         onClick={() => {
-          keepRound(id, withShown(round, !isShown));
+          saveRound(id, withAnswerShown(round, !isShown));
         }}
       >
         {isShown ? 'Hide the good answer' : 'Compare with a good answer'}
@@ -96,7 +103,7 @@ export function Asking({ id, round, isInLab }: RoundProps) {
 }
 
 /** The number of this question, and how the user has marked the others. */
-function Place({ round, step, isInLab }: Omit<RoundProps, 'id'> & { step: ReviewStep }) {
+function RoundPosition({ round, step, isInLab }: Omit<RoundProps, 'id'> & { step: ReviewStep }) {
   const { topic, at, steps } = round;
   const { lab } = step;
   const outcomes = outcomesOf(round);
@@ -113,7 +120,7 @@ function Place({ round, step, isInLab }: Omit<RoundProps, 'id'> & { step: Review
       </div>
       <div className={styles.track} aria-hidden="true">
         {outcomes.map((one, index) => (
-          <i key={index} data-mark={isSame(one, step) ? 'now' : one.mark} />
+          <i key={index} data-mark={isSameQuestion(one, step) ? 'now' : one.mark} />
         ))}
       </div>
     </>
@@ -123,14 +130,14 @@ function Place({ round, step, isInLab }: Omit<RoundProps, 'id'> & { step: Review
 function OwnAnswer({ lab, words }: ReviewStep) {
   return (
     <label className={styles.own}>
-      {isUnstored(ANSWERS + lab)
+      {isUnstored(ANSWERS_PREFIX + lab)
         ? 'Your answer. This browser cannot store it: it is lost when you leave.'
         : 'Your answer: type it, or say it aloud. What you type is not sent anywhere.'}
       <textarea
         rows={4}
         value={answersOf(lab).get(words) ?? ''}
         onChange={({ target: { value } }) => {
-          keepAnswers(lab, answersOf(lab).set(words, value));
+          saveAnswers(lab, answersOf(lab).set(words, value));
         }}
       />
     </label>
@@ -139,25 +146,29 @@ function OwnAnswer({ lab, words }: ReviewStep) {
 
 /** The model answer. It is mounted while still hidden, so that it loads while the user thinks. */
 function GoodAnswer({ step, isInLab }: { step: ReviewStep; isInLab: boolean }) {
-  const loaded = useLoaded(step.lab, loadAsked);
+  const loaded = useLoaded(step.lab, loadQuestionsAndExperiments);
   if (step.isShown !== true) return null;
   if (loaded.state === 'failed') return <LoadError what="The answer" {...loaded} />;
   if (loaded.state === 'loading') return <p>Loading…</p>;
   const { questions, experiments } = loaded.value;
-  const question = questions.find((one) => isSame(one, step));
+  const question = questions.find((one) => isSameQuestion(one, step));
   if (!question) return <p>The lab no longer has this question. Go on to the next one.</p>;
-  const proofs = experiments.filter(({ id }) => proofsOf(question.answer).includes(id));
+  const proofs = experiments.filter(({ id }) => linkedExperimentIds(question.answer).includes(id));
   return (
     <section aria-label="A good answer" className={styles.good}>
       <strong>A good answer</strong>
-      {isInLab ? <InLab {...question} proofs={proofs} /> : <OnPage {...question} proofs={proofs} />}
+      {isInLab ? (
+        <AnswerInLab {...question} proofs={proofs} />
+      ) : (
+        <AnswerOnPage {...question} proofs={proofs} />
+      )}
     </section>
   );
 }
 
 type AnswerProps = Question & { proofs: readonly Experiment[] };
 
-function InLab({ answer, proofs }: AnswerProps) {
+function AnswerInLab({ answer, proofs }: AnswerProps) {
   return (
     <div>
       <StoryNodes nodes={answer} />
@@ -170,10 +181,10 @@ function InLab({ answer, proofs }: AnswerProps) {
   );
 }
 
-function OnPage({ lab, answer, proofs }: AnswerProps) {
+function AnswerOnPage({ lab, answer, proofs }: AnswerProps) {
   return (
     <div>
-      <StoryNodes nodes={withoutLab(answer, lab)} />
+      <StoryNodes nodes={toStandaloneAnswer(answer, lab)} />
       {proofs.map(({ id, title }) => (
         <Link key={id} href={runPath(lab, id)} className={styles.run}>
           <Play size={13} fill="currentColor" aria-hidden="true" /> See it run: {title}

@@ -16,11 +16,11 @@ import { startExperiment } from '../../state/run/experiments';
 import { notify, useLab } from '../../state/run/store';
 import { pathOf } from '../../state/address';
 import { useShare } from '../../state/share';
-import { Asking } from './asking';
-import { turnTo } from './turn';
+import { QuestionScreen } from './asking';
+import { showRound } from './turn';
 import { loadQuestions, titleOf } from './questions';
-import { roundWith } from './round';
-import { Summary } from './summary';
+import { createRound } from './round';
+import { RoundSummary } from './summary';
 
 export function Interview() {
   const labId = useLab((state) => state.labId);
@@ -31,17 +31,17 @@ export function Interview() {
 }
 
 /** The id of the experiment in the URL: see `runPath`. */
-function namedExperiment(): string | undefined {
+function experimentIdInUrl(): string | undefined {
   return /^\/[\w-]+\/run\/([\w.-]+)/.exec(pathOf(location.hash))?.[1];
 }
 
 /** The loaded lab for which the URL's experiment was started, so that reopening the panel does not start it again. */
-let startedIn: unknown = null;
+let experimentStartedFor: unknown = null;
 
-function runNamedExperiment(): void {
-  const [id, { home }] = [namedExperiment(), useShare.getState()];
-  if (id === undefined || startedIn === home) return;
-  startedIn = home;
+function runExperimentInUrl(): void {
+  const [id, { home }] = [experimentIdInUrl(), useShare.getState()];
+  if (id === undefined || experimentStartedFor === home) return;
+  experimentStartedFor = home;
   const experiment = home?.lab.experiments.find((one) => one.id === id);
   if (experiment) void startExperiment(experiment);
   else notify(`This lab has no experiment “${id.slice(0, 60)}”.`, 'bad');
@@ -53,18 +53,18 @@ function leave(): void {
 
 function Rounds({ labId }: { labId: string }) {
   useProgress();
-  useEffect(runNamedExperiment, []);
+  useEffect(runExperimentInUrl, []);
   const route = roundOf(ROUTE_ROUND);
-  const asksHere = route?.steps[route.at]?.lab === labId;
-  const [isVisit] = useState(() => asksHere && namedExperiment() !== undefined);
-  return isVisit ? <Visit round={asksHere ? route : null} /> : <OwnRound labId={labId} />;
+  const isQuestionOfThisLab = route?.steps[route.at]?.lab === labId;
+  const [isVisit] = useState(() => isQuestionOfThisLab && experimentIdInUrl() !== undefined);
+  return isVisit ? <MultiLabRound round={isQuestionOfThisLab ? route : null} /> : <LabRound labId={labId} />;
 }
 
 /**
  * The current question of a round across labs, shown while the user watches one of its experiments.
  * @param round null once the round has moved on to another lab, or has ended
  */
-function Visit({ round }: { round: Round | null }) {
+function MultiLabRound({ round }: { round: Round | null }) {
   const isOver = round === null;
   useEffect(() => {
     if (isOver) leave();
@@ -73,34 +73,34 @@ function Visit({ round }: { round: Round | null }) {
     round && (
       <>
         <Button onClick={leave}>Back to the interview</Button>
-        <Asking key={round.at} id={ROUTE_ROUND} round={round} isInLab />
+        <QuestionScreen key={round.at} id={ROUTE_ROUND} round={round} isInLab />
       </>
     )
   );
 }
 
-function OwnRound({ labId }: { labId: string }) {
+function LabRound({ labId }: { labId: string }) {
   const loaded = useLoaded(labId, loadQuestions);
   if (loaded.state === 'failed') return <LoadError what="The interview" {...loaded} />;
   if (loaded.state === 'loading') return <p>Loading…</p>;
-  const whole = roundWith(labId, loaded.value);
-  const round = roundOf(labId) ?? whole;
+  const fullRound = createRound(labId, loaded.value);
+  const round = roundOf(labId) ?? fullRound;
   const next = nextLab(labId);
   return (
     <>
       {round.at < round.steps.length ? (
-        <Asking key={round.at} id={labId} round={round} isInLab />
+        <QuestionScreen key={round.at} id={labId} round={round} isInLab />
       ) : (
         <>
-          <Summary id={labId} round={round} isInLab>
+          <RoundSummary id={labId} round={round} isInLab>
             <Button
               onClick={() => {
-                turnTo(labId, whole);
+                showRound(labId, fullRound);
               }}
             >
               Ask all again
             </Button>
-          </Summary>
+          </RoundSummary>
           {next !== undefined && <Link href={`/${next}/interview`}>Next lab: {titleOf(next)}</Link>}
         </>
       )}

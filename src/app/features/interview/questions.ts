@@ -29,16 +29,16 @@ export function titleOf(id: string): string {
 }
 
 /** All nodes of a text, with those inside them. */
-function flat(nodes: readonly StoryNode[]): StoryNode[] {
+function flattenNodes(nodes: readonly StoryNode[]): StoryNode[] {
   return nodes.flatMap((node) =>
-    typeof node === 'object' && 'inner' in node ? [node, ...flat(node.inner)] : node,
+    typeof node === 'object' && 'inner' in node ? [node, ...flattenNodes(node.inner)] : node,
   );
 }
 
 export async function loadQuestions(lab: string): Promise<Question[]> {
-  const asked = (await loadStory(lab))?.sections.flatMap(({ questions }) => questions) ?? [];
-  return asked.map(({ question, answer }, rank) => {
-    const words = flat(question).filter((node) => typeof node === 'string');
+  const storyQuestions = (await loadStory(lab))?.sections.flatMap(({ questions }) => questions) ?? [];
+  return storyQuestions.map(({ question, answer }, rank) => {
+    const words = flattenNodes(question).filter((node) => typeof node === 'string');
     return { lab, words: words.join(''), rank, answer };
   });
 }
@@ -50,7 +50,7 @@ export async function loadTopic(id: string): Promise<Question[]> {
 }
 
 /** The questions of a lab, and the experiments to which their answers lead. */
-export async function loadAsked(id: string) {
+export async function loadQuestionsAndExperiments(id: string) {
   const [questions, lab] = await Promise.all([loadQuestions(id), loadLab(id)]);
   return { questions, experiments: lab?.experiments ?? [] };
 }
@@ -61,8 +61,8 @@ function experimentOf(node: StoryNode): string | null {
 }
 
 /** Ids of the experiments that an answer links to in its sentences. */
-export function proofsOf(answer: readonly StoryNode[]): string[] {
-  return flat(answer).flatMap((node) => experimentOf(node) ?? []);
+export function linkedExperimentIds(answer: readonly StoryNode[]): string[] {
+  return flattenNodes(answer).flatMap((node) => experimentOf(node) ?? []);
 }
 
 /** The path that opens a lab with its interview, and runs an experiment. */
@@ -73,10 +73,10 @@ export function runPath(lab: string, experiment: string): string {
 /**
  * Adapts an answer for display outside its lab: experiments link to the lab, and links into the diagram become text.
  */
-export function withoutLab(nodes: readonly StoryNode[], lab: string): StoryNode[] {
+export function toStandaloneAnswer(nodes: readonly StoryNode[], lab: string): StoryNode[] {
   return nodes.flatMap((node): StoryNode[] => {
     if (typeof node === 'string' || !('inner' in node)) return [node];
-    const inner = withoutLab(node.inner, lab);
+    const inner = toStandaloneAnswer(node.inner, lab);
     const link = (id: string): StoryNode => ({
       tag: 'a',
       to: { kind: 'lab', href: `#${runPath(lab, id)}` },

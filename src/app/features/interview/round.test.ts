@@ -2,14 +2,20 @@ import { describe, expect, it } from 'vitest';
 import { loadLab } from '../../../labs/index';
 import { ROUTES } from '../../../labs/routes';
 import type { Mark } from '../progress/answers';
-import { loadQuestions, loadTopic, proofsOf, withoutLab, type Question } from './questions';
-import { choose, isRepeat, outcomesOf, roundWith, withMark } from './round';
+import {
+  loadQuestions,
+  loadTopic,
+  linkedExperimentIds,
+  toStandaloneAnswer,
+  type Question,
+} from './questions';
+import { chooseQuestions, isRepeat, outcomesOf, createRound, withMark } from './round';
 
 const QUESTIONS: Question[] = ['a', 'b', 'c'].flatMap((lab) =>
   [0, 1, 2].map((rank) => ({ lab, words: `${lab}${rank}`, rank, answer: [] })),
 );
 const chosen = (length: number, marks: Record<string, Mark> = {}): string =>
-  choose(QUESTIONS, length, ({ words }) => marks[words])
+  chooseQuestions(QUESTIONS, length, ({ words }) => marks[words])
     .map(({ words }) => words)
     .join(' ');
 
@@ -29,14 +35,14 @@ describe('a new round', () => {
   });
 
   it('of Start here begins with the first question of each of its labs', async () => {
-    const round = choose(await loadTopic('start'), 10, () => undefined);
+    const round = chooseQuestions(await loadTopic('start'), 10, () => undefined);
     expect(round.map(({ lab }) => lab)).toEqual([...ROUTES[0].labs, ...ROUTES[0].labs.slice(0, 2)]);
     expect(round.map(({ rank }) => rank).join('')).toBe('0000000011');
   });
 });
 
 describe('Ask again', () => {
-  const start = roundWith('start', QUESTIONS.slice(0, 2));
+  const start = createRound('start', QUESTIONS.slice(0, 2));
   const play = (...marks: Mark['is'][]) => marks.reduce(withMark, start);
 
   it('brings the question back at the end, and the later mark counts', () => {
@@ -62,9 +68,9 @@ describe('Ask again', () => {
 it('an answer without its lab leads to each of its experiments, and points at nothing else', async () => {
   const experiments = (await loadLab('raft'))?.experiments.map(({ id }) => id);
   const answers = (await loadQuestions('raft')).flatMap(({ answer }) => answer);
-  const shown = JSON.stringify(withoutLab(answers, 'raft'));
-  expect(proofsOf(answers).length).toBeGreaterThan(0);
-  for (const id of proofsOf(answers)) {
+  const shown = JSON.stringify(toStandaloneAnswer(answers, 'raft'));
+  expect(linkedExperimentIds(answers).length).toBeGreaterThan(0);
+  for (const id of linkedExperimentIds(answers)) {
     expect(experiments).toContain(id);
     expect(shown).toContain(`#/raft/interview/run/${id}`);
   }

@@ -2,11 +2,12 @@
 import type { Mark, Round, ReviewStep } from '../progress/answers';
 import type { Question } from './questions';
 
-type Asked = Pick<ReviewStep, 'lab' | 'words'>;
+type QuestionKey = Pick<ReviewStep, 'lab' | 'words'>;
 
-export const isSame = (a: Asked, b: Asked): boolean => a.lab === b.lab && a.words === b.words;
+export const isSameQuestion = (a: QuestionKey, b: QuestionKey): boolean =>
+  a.lab === b.lab && a.words === b.words;
 
-export function roundWith(topic: string, questions: readonly Asked[]): Round {
+export function createRound(topic: string, questions: readonly QuestionKey[]): Round {
   return { topic, steps: questions.map(({ lab, words }) => ({ lab, words })), at: 0, atMs: 0 };
 }
 
@@ -14,28 +15,30 @@ export function roundWith(topic: string, questions: readonly Asked[]): Round {
  * The questions of a new round, ordered from easy to hard. It prefers those marked *Ask again*, then new ones, then
  * those that were marked as known longest ago.
  */
-export function choose(
+export function chooseQuestions(
   questions: readonly Question[],
   length: number,
   markOf: (question: Question) => Mark | undefined,
 ): Question[] {
-  const need = (question: Question): number => {
+  const priorityOf = (question: Question): number => {
     const mark = markOf(question);
     return mark?.is === 'knew' ? 2 + mark.atMs : Number(!mark);
   };
   const easyFirst = questions.toSorted((a, b) => a.rank - b.rank);
-  const needs = new Map(easyFirst.map((question) => [question, need(question)]));
-  const chosen = easyFirst.toSorted((a, b) => (needs.get(a) ?? 0) - (needs.get(b) ?? 0)).slice(0, length);
+  const priorities = new Map(easyFirst.map((question) => [question, priorityOf(question)]));
+  const chosen = easyFirst
+    .toSorted((a, b) => (priorities.get(a) ?? 0) - (priorities.get(b) ?? 0))
+    .slice(0, length);
   return easyFirst.filter((question) => chosen.includes(question));
 }
 
 /** Tells whether a step asks a question for the second time. */
 export function isRepeat({ steps }: Round, at: number): boolean {
   const step = steps[at];
-  return step !== undefined && steps.findIndex((one) => isSame(one, step)) < at;
+  return step !== undefined && steps.findIndex((one) => isSameQuestion(one, step)) < at;
 }
 
-export function withShown(round: Round, isShown: boolean): Round {
+export function withAnswerShown(round: Round, isShown: boolean): Round {
   return { ...round, steps: round.steps.map((step, at) => (at === round.at ? { ...step, isShown } : step)) };
 }
 
@@ -44,7 +47,9 @@ export function withMark(round: Round, mark: Mark['is']): Round {
   const { at } = round;
   const step = round.steps[at];
   if (!step) return round;
-  const steps = round.steps.with(at, { ...step, mark }).filter((one, i) => i <= at || !isSame(one, step));
+  const steps = round.steps
+    .with(at, { ...step, mark })
+    .filter((one, i) => i <= at || !isSameQuestion(one, step));
   if (mark === 'again' && !isRepeat(round, at)) steps.push({ lab: step.lab, words: step.words });
   return { ...round, steps, at: at + 1 };
 }
@@ -53,5 +58,7 @@ export function withMark(round: Round, mark: Mark['is']): Round {
 export function outcomesOf(round: Round): ReviewStep[] {
   return round.steps
     .filter((_, at) => !isRepeat(round, at))
-    .map((step) => round.steps.findLast((one) => isSame(one, step) && one.mark !== undefined) ?? step);
+    .map(
+      (step) => round.steps.findLast((one) => isSameQuestion(one, step) && one.mark !== undefined) ?? step,
+    );
 }

@@ -5,10 +5,10 @@ import { Link } from 'wouter';
 import { Button } from '../../../ui/button';
 import type { RoundProps } from './asking';
 import { Heading } from './heading';
-import { turnTo } from './turn';
+import { showRound } from './turn';
 import styles from './interview.module.css';
 import { titleOf } from './questions';
-import { outcomesOf, roundWith } from './round';
+import { outcomesOf, createRound } from './round';
 
 const GROUPS = [
   { mark: 'again', title: 'Ask again', Icon: RotateCcw },
@@ -17,7 +17,7 @@ const GROUPS = [
 ] as const;
 
 /** @param children the buttons that start another round */
-export function Summary({ id, round, isInLab, children }: RoundProps & { children: ReactNode }) {
+export function RoundSummary({ id, round, isInLab, children }: RoundProps & { children: ReactNode }) {
   const outcomes = outcomesOf(round);
   const open = outcomes.filter(({ mark }) => mark !== 'knew');
   return (
@@ -35,7 +35,7 @@ export function Summary({ id, round, isInLab, children }: RoundProps & { childre
           <Button
             look="primary"
             onClick={() => {
-              turnTo(id, roundWith(round.topic, open));
+              showRound(id, createRound(round.topic, open));
             }}
           >
             {open.length === 1 ? 'Ask the open question' : `Ask the ${open.length} open questions`}

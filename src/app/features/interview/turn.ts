@@ -1,17 +1,17 @@
 /** Switches between the screens of an interview, and moves the keyboard focus to the new heading. */
-import { keepRound, type Round } from '../progress/answers';
+import { saveRound, type Round } from '../progress/answers';
 
 /** The button that led to the new screen is unmounted, so the next heading takes the focus. */
-let isTurned = false;
+let needsFocus = false;
 
 /** Stores a round whose current screen has changed. */
-export function turnTo(id: string, round: Round): void {
-  isTurned = true;
-  keepRound(id, round);
+export function showRound(id: string, round: Round): void {
+  needsFocus = true;
+  saveRound(id, round);
 }
 
 export function takeFocus(heading: HTMLElement | null): void {
-  if (!heading || !isTurned) return;
-  isTurned = false;
+  if (!heading || !needsFocus) return;
+  needsFocus = false;
   heading.focus();
 }

@@ -15,11 +15,11 @@ export function followChartContext(): void {
   const send = (): void => {
     const state = useLab.getState();
     const { lab, opened, baseline } = state;
-    const [lesson, staged] = [lessonFor(state), currentLessonStep(state)];
-    const now = [opened, lesson, staged, baseline?.run, useShownCards.getState().cards];
-    if (!lab || !opened || now.every((one, i) => one === sent[i])) return;
-    sent = now;
-    const step = lesson && staged && stepGridOf(lab, lesson, staged.now.atUs, staged.endUs);
+    const [lesson, lessonStep] = [lessonFor(state), currentLessonStep(state)];
+    const dependencies = [opened, lesson, lessonStep, baseline?.run, useShownCards.getState().cards];
+    if (!lab || !opened || dependencies.every((one, i) => one === sent[i])) return;
+    sent = dependencies;
+    const step = lesson && lessonStep && stepGridOf(lab, lesson, lessonStep.now.atUs, lessonStep.endUs);
     const context = { scope: shownSignals().scope, step };
     void controller.tryRequest('chartContext', { context });
     if (baseline) void controller.tryRequest('chartContext', { context }, baseline.run);

@@ -15,12 +15,12 @@ export function followLesson(): () => void {
       controller.callAt(staged.toldUs, () => {
         if (currentLessonStep(useLab.getState()) === staged) controller.pause();
       });
-    } else if (!staged && isLeftAtItsEnd(state, before)) controller.play();
+    } else if (!staged && hasActedAtOutcome(state, before)) controller.play();
   });
 }
 /** Tells whether the user has added an input while the run was paused at the outcome of a lesson step (`toldUs`). */
 
-function isLeftAtItsEnd({ log, spec }: LabState, before: LabState): boolean {
+function hasActedAtOutcome({ log, spec }: LabState, before: LabState): boolean {
   const staged = currentLessonStep(before);
   if (!log || spec !== before.spec || staged?.toldUs !== before.position.us) return false;
   return currentBranch(log).inputs.length > staged.now.inputs.length;

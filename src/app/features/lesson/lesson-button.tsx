@@ -6,7 +6,7 @@ import { labEntries } from '../../../labs/index';
 import { nextLab } from '../../../labs/routes';
 import { lessonStepsOf, type LessonStep } from '../../../scenario/lesson';
 import { Button } from '../../../ui/button';
-import { useAimAt } from '../../diagram/canvas/aimed';
+import { usePreviewTarget } from '../../diagram/canvas/previewed-target';
 import line from '../narration/narration-bar.module.css';
 import { useLab } from '../../state/run/store';
 import { fixTitle, stepTitles } from '../../state/lesson/narration';
@@ -18,20 +18,20 @@ import { useLessonProgress } from '../../state/lesson/store';
  * so it keeps the focus. Hovering over it outlines the target of the step.
  */
 export function LessonButton({ staysInLab = false }: { staysInLab?: boolean }) {
-  const [isPointed, setPointed] = useState(false);
+  const [isHovered, setHovered] = useState(false);
   const { lesson, staged, isHealthy, next, isBusy, isOffered } = useLessonProgress();
-  const following = useLab(({ labId }) => labEntries.find(({ id }) => id === nextLab(labId)));
-  const isAgain = staysInLab && lesson !== null && next >= lessonStepsOf(lesson).length;
-  const index = isAgain ? 0 : next;
+  const nextLabEntry = useLab(({ labId }) => labEntries.find(({ id }) => id === nextLab(labId)));
+  const isRestart = staysInLab && lesson !== null && next >= lessonStepsOf(lesson).length;
+  const index = isRestart ? 0 : next;
   const lessonStep = lesson ? lessonStepsOf(lesson)[index] : undefined;
-  useAimAt(
+  usePreviewTarget(
     useLab(({ summaries }) =>
-      isPointed && isHealthy && lessonStep ? targetOf(lessonStep, Object.values(summaries)) : null,
+      isHovered && isHealthy && lessonStep ? targetOf(lessonStep, Object.values(summaries)) : null,
     ),
   );
   if (!lesson) return null;
   // The second click of a double click would skip a lesson step.
-  const once = (act: () => void) => (event: { detail: number }) => {
+  const ignoreDoubleClick = (act: () => void) => (event: { detail: number }) => {
     if (event.detail < 2) act();
   };
   if (!lessonStep) {
@@ -40,33 +40,39 @@ export function LessonButton({ staysInLab = false }: { staysInLab?: boolean }) {
         look="primary"
         className={line.stays}
         data-main-button
-        onClick={once(() => {
-          navigate(`/${following?.id ?? ''}`);
+        onClick={ignoreDoubleClick(() => {
+          navigate(`/${nextLabEntry?.id ?? ''}`);
         })}
       >
-        {following ? `Next lab: ${following.title}` : 'All labs'} <ArrowRight size={18} aria-hidden="true" />
+        {nextLabEntry ? `Next lab: ${nextLabEntry.title}` : 'All labs'}{' '}
+        <ArrowRight size={18} aria-hidden="true" />
       </Button>
     );
   }
-  const isLeft = isOffered && !staged && !isHealthy;
-  const isCure = 'impact' in lesson && lessonStep.id === 'cure';
+  const hasLeftLesson = isOffered && !staged && !isHealthy;
+  const isFix = 'impact' in lesson && lessonStep.id === 'cure';
   const Icon =
-    isLeft || isCure || isAgain ? Rewind : 'impact' in lesson && lessonStep.id === 'price' ? Scale : Zap;
-  const title = isAgain ? 'From the start' : isCure ? fixTitle(lesson.cure) : lessonStep.button;
+    hasLeftLesson || isFix || isRestart
+      ? Rewind
+      : 'impact' in lesson && lessonStep.id === 'price'
+        ? Scale
+        : Zap;
+  const title = isRestart ? 'From the start' : isFix ? fixTitle(lesson.cure) : lessonStep.button;
   return (
     <Button
       className={line.break}
       data-main-button
       aria-busy={isBusy}
-      onClick={once(() => void playLessonStep(index))}
+      onClick={ignoreDoubleClick(() => void playLessonStep(index))}
       onPointerEnter={() => {
-        setPointed(true);
+        setHovered(true);
       }}
       onPointerLeave={() => {
-        setPointed(false);
+        setHovered(false);
       }}
     >
-      <Icon size={18} aria-hidden="true" /> {isLeft ? `Back to “${stepTitles(lesson)[next] ?? ''}”` : title}
+      <Icon size={18} aria-hidden="true" />{' '}
+      {hasLeftLesson ? `Back to “${stepTitles(lesson)[next] ?? ''}”` : title}
     </Button>
   );
 }

@@ -18,7 +18,7 @@ async function openLesson() {
   vi.stubGlobal('matchMedia', () => ({ matches: true }));
   const page = await openPage();
   const store = await import('../../state/lesson/store');
-  const { playLessonStep, takeUpLessonStep } = await import('./player');
+  const { playLessonStep, restoreLessonStep: takeUpLessonStep } = await import('./player');
   const { undo, redo } = await import('../../state/run/log-changes');
   const { loadParts } = await import('../../../scenario/parts');
   const { MODULES: PARTS } = await import('../../../worker/parts');

@@ -6,7 +6,7 @@ import type { StagedLessonStep } from '../../../protocol/messages';
 import { changeBranch, createLog, currentBranch } from '../../../run/history/log';
 import { lessonStepsOf, formerLesson, ownPress } from '../../../scenario/lesson';
 import type { Lab } from '../../../scenario/types';
-import { prefersStillness } from '../../diagram/canvas/stillness';
+import { prefersReducedMotion } from '../../diagram/canvas/reduced-motion';
 import { controller } from '../../state/run/controller';
 import { recordUndoStep } from '../../state/run/history';
 import type { RunStart } from '../../state/run/place';
@@ -22,12 +22,12 @@ import {
 import { followChartContext } from './chart-context';
 
 const US_PER_S = 1_000_000;
-const RUNS_BACK_MS = 600;
+const REWIND_MS = 600;
 /**
  * Each lesson step simulates its runs from time zero. After this time that takes too long, so the lab's default start
  * is used instead.
  */
-const LATEST_SEC = 120;
+const LATEST_START_SEC = 120;
 
 // Subscribed here, because every page opens its lesson steps through this module.
 followChartContext();
@@ -36,8 +36,8 @@ export async function playLessonStep(index: number): Promise<void> {
   const lesson = lessonFor(useLab.getState());
   if (!lesson || useLesson.getState().isBusy) return;
   controller.pause();
-  const place = controller.resumePoint();
-  if (!place) return;
+  const resumePoint = controller.resumePoint();
+  if (!resumePoint) return;
   useLesson.setState({ isBusy: true });
   try {
     const { opened, log } = useLab.getState();
@@ -45,17 +45,22 @@ export async function playLessonStep(index: number): Promise<void> {
     // The user may do something else while the worker prepares the step.
     const isWanted = (now = useLab.getState()): boolean =>
       now.opened === opened && now.log !== null && currentBranch(now.log).inputs.length === inputs?.length;
-    const press = pressAt(place);
+    const press = chooseStart(resumePoint);
     const staged = await controller.request('lessonStep', { lesson, index, press });
     if (!staged || !isWanted()) return;
     select(null);
-    const words = `“${lessonStepsOf(lesson)[index]?.button ?? ''}”`;
-    const isHere = index === 0 && isHealthy(useLab.getState()) && startOf(staged) === place.position.us;
-    if (isHere) await giveInputs(words, staged, place);
+    const undoLabel = `“${lessonStepsOf(lesson)[index]?.button ?? ''}”`;
+    const startsAtPlayhead =
+      index === 0 && isHealthy(useLab.getState()) && startUsOf(staged) === resumePoint.position.us;
+    if (startsAtPlayhead) await injectStepInputs(undoLabel, staged, resumePoint);
     else {
-      await runBack(place.position.us, startOf(staged), isWanted);
+      await animateRewind(resumePoint.position.us, startUsOf(staged), isWanted);
       if (isWanted())
-        await controller.openUndoable(words, startWith(place.lab, staged, startOf(staged)), place);
+        await controller.openUndoable(
+          undoLabel,
+          runStartFor(resumePoint.lab, staged, startUsOf(staged)),
+          resumePoint,
+        );
     }
   } finally {
     useLesson.setState({ isBusy: false });
@@ -72,7 +77,7 @@ export async function openLessonStep(index: number, plays: boolean): Promise<boo
   const staged =
     lab && lesson && (await controller.request('lessonStep', { lesson, index, press: ownPress(lab) }));
   if (!staged) return false;
-  const start = startWith(lab, staged, plays ? startOf(staged) : staged.toldUs);
+  const start = runStartFor(lab, staged, plays ? startUsOf(staged) : staged.toldUs);
   return controller.openUndoable(`“${lessonStepsOf(lesson)[index]?.button ?? ''}”`, {
     ...start,
     playing: plays,
@@ -80,31 +85,35 @@ export async function openLessonStep(index: number, plays: boolean): Promise<boo
 }
 
 /** The seed and start time of a step. The first step starts at the playhead, and later ones rewind to the same time. */
-function pressAt({ spec, position, lab }: ResumePoint): StagedLessonStep['press'] {
+function chooseStart({ spec, position, lab }: ResumePoint): StagedLessonStep['press'] {
   const state = useLab.getState();
   const atSec = position.us / US_PER_S;
-  if (isHealthy(state) && atSec <= LATEST_SEC) return { seed: spec.seed, atSec };
+  if (isHealthy(state) && atSec <= LATEST_START_SEC) return { seed: spec.seed, atSec };
   const known = currentLessonStep(state) ?? useLesson.getState().last;
   return known?.press ?? ownPress(lab);
 }
 
-function startOf({ press }: StagedLessonStep): number {
+function startUsOf({ press }: StagedLessonStep): number {
   return Math.round(press.atSec * US_PER_S);
 }
 
 /** Adds the step's inputs to the current, healthy run, and resumes it. */
-async function giveInputs(words: string, staged: StagedLessonStep, { spec }: ResumePoint): Promise<void> {
-  const log = changeBranch(spec.log, { inputs: staged.now.inputs, headUs: startOf(staged) });
-  const answer = await controller.request('setLog', { log });
-  if (!answer) return;
-  useLab.setState({ log: answer.log });
-  recordUndoStep({ words, log: answer.before });
+async function injectStepInputs(
+  undoLabel: string,
+  staged: StagedLessonStep,
+  { spec }: ResumePoint,
+): Promise<void> {
+  const log = changeBranch(spec.log, { inputs: staged.now.inputs, headUs: startUsOf(staged) });
+  const response = await controller.request('setLog', { log });
+  if (!response) return;
+  useLab.setState({ log: response.log });
+  recordUndoStep({ words: undoLabel, log: response.before });
   noteLessonStep(spec, staged);
   controller.play();
 }
 
 /** Describes the run of a lesson step, positioned at `us`, and records that this run belongs to the step. */
-function startWith({ scenario, invariants }: Lab, staged: StagedLessonStep, us: number): RunStart {
+function runStartFor({ scenario, invariants }: Lab, staged: StagedLessonStep, us: number): RunStart {
   const log = createLog(staged.now.inputs);
   const spec = { scenario, invariants, knobs: staged.now.knobs, seed: staged.press.seed, log };
   const at = { branch: log.current, us, events: Number.MAX_SAFE_INTEGER };
@@ -112,12 +121,12 @@ function startWith({ scenario, invariants }: Lab, staged: StagedLessonStep, us: 
   return { spec, at };
 }
 
-async function runBack(fromUs: number, toUs: number, isWanted: () => boolean): Promise<void> {
-  if (fromUs <= toUs || prefersStillness()) return;
+async function animateRewind(fromUs: number, toUs: number, isWanted: () => boolean): Promise<void> {
+  if (fromUs <= toUs || prefersReducedMotion()) return;
   const startMs = performance.now();
   for (let share = 0; share < 1 && isWanted();) {
     await new Promise((resolve) => setTimeout(resolve, 16));
-    share = Math.min(1, (performance.now() - startMs) / RUNS_BACK_MS);
+    share = Math.min(1, (performance.now() - startMs) / REWIND_MS);
     await controller.seek(fromUs + (toUs - fromUs) * share);
   }
 }
@@ -127,7 +136,7 @@ async function runBack(fromUs: number, toUs: number, isWanted: () => boolean): P
  * @param number the result of `lessonStepNumber`
  * @param pressUs the result of `pressTime`. It defaults to just before the first input, which is right for most steps
  */
-export async function takeUpLessonStep(number: number, pressUs?: number): Promise<void> {
+export async function restoreLessonStep(number: number, pressUs?: number): Promise<void> {
   const state = useLab.getState();
   const [lesson, { spec }] = [lessonFor(state), state];
   if (!lesson || !spec) return;
@@ -136,7 +145,7 @@ export async function takeUpLessonStep(number: number, pressUs?: number): Promis
   const atUs = pressUs ?? (first && Math.max(0, first.atUs - 1));
   if (number === 0 || atUs === undefined) return;
   const press = { seed: spec.seed, atSec: atUs / US_PER_S };
-  if (press.atSec > LATEST_SEC) return;
+  if (press.atSec > LATEST_START_SEC) return;
   const [index, former] = [number - 1, formerLesson(lesson)];
   const older = former && (await controller.tryRequest('lessonStep', { lesson: former, index, press }));
   const staged =

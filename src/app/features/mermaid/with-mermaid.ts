@@ -3,12 +3,12 @@ import type { Scenario } from '../../../scenario/types';
 import { loadAndRun } from '../../state/loading/on-demand';
 import { notify } from '../../state/run/store';
 
-const WHAT = 'The code for Mermaid';
+const LOADING_LABEL = 'The code for Mermaid';
 const load = () => import('./mermaid-files');
 
 export function openFlowchart(name: string, text: string): Promise<void> {
   return loadAndRun(
-    WHAT,
+    LOADING_LABEL,
     load,
     ({ openMermaid }) => {
       const problem = openMermaid(text);
@@ -20,7 +20,7 @@ export function openFlowchart(name: string, text: string): Promise<void> {
 
 export function saveFlowchart(scenario: Scenario): Promise<void> {
   return loadAndRun(
-    WHAT,
+    LOADING_LABEL,
     load,
     ({ saveMermaid }) => {
       saveMermaid(scenario);

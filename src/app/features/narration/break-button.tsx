@@ -4,10 +4,10 @@ import { useMemo } from 'react';
 import { breaksOf, nameOf, type Break } from '../../../scenario/first-break';
 import type { Lab } from '../../../scenario/types';
 import { Button } from '../../../ui/button';
-import { useAimAt } from '../../diagram/canvas/aimed';
+import { usePreviewTarget } from '../../diagram/canvas/previewed-target';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
-import { awaitMoment, titleOf } from './breaks';
+import { runUntilFaultCondition, faultTitleOf } from './breaks';
 import styles from './narration-bar.module.css';
 
 /**
@@ -19,13 +19,13 @@ export function BreakButton({ isFirst = false }: { isFirst?: boolean }) {
   const lab = useLab((state) => state.opened && state.lab);
   const clips = useLab((state) => state.clips);
   const breaks = useMemo(() => (lab ? breaksOf(lab) : []), [lab]);
-  const done = new Set(clips.map(({ input }) => nameOf(input)));
+  const injected = new Set(clips.map(({ input }) => nameOf(input)));
   // A role such as leader moves between nodes, so a fault on the first fault's target goes to the role's current
   // holder.
   const roleOf = (one?: Break) => (one?.target === breaks[0]?.target ? lab?.firstBreakRole : undefined);
   const isDone = (one: Break): boolean =>
     one === breaks[0] || roleOf(one) === undefined
-      ? done.has(nameOf(one))
+      ? injected.has(nameOf(one))
       : clips.some(({ input }) => input.action === one.action);
   const next = isFirst ? breaks[0] : breaks.find((one) => !isDone(one));
   const role = roleOf(next);
@@ -34,12 +34,12 @@ export function BreakButton({ isFirst = false }: { isFirst?: boolean }) {
       ? next?.target
       : Object.values(summaries).find(({ life, chip }) => life === 'up' && chip?.text === role)?.id,
   );
-  const own = useLab(({ opened }) => {
+  const customTitle = useLab(({ opened }) => {
     const actions = opened?.nodes.find(({ id }) => next?.action === 'do' && id === next.target)?.actions;
     return actions?.find(({ name }) => name === next?.args[0])?.title;
   });
   // Only the first target is outlined: after a heal, an outline would look like another fault.
-  useAimAt(isFirst ? (target ?? null) : null);
+  usePreviewTarget(isFirst ? (target ?? null) : null);
   if (!next) return null;
   return (
     <Button
@@ -48,16 +48,16 @@ export function BreakButton({ isFirst = false }: { isFirst?: boolean }) {
       refusal={target === undefined ? `There is no ${role ?? 'target'} yet.` : null}
       onClick={() => {
         if (target !== undefined)
-          void doBreak({ ...next, target }, next === breaks[0] ? lab?.firstBreakWhen : undefined);
+          void injectFault({ ...next, target }, next === breaks[0] ? lab?.firstBreakWhen : undefined);
       }}
     >
       <Zap size={18} aria-hidden="true" />{' '}
-      {own ?? titleOf(role === undefined ? next : { ...next, target: `the ${role}` })}
+      {customTitle ?? faultTitleOf(role === undefined ? next : { ...next, target: `the ${role}` })}
     </Button>
   );
 }
 
-async function doBreak(next: Break, when: Lab['firstBreakWhen']): Promise<void> {
-  await awaitMoment(when);
+async function injectFault(next: Break, when: Lab['firstBreakWhen']): Promise<void> {
+  await runUntilFaultCondition(when);
   await controller.act(next);
 }

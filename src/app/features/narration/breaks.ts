@@ -4,19 +4,20 @@ import type { Lab } from '../../../scenario/types';
 import { controller } from '../../state/run/controller';
 
 /** The longest simulated time for which a fault waits for its condition. */
-const WAITS_US = 3_000_000;
+const MAX_WAIT_US = 3_000_000;
 
 /** Advances the run until the lab's condition holds, under which the fault has its clearest effect. */
-export async function awaitMoment(when: Lab['firstBreakWhen']): Promise<void> {
-  if (when) await controller.requestSeek('runTo', { until: { kind: 'gauge', ...when }, withinUs: WAITS_US });
+export async function runUntilFaultCondition(when: Lab['firstBreakWhen']): Promise<void> {
+  if (when)
+    await controller.requestSeek('runTo', { until: { kind: 'gauge', ...when }, withinUs: MAX_WAIT_US });
 }
 
-export function titleOf({ action, target, args }: Break): string {
-  const by = typeof args[0] === 'number' ? ` ×${args[0]}` : '';
+export function faultTitleOf({ action, target, args }: Break): string {
+  const factor = typeof args[0] === 'number' ? ` ×${args[0]}` : '';
   const titles: Readonly<Record<string, string>> = {
     isolate: `Cut off ${target}`,
-    spike: `Spike${by}`,
-    slow: `Slow ${target}${by}`,
+    spike: `Spike${factor}`,
+    slow: `Slow ${target}${factor}`,
     loss: 'Lose some messages',
     latency: 'Delay messages',
     duplicate: 'Send some twice',

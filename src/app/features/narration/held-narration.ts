@@ -2,41 +2,41 @@
 import { create } from 'zustand';
 import { currentLessonStep, lessonStepNarration, useLesson } from '../../state/lesson/store';
 import { useLab } from '../../state/run/store';
-import { hold, type Held } from './hold';
+import { holdNarration, type HeldNarration } from './hold';
 
 /** How often to check whether a delayed narration can be shown. */
-const EVERY_MS = 250;
+const RECHECK_MS = 250;
 
-export const useHeldLine = create<{ held: Held | null }>(() => ({ held: null }));
+export const useHeldNarration = create<{ held: HeldNarration | null }>(() => ({ held: null }));
 
 /**
  * Keeps the displayed narration in sync with the run.
  * @returns a function that stops this
  */
-export function followLine(): () => void {
-  const look = (): void => {
+export function followNarration(): () => void {
+  const update = (): void => {
     const state = useLab.getState();
     const { life } = state;
     const narration = lessonStepNarration(state) ?? state.narration;
-    const { held } = useHeldLine.getState();
-    const next = hold(held, narration, performance.now(), life !== 'running');
-    if (next !== held) useHeldLine.setState({ held: next });
+    const { held } = useHeldNarration.getState();
+    const next = holdNarration(held, narration, performance.now(), life !== 'running');
+    if (next !== held) useHeldNarration.setState({ held: next });
   };
-  look();
-  const timer = setInterval(look, EVERY_MS);
-  const end = useLab.subscribe((state, before) => {
+  update();
+  const timer = setInterval(update, RECHECK_MS);
+  const unsubscribeLab = useLab.subscribe((state, before) => {
     if (
       state.narration !== before.narration ||
       state.life !== before.life ||
       currentLessonStep(state) !== currentLessonStep(before)
     )
-      look();
-    else if (state.position !== before.position && currentLessonStep(state)) look();
+      update();
+    else if (state.position !== before.position && currentLessonStep(state)) update();
   });
-  const endLesson = useLesson.subscribe(look);
+  const unsubscribeLesson = useLesson.subscribe(update);
   return () => {
     clearInterval(timer);
-    end();
-    endLesson();
+    unsubscribeLab();
+    unsubscribeLesson();
   };
 }

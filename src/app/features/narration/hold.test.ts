@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Narration } from '../../../protocol/messages';
-import { aloud, hold, type Held } from './hold';
+import { announcementOf, holdNarration, type HeldNarration } from './hold';
 
 function line(rule: Narration['rule'], text: string, aboutInput = 'i1'): Narration {
   return { parts: [{ text }], rule, tone: 'bad', aboutInput, action: '', answer: null };
@@ -10,9 +10,9 @@ function line(rule: Narration['rule'], text: string, aboutInput = 'i1'): Narrati
 function shown(
   ...said: readonly (readonly [ms: number, told: Narration | null, atOnce?: boolean])[]
 ): string[] {
-  let held: Held | null = null;
+  let held: HeldNarration | null = null;
   return said.map(([ms, narration, atOnce = false]) => {
-    held = hold(held, narration, ms, atOnce);
+    held = holdNarration(held, narration, ms, atOnce);
     return held.narration?.parts.map(({ text }) => text).join('') ?? '';
   });
 }
@@ -74,11 +74,11 @@ it('shows the line of the moment when the run stands or has jumped', () => {
 });
 
 it('reads a line aloud when it has stood for a second, and not again for its numbers', () => {
-  const first = hold(null, lost(1), 0, false);
-  expect(aloud(first, 999)).toBeNull();
-  const said = aloud(first, 1_000);
+  const first = holdNarration(null, lost(1), 0, false);
+  expect(announcementOf(first, 999)).toBeNull();
+  const said = announcementOf(first, 1_000);
   expect(said?.text).toBe('1 are lost.');
-  expect(aloud(hold(first, lost(7), 1_500, false), 1_500)?.words).toBe(said?.words);
+  expect(announcementOf(holdNarration(first, lost(7), 1_500, false), 1_500)?.words).toBe(said?.words);
 });
 
 it('counts failed requests on, while old words still stand', () => {

@@ -25,23 +25,23 @@ import { useLab } from '../../state/run/store';
 import { useShare } from '../../state/share';
 import { askWhy } from '../../state/why/ask-why';
 import { BreakButton } from './break-button';
-import { CureButton } from './cure-button';
-import { followLine, useHeldLine } from './held-narration';
+import { HealButton } from './heal-button';
+import { followNarration, useHeldNarration } from './held-narration';
 import { lostRequestsQuery } from '../../state/pointed';
 import { RescueButton } from './rescue-button';
 import styles from './narration-bar.module.css';
 import { StepByStepButton, StepThroughButton } from './step-buttons';
-import { StepLine } from './step-narration';
-import { Words } from './words';
+import { StepNarration } from './step-narration';
+import { NarrationText } from './words';
 
-const OwnInvitation = lazyComponent('The line', async () => (await import('./invitation')).OwnInvitation, {
+const OwnSystemIntro = lazyComponent('The line', async () => (await import('./invitation')).OwnSystemIntro, {
   waiting: null,
 });
 
-export function SpeakingLine() {
-  useEffect(followLine, []);
-  const narration = useHeldLine(({ held }) => held?.narration ?? null);
-  const isAtThing = useBarPlace((bar) => bar.isAtThing);
+export function NarrationBar() {
+  useEffect(followNarration, []);
+  const narration = useHeldNarration(({ held }) => held?.narration ?? null);
+  const isAtThing = useBarPlace((bar) => bar.isAtSelection);
   const selection = useLab((state) => state.selection);
   const step = useLab((state) => state.step);
   // The replay of a shared link shows its own text.
@@ -49,11 +49,11 @@ export function SpeakingLine() {
   return (
     <section className={styles.line} aria-label="What happens">
       {step ? (
-        <StepLine step={step} />
+        <StepNarration step={step} />
       ) : narration ? (
-        <Telling narration={narration} />
+        <ActionNarration narration={narration} />
       ) : (
-        !isReplaying && <Invitation />
+        !isReplaying && <Intro />
       )}
       {!isAtThing && selection && selection.kind !== 'message' && (
         <div className={styles.actions}>
@@ -67,7 +67,7 @@ export function SpeakingLine() {
   );
 }
 
-function Invitation() {
+function Intro() {
   const lab = useLab((state) => state.lab);
   const summary = useLab((state) => labEntries.find(({ id }) => id === state.labId)?.summary ?? '');
   const hasArrived = useShare((share) => share.hasArrived);
@@ -77,9 +77,9 @@ function Invitation() {
   const hasProtocol = useLab((state) => state.opened?.hasProtocol);
   const { isOffered } = useLessonProgress();
   const opened = useReportRun((state) => state.opened);
-  const isPrepared = useLab((state) => opened !== null && isReportRunOnScreen(state));
+  const isReportRun = useLab((state) => opened !== null && isReportRunOnScreen(state));
   // No fault button here: another fault would change the run that the user has opened from the report.
-  if (isPrepared) return <p className={styles.words}>This is just before it goes wrong.</p>;
+  if (isReportRun) return <p className={styles.words}>This is just before it goes wrong.</p>;
   if (isLoading) return <p className={classes(styles.words, styles.try)}>Loading…</p>;
   return (
     <>
@@ -89,7 +89,7 @@ function Invitation() {
             {invitation.is} <span className={styles.try}>{invitation.try}</span>
           </>
         ) : lab && isOwn ? (
-          <OwnInvitation />
+          <OwnSystemIntro />
         ) : (
           summary
         )}
@@ -102,26 +102,28 @@ function Invitation() {
   );
 }
 
-function Telling({ narration }: { narration: Narration }) {
-  const last = useHistory(({ past }) => past.at(-1)?.words);
+function ActionNarration({ narration }: { narration: Narration }) {
+  const undoLabel = useHistory(({ past }) => past.at(-1)?.words);
   const isHealed = useLab((state) => whyNothingToHeal(state) !== null);
   // A lesson step has its own narration, so the action is taken from the narration of the run.
-  const ofRun = useLab((state) => (narration.rule === 'lessonStep' ? state.narration : narration));
+  const runNarration = useLab((state) => (narration.rule === 'lessonStep' ? state.narration : narration));
   const isSelecting = useLab(({ selection }) => selection !== null);
   const { isOffered, staged } = useLessonProgress();
   // In a lesson step, *Why?* asks about the step's impact. A step without a fault has nothing to ask about.
-  const why = staged ? staged.now.inputs.length > 0 && (() => void askWhy(null)) : ofRun && whyOf(ofRun);
+  const why = staged
+    ? staged.now.inputs.length > 0 && (() => void askWhy(null))
+    : runNarration && whyHandlerOf(runNarration);
   return (
     <>
       <p className={styles.words}>
-        <Words parts={narration.parts} isBad={narration.tone === 'bad'} />
+        <NarrationText parts={narration.parts} isBad={narration.tone === 'bad'} />
       </p>
       <Buttons>
-        {isOffered && !isHealed && !staged && <CureButton isMain={false} />}
-        {last !== undefined && (
+        {isOffered && !isHealed && !staged && <HealButton isMain={false} />}
+        {undoLabel !== undefined && (
           <Button
             onClick={() => void undo()}
-            title={`Undo ${last}`}
+            title={`Undo ${undoLabel}`}
             aria-label="Undo"
             className={classes(isOffered && styles.small)}
           >
@@ -133,9 +135,9 @@ function Telling({ narration }: { narration: Narration }) {
             Why?
           </Button>
         )}
-        {ofRun && <RescueButton narration={ofRun} isSmall={isOffered || isSelecting} />}
-        {ofRun && <StepThroughButton input={ofRun.aboutInput} />}
-        {isOffered ? <LessonButton /> : isHealed ? <BreakButton /> : <CureButton />}
+        {runNarration && <RescueButton narration={runNarration} isSmall={isOffered || isSelecting} />}
+        {runNarration && <StepThroughButton input={runNarration.aboutInput} />}
+        {isOffered ? <LessonButton /> : isHealed ? <BreakButton /> : <HealButton />}
       </Buttons>
     </>
   );
@@ -155,7 +157,7 @@ function Buttons({ children }: { children: ReactNode }) {
  * The click handler of *Why?*. It explains the narration's event, else one of its failed requests (a link with
  * `asked`), else its first node.
  */
-function whyOf({ parts, tone }: Narration): (() => void) | null {
+function whyHandlerOf({ parts, tone }: Narration): (() => void) | null {
   const links = parts.flatMap(({ link }) => (link ? [link] : []));
   const event = links.find((link) => 'event' in link);
   if (event) return () => void askWhy({ about: 'event', event: event.event });

@@ -8,13 +8,13 @@ import { WIDE_SCREEN } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
 import styles from './narration-bar.module.css';
 
-const OUTAGES: readonly Narration['rule'][] = ['outage', 'loses', 'still', 'leaderless'];
+const OUTAGE_RULES: readonly Narration['rule'][] = ['outage', 'loses', 'still', 'leaderless'];
 
 /** Shown while requests fail or an invariant is violated. */
 export function RescueButton({ narration, isSmall }: { narration: Narration; isSmall: boolean }) {
-  const isBroken = useLab(({ invariants }) => invariants.some(({ brokenAtUs }) => brokenAtUs >= 0));
+  const isViolated = useLab(({ invariants }) => invariants.some(({ brokenAtUs }) => brokenAtUs >= 0));
   const wide = useMedia(WIDE_SCREEN);
-  if (!isBroken && !OUTAGES.includes(narration.rule)) return null;
+  if (!isViolated && !OUTAGE_RULES.includes(narration.rule)) return null;
   return (
     <Button
       className={styles.small}

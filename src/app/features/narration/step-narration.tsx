@@ -8,13 +8,13 @@ import type { CurrentStep } from '../../state/run/store';
 import { askWhy } from '../../state/why/ask-why';
 import line from './narration-bar.module.css';
 import styles from './step-narration.module.css';
-import { Words } from './words';
+import { NarrationText } from './words';
 
 /** In place of the narration: what a step did, what comes next, and the button that takes the next step. */
-export function StepLine({ step }: { step: CurrentStep }) {
+export function StepNarration({ step }: { step: CurrentStep }) {
   return (
     <>
-      <StepWords step={step} />
+      <StepText step={step} />
       <div className={line.buttons}>
         {step.event > 0 && (
           <Button className={line.why} onClick={() => void askWhy({ about: 'event', event: step.event })}>
@@ -35,19 +35,19 @@ export function StepLine({ step }: { step: CurrentStep }) {
 }
 
 /** A shorter wait is not mentioned. */
-const LEAST_WAIT_US = 1_000;
+const MIN_WAIT_US = 1_000;
 
-export function StepWords({ step: { parts, next, at } }: { step: CurrentStep }) {
+export function StepText({ step: { parts, next, at } }: { step: CurrentStep }) {
   const waitUs = next ? next.atUs - at.us : 0;
   return (
     <div className={styles.step} aria-live="polite">
       <p className={styles.did}>
-        <Words parts={parts} />
+        <NarrationText parts={parts} />
       </p>
       {next && (
         <p className={styles.next}>
-          <b>Next</b> <Words parts={next.parts} />
-          {next.letter || waitUs < LEAST_WAIT_US ? '.' : `, in ${formatSpan(waitUs)}.`}
+          <b>Next</b> <NarrationText parts={next.parts} />
+          {next.letter || waitUs < MIN_WAIT_US ? '.' : `, in ${formatSpan(waitUs)}.`}
         </p>
       )}
       {!next && <p className={styles.next}>Nothing more will change, until you do something.</p>}

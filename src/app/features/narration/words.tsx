@@ -11,14 +11,20 @@ import styles from './narration-bar.module.css';
  * Node names, events and request counts are clickable.
  * @param isBad shows failed requests in the error colour
  */
-export function Words({ parts, isBad = false }: { parts: readonly NarrationPart[]; isBad?: boolean }) {
-  return parts.map((part, i) => <Part key={i} part={part} next={parts[i + 1]} isBad={isBad} />);
+export function NarrationText({
+  parts,
+  isBad = false,
+}: {
+  parts: readonly NarrationPart[];
+  isBad?: boolean;
+}) {
+  return parts.map((part, i) => <TextPart key={i} part={part} next={parts[i + 1]} isBad={isBad} />);
 }
 
 /** Punctuation is rendered with the preceding part, so that it does not wrap to the next line. */
-const MARK = /^[.,:;]/;
+const LEADING_PUNCTUATION = /^[.,:;]/;
 
-function Part({ part, next, isBad }: { part: NarrationPart; next?: NarrationPart; isBad: boolean }) {
+function TextPart({ part, next, isBad }: { part: NarrationPart; next?: NarrationPart; isBad: boolean }) {
   const { link, mark } = part;
   const keys = useLab(({ lab }) => lab?.names?.keys);
   const text = withKeyNames(part.text, keys);
@@ -28,26 +34,26 @@ function Part({ part, next, isBad }: { part: NarrationPart; next?: NarrationPart
         <b className={styles.number} data-mark={mark}>
           {text}
         </b>
-        {next?.text.match(MARK)}
+        {next?.text.match(LEADING_PUNCTUATION)}
       </span>
     );
-  if (!link) return text.replace(MARK, '');
-  const isLoss = 'asked' in link;
-  const go = (): void => {
+  if (!link) return text.replace(LEADING_PUNCTUATION, '');
+  const isFailedRequests = 'asked' in link;
+  const followLink = (): void => {
     if ('node' in link) select({ kind: 'node', id: link.node });
-    else void askWhy(isLoss ? lostRequestsQuery(link) : { about: 'event', event: link.event });
+    else void askWhy(isFailedRequests ? lostRequestsQuery(link) : { about: 'event', event: link.event });
   };
   return (
     <span className={styles.whole}>
       <button
         type="button"
-        className={classes(styles.ref, isLoss && isBad && styles.bad)}
-        onClick={go}
+        className={classes(styles.ref, isFailedRequests && isBad && styles.bad)}
+        onClick={followLink}
         {...hoverHandlers(link)}
       >
         {text}
       </button>
-      {next?.text.match(MARK)}
+      {next?.text.match(LEADING_PUNCTUATION)}
     </span>
   );
 }

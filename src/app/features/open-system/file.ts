@@ -4,7 +4,7 @@ import type { FileContent } from '../../../scenario/file';
 import { RequestProblem, WorkerClient } from '../../state/run/client';
 import { notify, useLab } from '../../state/run/store';
 import { useShare } from '../../state/share';
-import { openOwnMoment, withOriginal } from './open';
+import { openOwnMoment, withCopyOf } from './open';
 import { openSystem } from '../../state/own-system';
 
 export async function openOwnFile(name: string, bytes: Uint8Array): Promise<void> {
@@ -20,7 +20,7 @@ export async function openOwnFile(name: string, bytes: Uint8Array): Promise<void
   const onOpen = (): void => {
     notify(`Opened ${name}: ${scenario.title}.`);
   };
-  openSystem(await withOriginal(scenario, labId), { from: { onOpen } });
+  openSystem(await withCopyOf(scenario, labId), { from: { onOpen } });
 }
 
 export async function readInWorker(name: string, bytes: Uint8Array): Promise<Checked<FileContent>> {

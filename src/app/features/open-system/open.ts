@@ -24,7 +24,7 @@ export async function editCopy(): Promise<void> {
 }
 
 /** Sets `copyOf` if the scenario has all the nodes of the lab in which it was opened. */
-export async function withOriginal(scenario: Scenario, labId: string): Promise<Scenario> {
+export async function withCopyOf(scenario: Scenario, labId: string): Promise<Scenario> {
   const lab = await loadLab(labId);
   return lab && hasNodesOf(lab.scenario, scenario) ? { copyOf: labId, ...scenario } : scenario;
 }
@@ -32,8 +32,8 @@ export async function withOriginal(scenario: Scenario, labId: string): Promise<S
 /** Opens a saved moment that includes its scenario. Earlier versions saved it under the id of the lab that was open. */
 export async function openOwnMoment(moment: Moment, name: string, isLinked = false): Promise<void> {
   if (!moment.scenario) return;
-  const scenario = await withOriginal(moment.scenario, moment.lab);
-  const brought = { moment: { ...moment, lab: OWN_LAB, scenario }, name };
-  const drawn = afterJoins(scenario, currentBranch(moment.log).inputs);
-  openSystem(drawn, { from: { scenario, brought }, isLinked });
+  const scenario = await withCopyOf(moment.scenario, moment.lab);
+  const imported = { moment: { ...moment, lab: OWN_LAB, scenario }, name };
+  const withJoinedNodes = afterJoins(scenario, currentBranch(moment.log).inputs);
+  openSystem(withJoinedNodes, { from: { scenario, brought: imported }, isLinked });
 }

@@ -12,23 +12,23 @@ export function Sources({ outage }: { outage: Outage }) {
       <a href={outage.source} target="_blank" rel="noreferrer">
         The report <ExternalLink size="1em" aria-hidden="true" />
       </a>
-      <LeftOutButton outage={outage}>What is left out</LeftOutButton>
+      <OmissionsButton outage={outage}>What is left out</OmissionsButton>
     </span>
   );
 }
 
 /** The card has space for one omission. The dialog lists them all. */
-export function FirstLeftOut({ outage }: { outage: Outage }) {
+export function FirstOmission({ outage }: { outage: Outage }) {
   return (
     <div className="outage-left-out" role="group" aria-label="Left out of the model">
       <h3>Left out of the model</h3>
       <p>{outage.leftOut[0]}</p>
-      <LeftOutButton outage={outage}>Read all {outage.leftOut.length} points</LeftOutButton>
+      <OmissionsButton outage={outage}>Read all {outage.leftOut.length} points</OmissionsButton>
     </div>
   );
 }
 
-function LeftOutButton({ outage, children }: { outage: Outage; children: ReactNode }) {
+function OmissionsButton({ outage, children }: { outage: Outage; children: ReactNode }) {
   const [isOpen, setOpen] = useState(false);
   return (
     <>
@@ -51,7 +51,7 @@ function LeftOutButton({ outage, children }: { outage: Outage; children: ReactNo
             <p>
               {outage.title}. {A_MODEL} It lacks these things, or does them in another way:
             </p>
-            <LeftOut outage={outage} />
+            <OmissionList outage={outage} />
           </div>
         </Dialog>
       )}
@@ -59,7 +59,7 @@ function LeftOutButton({ outage, children }: { outage: Outage; children: ReactNo
   );
 }
 
-export function LeftOut({ outage }: { outage: Outage }) {
+export function OmissionList({ outage }: { outage: Outage }) {
   return (
     <ul className="outage-list">
       {outage.leftOut.map((sentence) => (
@@ -73,7 +73,7 @@ export function LeftOut({ outage }: { outage: Outage }) {
  * Links to the labs that teach the fix.
  * @param target `_blank` in an embed, which is too small for a whole page
  */
-export function Cures({ outage, target }: { outage: Outage; target?: '_blank' }) {
+export function FixLabLinks({ outage, target }: { outage: Outage; target?: '_blank' }) {
   return (
     <p className="outage-cures">
       Learn the cure:{' '}

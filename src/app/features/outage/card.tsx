@@ -11,7 +11,7 @@ import { useLab } from '../../state/run/store';
 import { awaitsCause } from '../guide/on-call';
 import { nextStop, previousStop } from '../guide/player';
 import { editCopy } from '../open-system/edit-copy';
-import { Story } from './story';
+import { OutageStory } from './story';
 
 /**
  * One stop of the walkthrough.
@@ -19,44 +19,44 @@ import { Story } from './story';
  */
 export function OutageCard({ children, ...at }: AtStop & { children: ReactNode }) {
   return (
-    <Story {...at} form="page">
+    <OutageStory {...at} form="page">
       <div className="outage-foot">
         {children}
-        <Moves {...at} />
+        <Navigation {...at} />
       </div>
-    </Story>
+    </OutageStory>
   );
 }
 
-const isMoving = ({ phase, act }: GuideState): boolean => phase === 'playing' || act?.outcome === null;
+const isPlaying = ({ phase, act }: GuideState): boolean => phase === 'playing' || act?.outcome === null;
 
 /** The label of the button that continues, and whether it is the primary action. */
-function nextOf(state: GuideState, { index, stop }: AtStop): [words: string, isMain: boolean] {
-  if (isMoving(state)) return ['Skip ahead', false];
+function nextButtonOf(state: GuideState, { index, stop }: AtStop): [words: string, isMain: boolean] {
+  if (isPlaying(state)) return ['Skip ahead', false];
   if (awaitsCause(state)) return ['Tell me the cause', false];
   if (stop.onCall) return ['What they really did', state.act?.outcome?.hasEnded === true];
   if (stop.question && !(index in state.guesses)) return ['Go on without a guess', false];
   return stop.task ? ['Let the guide do it', false] : ['Next', true];
 }
 
-function Moves(at: AtStop) {
+function Navigation(at: AtStop) {
   const state = useGuide();
   const isRunning = useLab(({ life }) => life === 'running');
   const isLast = at.index === at.guide.stops.length - 1;
-  const [words, isMain] = nextOf(state, at);
+  const [label, isMain] = nextButtonOf(state, at);
   return (
     <div className="outage-moves">
-      {(isLast || at.stop.onCall) && !isMoving(state) && (
+      {(isLast || at.stop.onCall) && !isPlaying(state) && (
         <Button look="ghost" onClick={editCopy}>
           <Pencil size={14} aria-hidden="true" /> Edit a copy
         </Button>
       )}
-      {(at.index > 0 || isMoving(state)) && (
+      {(at.index > 0 || isPlaying(state)) && (
         <Button look="ghost" title="PageUp" onClick={() => void previousStop()}>
           <ArrowLeft size={16} aria-hidden="true" /> Back
         </Button>
       )}
-      {isMoving(state) && (
+      {isPlaying(state) && (
         <Button
           look="ghost"
           onClick={() => {
@@ -67,19 +67,19 @@ function Moves(at: AtStop) {
         </Button>
       )}
       {isLast ? (
-        <LastMoves />
+        <FinalButtons />
       ) : (
         <Button look={isMain ? 'primary' : 'ghost'} title="PageDown" onClick={() => void nextStop()}>
-          {words} <ArrowRight size={16} aria-hidden="true" />
+          {label} <ArrowRight size={16} aria-hidden="true" />
         </Button>
       )}
     </div>
   );
 }
 
-function LastMoves() {
-  const place = useLab(({ labId }) => outages.findIndex(({ id }) => OUTAGE_LAB + id === labId));
-  const next = outages.length > 1 ? outages[(place + 1) % outages.length] : undefined;
+function FinalButtons() {
+  const index = useLab(({ labId }) => outages.findIndex(({ id }) => OUTAGE_LAB + id === labId));
+  const next = outages.length > 1 ? outages[(index + 1) % outages.length] : undefined;
   return (
     <>
       <Button

@@ -5,19 +5,20 @@ import type { Guide } from '../../../scenario/guide';
 import { SingleChart } from '../../charts/live/single-chart';
 import { useGuide } from '../../state/guide';
 import { useLab } from '../../state/run/store';
-import { endSecOf, marksOf } from './marks';
+import { axisEndSec, markerLabelsOf } from './marks';
 
 /** Spans the whole outage, with markers for the trigger and the responses. */
-export function Chart({ guide, id }: { guide: Guide; id: string }) {
+export function OutageChart({ guide, id }: { guide: Guide; id: string }) {
   const clips = useLab((state) => state.clips);
-  const isOwnAct = useGuide(({ act }) => act !== null);
-  const call = guide.stops.findIndex(({ onCall }) => onCall);
-  const isPastCall = useGuide(({ index, phase }) => index + Number(phase === 'playing') > call) || isOwnAct;
+  const isUserResponse = useGuide(({ act }) => act !== null);
+  const onCallIndex = guide.stops.findIndex(({ onCall }) => onCall);
+  const isPastOnCall =
+    useGuide(({ index, phase }) => index + Number(phase === 'playing') > onCallIndex) || isUserResponse;
   const script = useMemo(() => {
     const inputs = clips.map(({ input }) => input);
-    const range = { fromUs: 0, toUs: endSecOf(guide, isPastCall) * US_PER_S };
-    return { range, names: marksOf(guide, inputs, isOwnAct) };
-  }, [guide, clips, isOwnAct, isPastCall]);
+    const range = { fromUs: 0, toUs: axisEndSec(guide, isPastOnCall) * US_PER_S };
+    return { range, names: markerLabelsOf(guide, inputs, isUserResponse) };
+  }, [guide, clips, isUserResponse, isPastOnCall]);
   return (
     <div className="outage-chart">
       <SingleChart id={id} script={script} />

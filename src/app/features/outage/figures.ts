@@ -8,10 +8,10 @@ import { controller } from '../../state/run/controller';
 import { NONE, useLab } from '../../state/run/store';
 
 /** Rates are averaged over this many seconds, because a single second is mostly noise. */
-export const RATE_SEC = 3;
+export const RATE_WINDOW_SEC = 3;
 
 /** The value of each line of a chart at two times of the run on screen. */
-export async function figuresOf(
+export async function valuesBeforeAndAfter(
   chart: string | undefined,
   beforeUs: number,
   afterUs: number,
@@ -27,12 +27,12 @@ export async function figuresOf(
     const { label, series } = line;
     const points = pointsOf(spec, data, line, afterUs - (afterUs % US_PER_S));
     const isRate = series.stat === 'rate';
-    const at = (us: number): number => {
-      const values = points.filter((point) => point.us <= us).slice(isRate ? -RATE_SEC : -1);
+    const valueAt = (us: number): number => {
+      const values = points.filter((point) => point.us <= us).slice(isRate ? -RATE_WINDOW_SEC : -1);
       const mean = values.reduce((sum, { value }) => sum + value, 0) / values.length;
       return Math.abs(mean) >= 1 ? Number(mean.toFixed(1)) : Number(mean.toPrecision(1));
     };
-    const after = formatGlance(at(afterUs), unit).replace(' /', '/');
-    return { label, before: formatGlance(at(beforeUs), unit === 'ms' ? unit : ''), after };
+    const after = formatGlance(valueAt(afterUs), unit).replace(' /', '/');
+    return { label, before: formatGlance(valueAt(beforeUs), unit === 'ms' ? unit : ''), after };
   });
 }

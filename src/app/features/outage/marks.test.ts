@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Guide } from '../../../scenario/guide';
-import { endSecOf, marksOf } from './marks';
+import { axisEndSec, markerLabelsOf } from './marks';
 
 const onCall = { symptoms: [], untilSec: 50, over: [], acts: [] };
 const guide: Guide = {
@@ -11,17 +11,17 @@ const guide: Guide = {
 
 it('names the first input of the trigger, its last one, and the first of an act', () => {
   const inputs = [1, 5, 4, 9, 10, 15, 20, 30].map((sec) => ({ id: `at${sec}`, atUs: sec * 1e6 }));
-  expect(Object.fromEntries(marksOf(guide, inputs, true))).toEqual({
+  expect(Object.fromEntries(markerLabelsOf(guide, inputs, true))).toEqual({
     at4: 'Trigger',
     at10: 'Trigger ends',
     at20: 'Your act',
   });
-  expect(marksOf(guide, inputs, false).get('at20')).toBe('What they did');
+  expect(markerLabelsOf(guide, inputs, false).get('at20')).toBe('What they did');
 });
 
 it('names the end of a trigger that is over before the second stop, unless it is one moment', () => {
   const namesOf = (...secs: number[]) => [
-    ...marksOf(
+    ...markerLabelsOf(
       guide,
       secs.map((sec, i) => ({ id: `i${i}`, atUs: sec * 1e6 })),
       false,
@@ -41,10 +41,10 @@ it('names the steps of the fix, but not in an act of the visitor', () => {
   };
   const named = { ...guide, stops: guide.stops.map((stop) => (stop.onCall ? { ...stop, ...call } : stop)) };
   const inputs = [20_100_000, 25_000_000, 30_000_000].map((atUs, i) => ({ id: `i${i}`, atUs }));
-  expect(Object.fromEntries(marksOf(named, inputs, false))).toEqual({ i0: 'Pause', i2: 'Grow' });
-  expect(Object.fromEntries(marksOf(named, inputs, true))).toEqual({ i0: 'Your act' });
+  expect(Object.fromEntries(markerLabelsOf(named, inputs, false))).toEqual({ i0: 'Pause', i2: 'Grow' });
+  expect(Object.fromEntries(markerLabelsOf(named, inputs, true))).toEqual({ i0: 'Your act' });
 });
 
 it('ends the axis behind the call, and then at the end of the longest run', () => {
-  expect([endSecOf(guide, false), endSecOf(guide, true)]).toEqual([21, 50]);
+  expect([axisEndSec(guide, false), axisEndSec(guide, true)]).toEqual([21, 50]);
 });

@@ -7,16 +7,16 @@ import { stopUs, type Guide, type Stop } from '../../../scenario/guide';
  * The axis ends just after the on-call stop until the first response, then at the end of the outage. So it rescales
  * only once.
  */
-export function endSecOf({ stops }: Guide, isPastCall: boolean): number {
+export function axisEndSec({ stops }: Guide, isPastOnCall: boolean): number {
   const call = stops.find(({ onCall }) => onCall);
-  if (call && !isPastCall) return Math.ceil(1.05 * call.atSec);
+  if (call && !isPastOnCall) return Math.ceil(1.05 * call.atSec);
   return Math.max(...stops.map(({ atSec, onCall }) => onCall?.untilSec ?? atSec));
 }
 
 /** The named steps of a fix, with their times. */
-function stepsOf({ cure = {}, inputs = [] }: Stop): { atUs: number; name: string }[] {
-  return Object.entries(cure).flatMap(([piece, name]) => {
-    const input = inputs.find((words) => words.includes(piece));
+function fixStepsOf({ cure = {}, inputs = [] }: Stop): { atUs: number; name: string }[] {
+  return Object.entries(cure).flatMap(([fragment, name]) => {
+    const input = inputs.find((words) => words.includes(fragment));
     return input === undefined ? [] : { atUs: Math.round(parseFloat(input) * US_PER_S), name };
   });
 }
@@ -25,20 +25,20 @@ function stepsOf({ cure = {}, inputs = [] }: Stop): { atUs: number; name: string
  * Labels by input id, for: the first input after the healthy period, the one that ends the trigger, and the steps of
  * the fix or else the first input after the on-call stop.
  */
-export function marksOf(
+export function markerLabelsOf(
   { stops }: Guide,
   inputs: readonly Pick<Clip['input'], 'id' | 'atUs'>[],
-  isOwnAct: boolean,
+  isUserResponse: boolean,
 ): Map<string, string> {
-  const [baseline = 0, trigger = 0, gone = 0, call = 0] = stops.map(stopUs);
+  const [baseline = 0, trigger = 0, triggerEnd = 0, call = 0] = stops.map(stopUs);
   const between = (fromUs: number, toUs: number) =>
     inputs.filter(({ atUs }) => atUs >= fromUs && atUs < toUs).toSorted((a, b) => a.atUs - b.atUs);
-  const steps = isOwnAct ? [] : stops.flatMap(stepsOf);
+  const steps = isUserResponse ? [] : stops.flatMap(fixStepsOf);
   const first = between(baseline, trigger).at(0);
   const named = [
     [first, 'Trigger'],
-    [between(first ? first.atUs + 1 : trigger, gone).at(-1), stops.at(1)?.mark ?? 'Trigger ends'],
-    [between(call, Infinity).at(0), isOwnAct ? 'Your act' : 'What they did'],
+    [between(first ? first.atUs + 1 : trigger, triggerEnd).at(-1), stops.at(1)?.mark ?? 'Trigger ends'],
+    [between(call, Infinity).at(0), isUserResponse ? 'Your act' : 'What they did'],
     ...steps.map(({ atUs, name }) => [between(atUs, atUs + 1).at(0), name] as const),
   ] as const;
   return new Map(named.flatMap(([input, name]) => (input ? [[input.id, name]] : [])));

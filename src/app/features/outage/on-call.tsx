@@ -11,16 +11,16 @@ import { classes } from '../../../ui/classes';
 import { useGuide, type ActOutcome, type AtStop } from '../../state/guide';
 import { useLab } from '../../state/run/store';
 import { awaitsCause } from '../guide/on-call';
-import { goToStop, guess, tryAct } from '../guide/player';
+import { goToStop, guess, tryResponse } from '../guide/player';
 import { verdictOf, type GuideVerdict } from '../guide/result';
 import { VerdictLine } from '../guide/verdict-line';
-import { RATE_SEC } from './figures';
-import { Way } from './way';
+import { RATE_WINDOW_SEC } from './figures';
+import { PlaybackProgress } from './playback-progress';
 
 type Props = AtStop & { onCall: OnCall };
 
 /** The left column. */
-export function CallWords({ guide, index, stop, onCall }: Props) {
+export function OnCallText({ guide, index, stop, onCall }: Props) {
   const state = useGuide();
   const act = state.act && onCall.acts[state.act.index];
   if (act && state.act?.outcome) return <Outcome act={act} over={onCall.over} outcome={state.act.outcome} />;
@@ -28,13 +28,13 @@ export function CallWords({ guide, index, stop, onCall }: Props) {
     return (
       <>
         <h2 className="outage-caption">{act.title}</h2>
-        <Way fromUs={stopUs(stop)} toUs={stopUs({ ...stop, atSec: onCall.untilSec })} />
+        <PlaybackProgress fromUs={stopUs(stop)} toUs={stopUs({ ...stop, atSec: onCall.untilSec })} />
       </>
     );
   }
-  const isAsked = awaitsCause(state);
-  const verdict = isAsked
-    ? predicted(verdictOf(guide, index - 1, state))
+  const asksForCause = awaitsCause(state);
+  const verdict = asksForCause
+    ? withoutNoGuess(verdictOf(guide, index - 1, state))
     : causeVerdict(stop, state.guesses[index]);
   return (
     <>
@@ -50,7 +50,7 @@ export function CallWords({ guide, index, stop, onCall }: Props) {
 }
 
 /** Drops "No guess.", because the audience of a talk guesses without clicking. */
-function predicted(verdict: GuideVerdict | null): GuideVerdict | null {
+function withoutNoGuess(verdict: GuideVerdict | null): GuideVerdict | null {
   return verdict && { ...verdict, says: verdict.says.replace(/^No guess\. /, '') };
 }
 
@@ -97,7 +97,7 @@ function Outcome({ act, over, outcome }: Pick<OnCall, 'over'> & { act: Act; outc
   );
 }
 
-function Figures({ chart, figures }: Pick<ActOutcome, 'figures'> & { chart?: string }) {
+function BeforeAndAfter({ chart, figures }: Pick<ActOutcome, 'figures'> & { chart?: string }) {
   const spec = useLab(({ lab }) => lab?.charts.find(({ id }) => id === chart));
   const isMean = spec?.series.some(({ stat }) => stat === 'rate');
   return (
@@ -105,7 +105,7 @@ function Figures({ chart, figures }: Pick<ActOutcome, 'figures'> & { chart?: str
       {spec && (
         <li>
           {spec.title}
-          {isMean && `, mean of ${RATE_SEC} s`}:
+          {isMean && `, mean of ${RATE_WINDOW_SEC} s`}:
         </li>
       )}
       {figures.map(({ label, before, after }) => (
@@ -121,7 +121,7 @@ function Figures({ chart, figures }: Pick<ActOutcome, 'figures'> & { chart?: str
 }
 
 /** The right column. */
-export function CallChoices({ index, stop: { question, look }, onCall }: Props) {
+export function OnCallChoices({ index, stop: { question, look }, onCall }: Props) {
   const state = useGuide();
   if (question && awaitsCause(state)) {
     return (
@@ -138,11 +138,11 @@ export function CallChoices({ index, stop: { question, look }, onCall }: Props) 
     );
   }
   const outcome = state.act?.outcome;
-  if (!state.act || !outcome) return <Acts {...onCall} />;
+  if (!state.act || !outcome) return <ResponseButtons {...onCall} />;
   const inReport = onCall.acts[state.act.index]?.inReport;
   return (
     <div className="outage-column" role="group" aria-label="After the act">
-      <Figures chart={look?.chart} figures={outcome.figures} />
+      <BeforeAndAfter chart={look?.chart} figures={outcome.figures} />
       <p className="outage-report">
         <b>{inReport === undefined ? 'Not in the report' : 'From the report'}</b> {inReport ?? NOT_IN_REPORT}
       </p>
@@ -157,7 +157,7 @@ export function CallChoices({ index, stop: { question, look }, onCall }: Props) 
   );
 }
 
-function Acts({ acts, over }: OnCall) {
+function ResponseButtons({ acts, over }: OnCall) {
   const { acts: tried = [], right, act: playing } = useGuide();
   const ending = right[ENDING];
   return (
@@ -174,7 +174,7 @@ function Acts({ acts, over }: OnCall) {
             <Button
               key={title}
               look={playing?.index === i ? 'chosen' : 'plain'}
-              onClick={() => void tryAct(i)}
+              onClick={() => void tryResponse(i)}
             >
               <Icon size="1em" className={classes(tone)} aria-hidden="true" /> {title}
               {tone && <small className={tone}> {hasEnded ? 'ended it' : 'did not end it'}</small>}

@@ -7,14 +7,14 @@ import { classes } from '../../../ui/classes';
 import { formatSince } from '../../../ui/format';
 import { useGuide, type AtStop } from '../../state/guide';
 import { useLab } from '../../state/run/store';
-import { Asking } from '../guide/asking';
+import { StopPrompt } from '../guide/asking';
 import { awaitsCause } from '../guide/on-call';
 import { verdictOf } from '../guide/result';
 import { VerdictLine } from '../guide/verdict-line';
-import { Cures, FirstLeftOut, LeftOut, Sources } from './about';
-import { Chart } from './chart';
-import { CallChoices, CallWords } from './on-call';
-import { Way } from './way';
+import { FixLabLinks, FirstOmission, OmissionList, Sources } from './about';
+import { OutageChart } from './chart';
+import { OnCallChoices, OnCallText } from './on-call';
+import { PlaybackProgress } from './playback-progress';
 
 interface StoryProps extends AtStop {
   form: 'page' | 'stage' | 'embed';
@@ -24,11 +24,11 @@ interface StoryProps extends AtStop {
   children?: ReactNode;
 }
 
-export function Story({ form, isLocked = false, children, ...at }: StoryProps) {
+export function OutageStory({ form, isLocked = false, children, ...at }: StoryProps) {
   const { guide, index, stop } = at;
   const outage = useLab(({ labId }) => outageOf(labId));
   const isPlaying = useGuide(({ phase }) => phase === 'playing');
-  const story = useFirstLineInSight();
+  const story = useScrollToTop();
   if (!outage) return null;
   const onCall = isPlaying ? undefined : stop.onCall;
   const isLast = index === guide.stops.length - 1;
@@ -38,25 +38,27 @@ export function Story({ form, isLocked = false, children, ...at }: StoryProps) {
   return (
     <div className="outage-room">
       <div ref={story} className={classes('outage-story', `outage-${form}`, onCall && 'outage-on-call')}>
-        <Head {...at} outage={outage} Title={form === 'page' ? 'span' : 'h1'} />
+        <Header {...at} outage={outage} Title={form === 'page' ? 'span' : 'h1'} />
         <div className="outage-columns">
           <div className="outage-column" aria-live="polite">
             {onCall ? (
-              <CallWords {...at} onCall={onCall} />
+              <OnCallText {...at} onCall={onCall} />
             ) : isPlaying ? (
-              <OnTheWay {...at} />
+              <PlayingText {...at} />
             ) : (
-              <Words {...at} />
+              <StopText {...at} />
             )}
             {isLast && form !== 'stage' && (
-              <Cures outage={outage} target={form === 'embed' ? '_blank' : undefined} />
+              <FixLabLinks outage={outage} target={form === 'embed' ? '_blank' : undefined} />
             )}
           </div>
-          {onCall && <CallChoices {...at} onCall={onCall} />}
-          {!onCall && !isPlaying && (stop.question ?? task) && <Asking {...at} stop={{ ...stop, task }} />}
-          {isLast && form !== 'stage' && <FirstLeftOut outage={outage} />}
+          {onCall && <OnCallChoices {...at} onCall={onCall} />}
+          {!onCall && !isPlaying && (stop.question ?? task) && (
+            <StopPrompt {...at} stop={{ ...stop, task }} />
+          )}
+          {isLast && form !== 'stage' && <FirstOmission outage={outage} />}
         </div>
-        {chart !== undefined && <Chart guide={guide} id={chart} />}
+        {chart !== undefined && <OutageChart guide={guide} id={chart} />}
         {children}
       </div>
     </div>
@@ -64,7 +66,7 @@ export function Story({ form, isLocked = false, children, ...at }: StoryProps) {
 }
 
 /** On a phone the text scrolls. Scrolls back to the top whenever it changes. */
-function useFirstLineInSight() {
+function useScrollToTop() {
   const story = useRef<HTMLDivElement>(null);
   const shown = useGuide((state) =>
     [state.index, state.phase, awaitsCause(state), state.act?.outcome === null, !state.act].join(),
@@ -75,19 +77,19 @@ function useFirstLineInSight() {
   return story;
 }
 
-function Head({ index, stop, outage, Title }: AtStop & { outage: Outage; Title: 'span' | 'h1' }) {
-  const ours = useLab(({ position }) => formatSince(position.us));
+function Header({ index, stop, outage, Title }: AtStop & { outage: Outage; Title: 'span' | 'h1' }) {
+  const modelTime = useLab(({ position }) => formatSince(position.us));
   // The incident report gives times for the stops, but not for the run between them or for the user's responses.
-  const hasLeft = useGuide(({ phase, act }) => phase === 'playing' || act !== null);
+  const isOffTimeline = useGuide(({ phase, act }) => phase === 'playing' || act !== null);
   return (
     <div className="outage-head" data-outage-words>
       <div className="outage-place">
         <b>{STOP_NAMES[index]}</b>
         <Title>{outage.title}</Title>
         <span>
-          Model time: <em>{ours}</em>
+          Model time: <em>{modelTime}</em>
         </span>
-        <span className={classes(hasLeft && 'outage-unknown')}>
+        <span className={classes(isOffTimeline && 'outage-unknown')}>
           Real time: <em>{stop.clock}</em>
         </span>
       </div>
@@ -98,7 +100,7 @@ function Head({ index, stop, outage, Title }: AtStop & { outage: Outage; Title: 
   );
 }
 
-function Words({ guide, index, stop }: AtStop) {
+function StopText({ guide, index, stop }: AtStop) {
   const state = useGuide();
   // The verdict on the cause has already been shown at the on-call stop.
   const verdict = guide.stops[index - 1]?.onCall ? null : verdictOf(guide, index - 1, state);
@@ -111,7 +113,7 @@ function Words({ guide, index, stop }: AtStop) {
   );
 }
 
-function OnTheWay({ guide, index, stop }: AtStop) {
+function PlayingText({ guide, index, stop }: AtStop) {
   const guessed = useGuide(({ guesses }) => stop.question?.answers[guesses[index] ?? -1]);
   const { onCall, question, task } = stop;
   const says = onCall
@@ -121,25 +123,25 @@ function OnTheWay({ guide, index, stop }: AtStop) {
     <>
       <h2 className="outage-caption">{says}</h2>
       {guessed && !onCall && <p className="outage-says">Your guess: {guessed.text}</p>}
-      <Way fromUs={stopUs(stop)} toUs={stopUs(guide.stops[index + 1] ?? stop)} />
+      <PlaybackProgress fromUs={stopUs(stop)} toUs={stopUs(guide.stops[index + 1] ?? stop)} />
     </>
   );
 }
 
 /** The current stop in presentation mode, or the closing slide. */
-export function OnStage({ isEnd = false }: { isEnd?: boolean }) {
+export function OutageSlide({ isEnd = false }: { isEnd?: boolean }) {
   const { guide, index } = useGuide();
   const outage = useLab(({ labId }) => outageOf(labId));
   const stop = guide?.stops[index];
   if (!guide || !stop || !outage) return null;
-  if (!isEnd) return <Story guide={guide} index={index} stop={stop} form="stage" />;
+  if (!isEnd) return <OutageStory guide={guide} index={index} stop={stop} form="stage" />;
   return (
     <div className="outage-end" data-outage-words>
       <h1>{outage.title}</h1>
       <h2>{outage.summary}</h2>
       <p>{A_MODEL} It leaves out:</p>
-      <LeftOut outage={outage} />
-      <Cures outage={outage} />
+      <OmissionList outage={outage} />
+      <FixLabLinks outage={outage} />
       <p>
         The report:{' '}
         <a href={outage.source} target="_blank" rel="noreferrer">

@@ -23,14 +23,14 @@ import { CopyButton } from '../guide/copy-button';
 import styles from '../guide/dialogs.module.css';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
-import { LINK_CHARS } from '../share/link';
+import { MAX_LINK_CHARS } from '../share/link';
 import { useVerdict } from '../../state/run/judge-challenge';
 import { useLink } from '../share/use-link';
 
 /** The number of runs from which the initial targets are derived, and which check that the challenge is not trivial. */
-const FIRST_SEEDS = 4;
+const QUICK_CHECK_SEEDS = 4;
 
-async function runOnScreen(): Promise<Made | null> {
+async function captureCurrentRun(): Promise<Made | null> {
   const { spec, log, position } = useLab.getState();
   const scenario = spec && (await controller.request('scenario', { knobs: spec.knobs }));
   if (!scenario || !log) return null;
@@ -46,14 +46,14 @@ async function runOnScreen(): Promise<Made | null> {
 export function ChallengeMaker() {
   const [made, setMade] = useState<Made | null>(null);
   useEffect(() => {
-    void runOnScreen().then(setMade);
+    void captureCurrentRun().then(setMade);
   }, []);
   const draft = useMemo(() => made && draftOf(kinds, made), [made]);
   const hasClients = made && cardsOf(made.scenario).some(({ part }) => part?.rank === 0);
   const { verdict, isDone, failure } = useVerdict(
     hasClients ? draft : null,
     made?.scenario ?? null,
-    FIRST_SEEDS,
+    QUICK_CHECK_SEEDS,
   );
   const first = useMemo(() => draft && verdict && isDone && fitted(draft, verdict), [draft, verdict, isDone]);
   const problem =
@@ -74,7 +74,7 @@ export function ChallengeMaker() {
 const toggled = (all: readonly string[], one: string): string[] =>
   all.includes(one) ? all.filter((other) => other !== one) : [...all, one];
 
-function Tick({
+function Checkbox({
   children,
   ...box
 }: {
@@ -91,41 +91,41 @@ function Tick({
 }
 
 function Form({ made, first }: { made: Made; first: Challenge }) {
-  const [words, setWords] = useState({ title: first.title, brief: first.brief, hints: '', next: '' });
+  const [texts, setTexts] = useState({ title: first.title, brief: first.brief, hints: '', next: '' });
   const [limits, setLimits] = useState({
     answered: String(first.targets[0]?.atLeast),
     ms: String(first.targets[1]?.atMost),
     budget: String(first.budget),
   });
-  const [wished, setWished] = useState<string[]>([]);
+  const [givenParts, setGivenParts] = useState<string[]>([]);
   const [offers, setOffers] = useState(first.offers);
   const [showsReference, setShowsReference] = useState(true);
   const task = useMemo(
     (): Challenge => ({
-      ...draftOf(kinds, made, wished),
+      ...draftOf(kinds, made, givenParts),
       rules: first.rules,
       offers,
       budget: Number(limits.budget),
       targets: targetsOf(Number(limits.answered), Number(limits.ms)),
     }),
-    [made, first, wished, offers, limits],
+    [made, first, givenParts, offers, limits],
   );
   const whole = useMemo(
     () => ({
       ...task,
-      ...words,
-      hints: words.hints.split('\n').filter((line) => line.trim()),
+      ...texts,
+      hints: texts.hints.split('\n').filter((line) => line.trim()),
       reference: showsReference ? task.reference : undefined,
     }),
-    [task, words, showsReference],
+    [task, texts, showsReference],
   );
-  const text = (name: keyof typeof words, label: string, Field: 'input' | 'textarea') => (
+  const text = (name: keyof typeof texts, label: string, Field: 'input' | 'textarea') => (
     <label>
       {label}
       <Field
-        value={words[name]}
+        value={texts[name]}
         onChange={({ target }) => {
-          setWords({ ...words, [name]: target.value });
+          setTexts({ ...texts, [name]: target.value });
         }}
       />
     </label>
@@ -159,16 +159,16 @@ function Form({ made, first }: { made: Made; first: Challenge }) {
       <div className={styles.buttons} role="group" aria-label="Given parts">
         <b>Given:</b>
         {cardsOf(made.scenario).map(({ name }) => (
-          <Tick
+          <Checkbox
             key={name}
             checked={name in task.given}
-            disabled={name in task.given && !wished.includes(name)}
+            disabled={name in task.given && !givenParts.includes(name)}
             onChange={() => {
-              setWished(toggled(wished, name));
+              setGivenParts(toggled(givenParts, name));
             }}
           >
             {name}
-          </Tick>
+          </Checkbox>
         ))}
       </div>
       <details>
@@ -177,7 +177,7 @@ function Form({ made, first }: { made: Made; first: Challenge }) {
           <div className={styles.pair} role="group" aria-label="Parts on offer">
             {PALETTE.filter(({ family, rank, id }) => family && rank > 0 && id !== 'partner').map(
               ({ id, title }) => (
-                <Tick
+                <Checkbox
                   key={id}
                   checked={offers.includes(id)}
                   onChange={() => {
@@ -185,23 +185,23 @@ function Form({ made, first }: { made: Made; first: Challenge }) {
                   }}
                 >
                   {title}
-                </Tick>
+                </Checkbox>
               ),
             )}
           </div>
           {text('hints', 'Hints, one on each line', 'textarea')}
           {text('next', 'A question for afterwards', 'input')}
-          <Tick
+          <Checkbox
             checked={showsReference}
             onChange={() => {
               setShowsReference(!showsReference);
             }}
           >
             Include my system as the reference. Students can find it, so leave it out of an exam.
-          </Tick>
+          </Checkbox>
         </div>
       </details>
-      <Sending task={task} whole={whole} design={made.scenario} />
+      <ChallengeSharing task={task} whole={whole} design={made.scenario} />
     </div>
   );
 }
@@ -211,13 +211,13 @@ function Form({ made, first }: { made: Made; first: Challenge }) {
  * @param task the challenge without its edited texts, so that typing does not rerun the checks
  * @param whole the complete challenge
  */
-function Sending({ task, whole, design }: { task: Challenge; whole: Challenge; design: Scenario }) {
+function ChallengeSharing({ task, whole, design }: { task: Challenge; whole: Challenge; design: Scenario }) {
   const checked = useMemo(() => checkChallenge(writeChallenge(whole)), [whole]);
   const link = useLink(useMemo(() => (checked.ok ? challengePath(checked.value) : null), [checked]));
   const { verdict, isDone, failure } = useVerdict(task, design, SEEDS);
   const start = useMemo(() => designOf(kinds, task), [task]);
   const isTrivial =
-    useVerdict(task, start.ok ? start.value : null, FIRST_SEEDS).verdict?.held === FIRST_SEEDS;
+    useVerdict(task, start.ok ? start.value : null, QUICK_CHECK_SEEDS).verdict?.held === QUICK_CHECK_SEEDS;
   const refusal = checked.ok ? (link ? null : 'One moment.') : checked.problem;
   const says =
     verdict && isDone
@@ -257,7 +257,7 @@ function Sending({ task, whole, design }: { task: Challenge; whole: Challenge; d
         </Button>
       </div>
       <p className={styles.hint}>
-        {(link?.length ?? 0) > LINK_CHARS && 'Many programs cut a link of this length: send the file. '}
+        {(link?.length ?? 0) > MAX_LINK_CHARS && 'Many programs cut a link of this length: send the file. '}
         Each student sends you a link back. Paste them all into <Link href="/class">Results of a class</Link>.
       </p>
     </div>

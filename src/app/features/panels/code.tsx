@@ -60,7 +60,7 @@ export function Code() {
 
 function Source({ file, lines }: CodeFile) {
   const [wrapped, setWrapped] = useState(false);
-  const { copy, copied, byHand } = useCopy();
+  const { copy, copied, manualCopy: byHand } = useCopy();
   return (
     <>
       <div className={styles.bar}>
@@ -81,7 +81,7 @@ function Source({ file, lines }: CodeFile) {
           size="small"
           icon={copied === null ? <Copy size={14} /> : <Check size={14} />}
           onClick={() => {
-            copy(lines.map(textOf).join('\n'));
+            copy(lines.map(lineText).join('\n'));
           }}
         />
       </div>
@@ -108,6 +108,6 @@ function Source({ file, lines }: CodeFile) {
   );
 }
 
-function textOf(line: CodeLine): string {
+function lineText(line: CodeLine): string {
   return line.map((piece) => (typeof piece === 'string' ? piece : piece[0])).join('');
 }

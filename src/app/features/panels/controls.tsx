@@ -34,10 +34,10 @@ function LabKnobs() {
   const lab = useLab((state) => state.lab);
   const opened = useLab((state) => state.opened);
   const changed = useLab((state) => Object.keys(currentKnobs(state)).length > 0);
-  const isWhole = useKnobList((list) => list.isWhole);
+  const isWhole = useKnobList((list) => list.showsAll);
   const main = useMemo(() => (lab ? mainKnobs(lab) : []), [lab]);
   if (!lab || !opened) return <p className={styles.loading}>Loading…</p>;
-  const rest = lab.knobs.length + 1 - main.length;
+  const hiddenCount = lab.knobs.length + 1 - main.length;
   return (
     <div className={styles.body}>
       {isWhole ? (
@@ -49,11 +49,11 @@ function LabKnobs() {
           ))}
         </section>
       )}
-      {rest > 0 && (
+      {hiddenCount > 0 && (
         <Button
           aria-expanded={isWhole}
           onClick={() => {
-            useKnobList.setState({ isWhole: !isWhole, search: '' });
+            useKnobList.setState({ showsAll: !isWhole, search: '' });
           }}
         >
           {isWhole ? 'Only the main knobs' : `All ${lab.knobs.length + 1} knobs`}
@@ -68,7 +68,7 @@ function AllKnobs({ knobs }: { knobs: readonly LabKnob[] }) {
   const search = useKnobList((list) => list.search);
   const sections = new Map<string, LabKnob[]>();
   for (const knob of [...knobs, { target: LATENCY_KNOB, section: 'Links' }]) {
-    if (!matches(knob, search)) continue;
+    if (!matchesSearch(knob, search)) continue;
     const name = knob.section ?? '';
     sections.set(name, [...(sections.get(name) ?? []), knob]);
   }
@@ -98,7 +98,7 @@ function AllKnobs({ knobs }: { knobs: readonly LabKnob[] }) {
 }
 
 /** True if every search term occurs in the knob's title, help text, section or target. */
-function matches(knob: LabKnob, search: string): boolean {
+function matchesSearch(knob: LabKnob, search: string): boolean {
   const spec = knobSpec(useLab.getState(), knob);
   const text = [knob.target, knob.title, knob.section, spec?.title, spec?.help].join(' ').toLowerCase();
   return search

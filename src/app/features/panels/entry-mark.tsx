@@ -14,7 +14,7 @@ const COLOURS: Record<Tone, string> = {
 
 /** The icon's shape shows the kind of entry, and its colour the severity. */
 export function EntryMark({ row }: { row: EntryRow }) {
-  const mark = markOf(row);
+  const mark = messageMarkOf(row);
   if (mark) return <MessageMark mark={mark} size={14} />;
   return (
     <svg width="14" height="14" viewBox="0 0 16 16" aria-hidden="true" style={{ color: COLOURS[row.tone] }}>
@@ -24,7 +24,7 @@ export function EntryMark({ row }: { row: EntryRow }) {
 }
 
 /** The icon that the diagram uses for the same message; null for entries that have none there. */
-function markOf({ kind, tone, message }: EntryRow): MarkName | null {
+function messageMarkOf({ kind, tone, message }: EntryRow): MarkName | null {
   if (kind === 'drop') return 'loss';
   if (kind === 'call' && tone === 'bad') return 'timeout';
   if (kind !== 'deliver' || !message) return null;

@@ -4,7 +4,7 @@ import type { MessageDetails, NodeDetails } from '../../../protocol/messages';
 import { Button } from '../../../ui/button';
 import { Chip } from '../../../ui/chip';
 import { GlyphMark } from '../../../ui/glyph';
-import { headlineWords } from '../../diagram/canvas/card-words';
+import { formatHeadline } from '../../diagram/canvas/card-words';
 import { useMessage } from '../../diagram/canvas/letter/use-message';
 import type { ActionGroup } from '../../state/actions/action';
 import { linkActions, messageActions, nodeActions } from '../../state/actions/actions';
@@ -82,9 +82,9 @@ function NodePanel({ id }: { id: string }) {
           <PlainText {...one} />
         </section>
       ))}
-      {details && <State details={details} />}
-      <Numbers details={details} />
-      {details && <Inside details={details} />}
+      {details && <MainState details={details} />}
+      <NodeMetrics details={details} />
+      {details && <FullState details={details} />}
       <Actions groups={nodeActions(summary, details)} />
       {experiments.length > 0 && (
         <section className={styles.section}>
@@ -100,7 +100,7 @@ function NodePanel({ id }: { id: string }) {
 }
 
 /** The most important values of the node's state. */
-function State({ details }: { details: NodeDetails }) {
+function MainState({ details }: { details: NodeDetails }) {
   if (details.state === null) return <p className={styles.empty}>The node is down.</p>;
   return (
     <section aria-label="State">
@@ -115,7 +115,7 @@ function State({ details }: { details: NodeDetails }) {
 }
 
 /** The current readings of the node and its totals since the start. */
-function Numbers({ details }: { details: NodeDetails | null }) {
+function NodeMetrics({ details }: { details: NodeDetails | null }) {
   if (!details) return null;
   const { summary, counters } = details;
   return (
@@ -123,7 +123,7 @@ function Numbers({ details }: { details: NodeDetails | null }) {
       {summary.life === 'up' && (
         <p className={styles.row}>
           <span>{summary.headline.help}</span>
-          <span>{headlineWords(summary)}</span>
+          <span>{formatHeadline(summary)}</span>
         </p>
       )}
       {summary.meters.map((meter) => (
@@ -134,7 +134,7 @@ function Numbers({ details }: { details: NodeDetails | null }) {
       ))}
       {counters.map(({ name, value }) => (
         <p key={name} className={styles.row}>
-          <span>{COUNTER_WORDS[name] ?? name}</span>
+          <span>{COUNTER_LABELS[name] ?? name}</span>
           <span>{formatNumber(value)}</span>
         </p>
       ))}
@@ -142,7 +142,7 @@ function Numbers({ details }: { details: NodeDetails | null }) {
   );
 }
 
-const COUNTER_WORDS: Readonly<Record<string, string>> = {
+const COUNTER_LABELS: Readonly<Record<string, string>> = {
   arrived: 'requests so far',
   completed: 'answered well',
   degraded: 'of these by a fallback',
@@ -180,7 +180,7 @@ function Actions({ groups }: { groups: readonly ActionGroup[] }) {
 }
 
 /** The full state of the node and its call policies. It is collapsed because its length changes during playback. */
-function Inside({ details }: { details: NodeDetails }) {
+function FullState({ details }: { details: NodeDetails }) {
   return (
     <section className={styles.section}>
       {details.state !== null && (

@@ -17,7 +17,7 @@ import {
 } from '../../state/run/knob-spec';
 import styles from './knob.module.css';
 import { SettingMenu, SettingSlider, SettingSwitch } from './setting-controls';
-import { stopsOf } from './slider-stops';
+import { sliderStops } from './slider-stops';
 import { useShownValue } from './use-hold';
 
 /** Binds the control to the current run. Renders nothing while the other settings make the knob irrelevant. */
@@ -27,21 +27,21 @@ export function Knob({ knob }: { knob: LabKnob }) {
   const spec = useMemo(() => (opened ? knobSpec(useLab.getState(), knob) : undefined), [opened, knob]);
   const relevant = useLab((state) => spec !== undefined && isKnobRelevant(state, knob.target, spec));
   const advice = useLab((state) => (spec === undefined ? '' : knobAdvice(state, knob.target, spec)));
-  const [refused, setRefused] = useState('');
+  const [rejection, setRejection] = useState('');
   if (!spec || value === undefined || !relevant) return null;
   const problem = (to: ParamValue): string | null => knobProblem(useLab.getState(), knob.target, spec, to);
   const inputFor = (to: ParamValue) => knobInput(useLab.getState(), knob.target, spec, to);
   const turn = async (to: ParamValue): Promise<void> => {
-    const why = problem(to);
-    setRefused(why ?? '');
-    if (why === null) await setKnob(knob.target, spec, to);
+    const reason = problem(to);
+    setRejection(reason ?? '');
+    if (reason === null) await setKnob(knob.target, spec, to);
   };
   return (
     <div data-knob={knob.target}>
       <KnobControl spec={spec} value={value} turn={turn} problem={problem} inputFor={inputFor} />
-      {refused !== '' && (
+      {rejection !== '' && (
         <p className={styles.problem} role="alert">
-          {refused}
+          {rejection}
         </p>
       )}
       {advice !== '' && (
@@ -98,15 +98,15 @@ function NumberKnob(setting: Setting<NumberSpec>) {
   const { spec, value, turn, problem: problemOf } = setting;
   const id = useId();
   const [draft, setDraft] = useState<string | null>(null);
-  const [read, setRead] = useState<{ value: ParamValue; says: string | null } | null>(null);
+  const [parsed, setParsed] = useState<{ value: ParamValue; says: string | null } | null>(null);
   const shown = Number(useShownValue(id, setting));
-  const stops = useMemo(() => stopsOf(spec), [spec]);
+  const stops = useMemo(() => sliderStops(spec), [spec]);
   const typed = draft === null ? null : typedValue(spec, draft, decimalSign());
   const problem = typed === null ? null : problemOf(typed);
   const commit = (): void => {
     if (typed !== null && problem === null) {
       void turn(typed);
-      setRead({ value: typed, says: readingOf(draft ?? '', typed) });
+      setParsed({ value: typed, says: readingOf(draft ?? '', typed) });
       setDraft(null);
     } else if (draft !== null && draft.trim() === '') setDraft(null);
   };
@@ -151,7 +151,7 @@ function NumberKnob(setting: Setting<NumberSpec>) {
         className={problem === null ? styles.help : styles.problem}
         role={problem === null ? undefined : 'alert'}
       >
-        {problem ?? (read?.value === value ? read.says : null) ?? spec.help}
+        {problem ?? (parsed?.value === value ? parsed.says : null) ?? spec.help}
       </p>
     </div>
   );

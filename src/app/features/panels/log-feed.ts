@@ -5,14 +5,14 @@ import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import {
   firstRows,
-  newest,
+  newestEvent,
   NO_ROWS,
-  PAGE,
-  reaches,
+  PAGE_SIZE,
+  coversPosition,
   withNewer,
   withOlder,
   withoutWaiting,
-  withWaiting,
+  flushWaiting,
   type LogRows,
 } from './log-rows';
 
@@ -23,71 +23,75 @@ export class LogFeed {
   readonly rows = createStore<LogRows>(() => NO_ROWS);
   /** The user has scrolled down, so the rows must not move. */
   private scrolled = false;
-  private pointed = false;
+  private hovered = false;
   private filter: LogFilter | null = null;
   /** The run and the branch that the loaded rows belong to. */
-  private about: unknown[] = [];
+  private source: unknown[] = [];
   /** Numbers the requests, so that a stale response is ignored. */
-  private asked = 0;
+  private lastRequestId = 0;
 
   /** Fetches new rows. If the filter, the run or the branch has changed, all rows are fetched again. */
   async refresh(filter: LogFilter): Promise<void> {
     const { opened, life, position } = useLab.getState();
     const { branch, events } = controller.frames.latest?.position ?? position;
-    const about = [opened, branch];
-    const held = this.rows.getState();
-    const same = this.filter === filter && about.every((part, i) => part === this.about[i]);
+    const source = [opened, branch];
+    const loaded = this.rows.getState();
+    const same = this.filter === filter && source.every((part, i) => part === this.source[i]);
     const running = life === 'running';
-    if (same && !running && reaches(held, events)) {
-      if (events <= newest(held.shown, -1)) this.rows.setState(withoutWaiting, true);
-      else this.release();
+    if (same && !running && coversPosition(loaded, events)) {
+      if (events <= newestEvent(loaded.shown, -1)) this.rows.setState(withoutWaiting, true);
+      else this.flushBuffered();
       return;
     }
-    if (same && held.gap && this.reading(running)) return;
-    const onward = same && held.upTo <= events;
-    const ask = ++this.asked;
+    if (same && loaded.gap && this.isUserReading(running)) return;
+    const isIncremental = same && loaded.upTo <= events;
+    const requestId = ++this.lastRequestId;
     const before = null;
-    const after = onward ? held.upTo : -1;
-    const rows = await controller.tryRequest('trace', { ...filter, before, after, limit: PAGE });
-    if (!rows || ask !== this.asked) return;
+    const after = isIncremental ? loaded.upTo : -1;
+    const rows = await controller.tryRequest('trace', { ...filter, before, after, limit: PAGE_SIZE });
+    if (!rows || requestId !== this.lastRequestId) return;
     this.filter = filter;
-    this.about = about;
+    this.source = source;
     const log = this.rows.getState();
     this.rows.setState(
-      onward ? withNewer(log, rows, events, this.reading(running)) : firstRows(rows, events),
+      isIncremental ? withNewer(log, rows, events, this.isUserReading(running)) : firstRows(rows, events),
       true,
     );
   }
 
   /** Fetches rows that are older than all loaded ones. */
-  async older(): Promise<void> {
+  async loadOlder(): Promise<void> {
     const { shown, ended } = this.rows.getState();
     const oldest = shown[shown.length - 1];
     if (ended || !oldest || !this.filter) return;
-    const ask = ++this.asked;
-    const rows = await controller.tryRequest('trace', { ...this.filter, before: oldest.event, limit: PAGE });
-    if (rows && ask === this.asked) this.rows.setState((log) => withOlder(log, rows), true);
+    const requestId = ++this.lastRequestId;
+    const rows = await controller.tryRequest('trace', {
+      ...this.filter,
+      before: oldest.event,
+      limit: PAGE_SIZE,
+    });
+    if (rows && requestId === this.lastRequestId) this.rows.setState((log) => withOlder(log, rows), true);
   }
 
   /** Records whether the list is scrolled away from its top. */
-  scroll(away: boolean): void {
+  setScrolled(away: boolean): void {
     this.scrolled = away;
-    this.release();
+    this.flushBuffered();
   }
 
   /** Records whether the pointer is over the rows. */
-  point(over: boolean): void {
-    this.pointed = over;
-    this.release();
+  setHovered(over: boolean): void {
+    this.hovered = over;
+    this.flushBuffered();
   }
 
   /** Shows the buffered rows, unless the user is still reading. */
-  private release(): void {
-    if (!this.scrolled && !this.pointed) this.rows.setState(withWaiting, true);
+  private flushBuffered(): void {
+    if (!this.scrolled && !this.hovered) this.rows.setState(flushWaiting, true);
   }
 
   /** True while new rows must be buffered. Rows must not move under the pointer, or a click would hit the wrong one. */
-  private reading(running: boolean): boolean {
-    return this.scrolled || (running && this.pointed);
+  private isUserReading(running: boolean): boolean {
+    return this.scrolled || (running && this.hovered);
   }
 }

@@ -3,14 +3,14 @@ import type { TraceRow } from '../../../protocol/messages';
 import {
   firstRows,
   NO_ROWS,
-  PAGE,
-  reaches,
-  waitingWords,
+  PAGE_SIZE,
+  coversPosition,
+  waitingLabel,
   withKeys,
   withNewer,
   withOlder,
   withoutWaiting,
-  withWaiting,
+  flushWaiting,
 } from './log-rows';
 
 /** Rows of events, newest first. */
@@ -29,7 +29,7 @@ describe('rows of the log', () => {
   it('begin with the newest ones', () => {
     const log = firstRows(rows(9, 5), 9);
     expect(log).toMatchObject({ upTo: 9, ended: true, waiting: [] });
-    expect(firstRows(rows(PAGE, 1), PAGE).ended).toBe(false);
+    expect(firstRows(rows(PAGE_SIZE, 1), PAGE_SIZE).ended).toBe(false);
   });
 
   it('are known up to the event that was asked for, even when none matched', () => {
@@ -47,17 +47,17 @@ describe('rows of the log', () => {
     let log = withNewer(firstRows(rows(9, 5), 9), rows(11, 10), 11, true);
     log = withNewer(log, rows(13, 12), 13, true);
     expect(eventsOf(log.shown)).toEqual([9, 8, 7, 6, 5]);
-    expect(waitingWords(log)).toBe('4 newer');
-    log = withWaiting(log);
+    expect(waitingLabel(log)).toBe('4 newer');
+    log = flushWaiting(log);
     expect(eventsOf(log.shown)).toEqual([13, 12, 11, 10, 9, 8, 7, 6, 5]);
-    expect(waitingWords(log)).toBe('');
+    expect(waitingLabel(log)).toBe('');
   });
 
   it('leave no gap unsaid when too many came', () => {
-    const log = withNewer(firstRows(rows(9, 5), 9), rows(500, 501 - PAGE), 500, true);
-    expect(waitingWords(log)).toBe(`${PAGE}+ newer`);
-    const shown = withWaiting(log);
-    expect(eventsOf(shown.shown)).toEqual(eventsOf(rows(500, 501 - PAGE)));
+    const log = withNewer(firstRows(rows(9, 5), 9), rows(500, 501 - PAGE_SIZE), 500, true);
+    expect(waitingLabel(log)).toBe(`${PAGE_SIZE}+ newer`);
+    const shown = flushWaiting(log);
+    expect(eventsOf(shown.shown)).toEqual(eventsOf(rows(500, 501 - PAGE_SIZE)));
     expect(shown.ended).toBe(false);
   });
 
@@ -70,24 +70,24 @@ describe('rows of the log', () => {
   });
 
   it('grow at the end when older ones come, until there are none', () => {
-    const log = withOlder(firstRows(rows(200, 201 - PAGE), 200), rows(120, 100));
-    expect(log.shown).toHaveLength(PAGE + 21);
+    const log = withOlder(firstRows(rows(200, 201 - PAGE_SIZE), 200), rows(120, 100));
+    expect(log.shown).toHaveLength(PAGE_SIZE + 21);
     expect(log.ended).toBe(true);
   });
 
   it('forget what has waited when the run goes back', () => {
-    const log = withoutWaiting(withNewer(firstRows(rows(9, 5), 9), rows(500, 501 - PAGE), 500, true));
+    const log = withoutWaiting(withNewer(firstRows(rows(9, 5), 9), rows(500, 501 - PAGE_SIZE), 500, true));
     expect(log).toMatchObject({ waiting: [], gap: false, upTo: 9 });
   });
 
   it('tell of every moment between the oldest and the newest', () => {
     const log = { ...firstRows(rows(90, 11), 95), ended: false };
-    expect(reaches(log, 95)).toBe(true);
-    expect(reaches(log, 11)).toBe(true);
-    expect(reaches(log, 96)).toBe(false);
-    expect(reaches(log, 10)).toBe(false);
-    expect(reaches({ ...log, ended: true }, 10)).toBe(true);
-    expect(reaches(NO_ROWS, 0)).toBe(false);
+    expect(coversPosition(log, 95)).toBe(true);
+    expect(coversPosition(log, 11)).toBe(true);
+    expect(coversPosition(log, 96)).toBe(false);
+    expect(coversPosition(log, 10)).toBe(false);
+    expect(coversPosition({ ...log, ended: true }, 10)).toBe(true);
+    expect(coversPosition(NO_ROWS, 0)).toBe(false);
   });
 
   it('keep their keys while others come and go', () => {

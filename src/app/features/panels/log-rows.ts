@@ -2,9 +2,9 @@
 import type { TraceRow } from '../../../protocol/messages';
 
 /** The number of rows per request. */
-export const PAGE = 80;
+export const PAGE_SIZE = 80;
 /** The number of rows that are kept while the user has not scrolled. */
-const LIVE_KEPT = 240;
+const MAX_LIVE_ROWS = 240;
 
 export interface LogRows {
   /** The visible rows, newest first and without a gap. */
@@ -23,7 +23,13 @@ export const NO_ROWS: LogRows = { shown: [], waiting: [], gap: false, upTo: -1, 
 
 /** The first rows of an empty log. */
 export function firstRows(rows: readonly TraceRow[], upTo: number): LogRows {
-  return { shown: rows, waiting: [], gap: false, upTo: newest(rows, upTo), ended: rows.length < PAGE };
+  return {
+    shown: rows,
+    waiting: [],
+    gap: false,
+    upTo: newestEvent(rows, upTo),
+    ended: rows.length < PAGE_SIZE,
+  };
 }
 
 /**
@@ -31,22 +37,22 @@ export function firstRows(rows: readonly TraceRow[], upTo: number): LogRows {
  * @param reading buffers the rows instead of showing them, because the user is reading
  */
 export function withNewer(log: LogRows, rows: readonly TraceRow[], upTo: number, reading: boolean): LogRows {
-  const overflow = rows.length >= PAGE;
+  const overflow = rows.length >= PAGE_SIZE;
   const waiting = overflow ? rows : [...rows, ...log.waiting];
-  const held = { ...log, waiting, gap: log.gap || overflow, upTo: newest(rows, upTo) };
-  return reading ? held : withWaiting(held);
+  const buffered = { ...log, waiting, gap: log.gap || overflow, upTo: newestEvent(rows, upTo) };
+  return reading ? buffered : flushWaiting(buffered);
 }
 
 /** Moves the buffered rows into the visible list. */
-export function withWaiting(log: LogRows): LogRows {
+export function flushWaiting(log: LogRows): LogRows {
   const { waiting, gap } = log;
   if (waiting.length === 0) return log;
   if (gap) return { ...log, shown: waiting, waiting: [], gap: false, ended: false };
   const shown = [...waiting, ...log.shown];
-  const cut = shown.length > LIVE_KEPT;
+  const cut = shown.length > MAX_LIVE_ROWS;
   return {
     ...log,
-    shown: cut ? shown.slice(0, LIVE_KEPT) : shown,
+    shown: cut ? shown.slice(0, MAX_LIVE_ROWS) : shown,
     waiting: [],
     ended: log.ended && !cut,
   };
@@ -54,24 +60,24 @@ export function withWaiting(log: LogRows): LogRows {
 
 /** Discards the buffered rows. The run was rewound, so they now lie in the future. */
 export function withoutWaiting(log: LogRows): LogRows {
-  return { ...log, waiting: [], gap: false, upTo: newest(log.shown, -1) };
+  return { ...log, waiting: [], gap: false, upTo: newestEvent(log.shown, -1) };
 }
 
 /** Adds older rows. */
 export function withOlder(log: LogRows, rows: readonly TraceRow[]): LogRows {
-  return { ...log, shown: [...log.shown, ...rows], ended: rows.length < PAGE };
+  return { ...log, shown: [...log.shown, ...rows], ended: rows.length < PAGE_SIZE };
 }
 
 /** True if the loaded rows cover the position of the run after this number of events. */
-export function reaches(log: LogRows, events: number): boolean {
+export function coversPosition(log: LogRows, events: number): boolean {
   const oldest = log.shown[log.shown.length - 1];
   return events <= log.upTo && (log.ended || (oldest !== undefined && oldest.event <= events));
 }
 
 /** A label with the number of buffered rows; empty for none. */
-export function waitingWords({ waiting, gap }: LogRows): string {
+export function waitingLabel({ waiting, gap }: LogRows): string {
   if (waiting.length === 0) return '';
-  return gap ? `${PAGE}+ newer` : `${waiting.length} newer`;
+  return gap ? `${PAGE_SIZE}+ newer` : `${waiting.length} newer`;
 }
 
 /**
@@ -91,6 +97,6 @@ export function withKeys(rows: readonly TraceRow[]): { row: TraceRow; key: strin
 }
 
 /** The number of the newest known event. */
-export function newest(rows: readonly TraceRow[], upTo: number): number {
+export function newestEvent(rows: readonly TraceRow[], upTo: number): number {
   return Math.max(upTo, rows[0]?.event ?? upTo);
 }

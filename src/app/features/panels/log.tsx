@@ -11,16 +11,16 @@ import { WhyButton } from '../../views/why-button';
 import { useWhy } from '../../state/why/store';
 import { EntryMark } from './entry-mark';
 import { LogFeed, type LogFilter } from './log-feed';
-import { waitingWords, withKeys, type LogRows } from './log-rows';
+import { waitingLabel, withKeys, type LogRows } from './log-rows';
 import styles from './log.module.css';
 
-const EVERY_MS = 330;
+const REFRESH_MS = 330;
 /** Up to this distance in pixels, the list counts as scrolled to its top. */
-const TOP = 4;
+const TOP_PX = 4;
 /** At this distance from the end, in pixels, older rows are fetched. */
-const NEAR_END = 240;
+const NEAR_END_PX = 240;
 /** The kinds of the most important rows: changes of state, inputs and losses. */
-const WHAT_MATTERS: LogFilter['kinds'] = ['mode', 'node', 'input', 'log', 'invariant', 'drop'];
+const IMPORTANT_KINDS: LogFilter['kinds'] = ['mode', 'node', 'input', 'log', 'invariant', 'drop'];
 
 export function Log() {
   const [text, setText] = useState('');
@@ -28,10 +28,10 @@ export function Log() {
   const [onlySelected, setOnlySelected] = useState(false);
   const selected = useLab((state) => (state.selection?.kind === 'node' ? state.selection.id : null));
   const node = onlySelected ? selected : null;
-  const wanted = useDeferredValue(text);
+  const deferredText = useDeferredValue(text);
   const filter = useMemo<LogFilter>(
-    () => ({ text: wanted, node, kinds: everything ? null : WHAT_MATTERS }),
-    [wanted, node, everything],
+    () => ({ text: deferredText, node, kinds: everything ? null : IMPORTANT_KINDS }),
+    [deferredText, node, everything],
   );
   const feed = useFeed(filter);
   const log = useStore(feed.rows);
@@ -64,7 +64,7 @@ export function Log() {
           </Button>
         </div>
       </div>
-      <Rows feed={feed} log={log} nothing={nothingWords(text, node, everything)} />
+      <Rows feed={feed} log={log} nothing={emptyMessage(text, node, everything)} />
     </div>
   );
 }
@@ -91,7 +91,7 @@ function Toggle({ title, pressed, to, toggle }: ToggleProps) {
   );
 }
 
-function nothingWords(text: string, node: string | null, everything: boolean): string {
+function emptyMessage(text: string, node: string | null, everything: boolean): string {
   const about = node === null ? '' : ` about ${node}`;
   if (text.trim() !== '') return `No row${about} contains “${text.trim()}”.`;
   return everything ? `Nothing has happened${about} yet.` : `Nothing important has happened${about} yet.`;
@@ -112,11 +112,11 @@ function useFeed(filter: LogFilter): LogFeed {
     if (life !== 'running' && life !== 'paused') return;
     let ended = false;
     let timer: ReturnType<typeof setTimeout> | undefined;
-    const look = async (): Promise<void> => {
+    const poll = async (): Promise<void> => {
       if (!document.hidden) await feed.refresh(filter);
-      if (!ended && life === 'running') timer = setTimeout(() => void look(), EVERY_MS);
+      if (!ended && life === 'running') timer = setTimeout(() => void poll(), REFRESH_MS);
     };
-    void look();
+    void poll();
     return () => {
       ended = true;
       clearTimeout(timer);
@@ -129,9 +129,9 @@ function Rows({ feed, log, nothing }: { feed: LogFeed; log: LogRows; nothing: st
   const list = useRef<HTMLOListElement>(null);
   const now = useLab((state) => (state.life === 'running' ? Infinity : state.position.events));
   const rows = useMemo(() => withKeys(log.shown), [log.shown]);
-  const [at, setAt] = useState('');
-  const reachable = rows.some(({ key }) => key === at) ? at : rows[0]?.key;
-  const newer = waitingWords(log);
+  const [focusedKey, setFocusedKey] = useState('');
+  const reachable = rows.some(({ key }) => key === focusedKey) ? focusedKey : rows[0]?.key;
+  const newer = waitingLabel(log);
   return (
     <div className={styles.frame}>
       {newer !== '' && (
@@ -141,8 +141,8 @@ function Rows({ feed, log, nothing }: { feed: LogFeed; log: LogRows; nothing: st
           className={styles.newer}
           onClick={() => {
             list.current?.scrollTo({ top: 0 });
-            feed.point(false);
-            feed.scroll(false);
+            feed.setHovered(false);
+            feed.setScrolled(false);
           }}
         >
           {newer}
@@ -155,14 +155,14 @@ function Rows({ feed, log, nothing }: { feed: LogFeed; log: LogRows; nothing: st
         aria-label="What happened, newest first"
         onKeyDown={moveFocus}
         onScroll={({ currentTarget: { scrollTop, scrollHeight, clientHeight } }) => {
-          feed.scroll(scrollTop > TOP);
-          if (scrollHeight - scrollTop - clientHeight < NEAR_END) void feed.older();
+          feed.setScrolled(scrollTop > TOP_PX);
+          if (scrollHeight - scrollTop - clientHeight < NEAR_END_PX) void feed.loadOlder();
         }}
         onPointerEnter={(event) => {
-          feed.point(event.pointerType === 'mouse');
+          feed.setHovered(event.pointerType === 'mouse');
         }}
         onPointerLeave={() => {
-          feed.point(false);
+          feed.setHovered(false);
         }}
       >
         {rows.map(({ row, key }) => (
@@ -172,7 +172,7 @@ function Rows({ feed, log, nothing }: { feed: LogFeed; log: LogRows; nothing: st
             now={now}
             reachable={key === reachable}
             onFocus={() => {
-              setAt(key);
+              setFocusedKey(key);
             }}
           />
         ))}
@@ -198,7 +198,7 @@ interface RowProps {
 /** A log entry. Clicking it seeks to just after its event. */
 function Row({ row, now, reachable, onFocus }: RowProps) {
   const current = row.event === now;
-  const lit = useWhy((state) => state.lit?.events.has(row.event) === true);
+  const isHighlighted = useWhy((state) => state.lit?.events.has(row.event) === true);
   return (
     <li className={styles.item}>
       <button
@@ -208,7 +208,7 @@ function Row({ row, now, reachable, onFocus }: RowProps) {
           styles[row.tone],
           current && styles.current,
           row.event > now && styles.later,
-          lit && styles.lit,
+          isHighlighted && styles.lit,
         )}
         aria-current={current ? 'true' : undefined}
         tabIndex={reachable ? 0 : -1}

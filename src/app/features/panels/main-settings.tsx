@@ -8,10 +8,10 @@ import { widthOf } from '../../../ui/text-width';
 import { lessonFor } from '../../state/lesson/store';
 import { valueText } from '../../../ui/value-text';
 import { knobValue, notify, useLab, type LabState } from '../../state/run/store';
-import { lessonSetting, spikeOf, trafficSetting, type MainSetting } from './main-choice';
+import { lessonSetting, spikeLabel, trafficSetting, type MainSetting } from './choose-main-settings';
 import styles from './main-settings.module.css';
 import { SettingMenu, SettingSlider, SettingSwitch } from './setting-controls';
-import { stopsOf } from './slider-stops';
+import { sliderStops } from './slider-stops';
 import { useShownValue } from './use-hold';
 
 /** Widths in pixels, matching the CSS: the narrowest slider, a menu without its text, a switch, and the gaps. */
@@ -23,27 +23,27 @@ interface SettingView {
   stops: number[];
   /** The width of the longest value, so that nothing moves during a drag. */
   valuePx: number;
-  leastPx: number;
+  minWidthPx: number;
 }
 
-function shownOf(main: MainSetting): SettingView {
+function toSettingView(main: MainSetting): SettingView {
   const { spec, value, problem } = main;
-  const stops = spec.type === 'number' ? stopsOf(spec).filter((stop) => problem(stop) === null) : [];
+  const stops = spec.type === 'number' ? sliderStops(spec).filter((stop) => problem(stop) === null) : [];
   const widths = [value, ...stops].map((one) => widthOf(valueText(spec, one), { isBold: true }));
   const valuePx = Math.ceil(Math.max(...widths));
   const controlPx =
     spec.type === 'switch' ? PX.switch : valuePx + (spec.type === 'number' ? PX.slider + PX.gap : PX.menu);
   const turn = async (to: ParamValue): Promise<void> => {
-    const why = problem(to);
-    if (why === null) await main.turn(to);
-    else notify(why, 'warn');
+    const reason = problem(to);
+    if (reason === null) await main.turn(to);
+    else notify(reason, 'warn');
   };
-  const leastPx = PX.between + widthOf(spec.title) + PX.gap + controlPx;
-  return { setting: { ...main, turn }, stops, valuePx, leastPx };
+  const minWidthPx = PX.between + widthOf(spec.title) + PX.gap + controlPx;
+  return { setting: { ...main, turn }, stops, valuePx, minWidthPx };
 }
 
 /** The parts of the store that the settings depend on. They do not change from frame to frame. */
-function basisOf(state: LabState) {
+function selectDependencies(state: LabState) {
   const { lab, opened, log } = state;
   const inputs = log ? currentBranch(log).inputs : [];
   const targets = new Set(inputs.flatMap(({ action, target }) => (action === 'set' ? target : [])));
@@ -55,24 +55,25 @@ function basisOf(state: LabState) {
  * @param availablePx the width of the row. Controls that do not fit are dropped from the end. Without it, the controls
  * are stacked vertically
  */
-export function MainSettings({ roomPx }: { roomPx?: number }) {
-  const basis = useLab(useShallow(basisOf));
+export function MainSettings({ availablePx }: { availablePx?: number }) {
+  const dependencies = useLab(useShallow(selectDependencies));
   const all = useMemo(() => {
-    const state = { ...useLab.getState(), ...basis };
-    return [trafficSetting(state), lessonSetting(state)].flatMap((main) => (main ? shownOf(main) : []));
-  }, [basis]);
+    const state = { ...useLab.getState(), ...dependencies };
+    return [trafficSetting(state), lessonSetting(state)].flatMap((main) => (main ? toSettingView(main) : []));
+  }, [dependencies]);
   const fitting = all.filter(
-    (_, i) => all.slice(0, i + 1).reduce((sum, { leastPx }) => sum + leastPx, 0) <= (roomPx ?? Infinity),
+    (_, i) =>
+      all.slice(0, i + 1).reduce((sum, { minWidthPx }) => sum + minWidthPx, 0) <= (availablePx ?? Infinity),
   );
   if (fitting.length === 0) return null;
   return (
     <div
-      className={classes(styles.settings, roomPx === undefined && styles.stacked)}
+      className={classes(styles.settings, availablePx === undefined && styles.stacked)}
       role="group"
       aria-label="Main settings"
     >
       {fitting.map((shown) => (
-        <Control key={shown.setting.target} {...shown} side={roomPx === undefined ? 'bottom' : 'top'} />
+        <Control key={shown.setting.target} {...shown} side={availablePx === undefined ? 'bottom' : 'top'} />
       ))}
     </div>
   );
@@ -82,7 +83,7 @@ function Control({ setting, stops, valuePx, side }: SettingView & { side: 'top' 
   const id = useId();
   const { spec, value } = setting;
   const shown = useShownValue(id, setting);
-  const spike = useLab((state) => spikeOf(state, setting));
+  const spike = useLab((state) => spikeLabel(state, setting));
   return (
     <div className={styles.setting} style={{ '--value': `${valuePx}px` } as CSSProperties}>
       <label {...(spec.type === 'switch' ? { htmlFor: id } : { id })} title={spec.help}>

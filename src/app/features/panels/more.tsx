@@ -21,13 +21,13 @@ import { Button } from '../../../ui/button';
 import { Chip } from '../../../ui/chip';
 import { openResilienceDialog, openHelp, openPalette, openFailureSearch } from '../../state/dialogs';
 import { shortcutOf } from '../../state/actions/keys';
-import { headlineWords } from '../../diagram/canvas/card-words';
+import { formatHeadline } from '../../diagram/canvas/card-words';
 import { CompareTrigger } from '../compare/compare-menu';
 import { formatNumber, formatSpeed, formatWithUnit } from '../../../ui/format';
 import { currentTheme, toggleTheme, usePrefs } from '../../state/storage/prefs';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
-import { isInLab } from '../share/title';
+import { isRegularLab } from '../share/title';
 import { editCopy } from '../open-system/edit-copy';
 import { showPanel, WIDE_SCREEN, type SheetId } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
@@ -38,24 +38,24 @@ import styles from './more.module.css';
 import { useInspection } from '../../state/run/use-inspection';
 
 /** How many values of the selected node the summary shows. The inspector has all of them. */
-const VALUES = 5;
+const MAX_VALUES = 5;
 
 export function More() {
   const selection = useLab((state) => state.selection);
   const marks = useLab((state) => state.marks.length);
   const outcomes = useLab((state) => state.lab?.outcomes?.length) ?? 0;
-  const isLab = useLab(isInLab);
+  const isLab = useLab(isRegularLab);
   const wide = useMedia(WIDE_SCREEN);
   const spaceTime = useLab((state) => state.lab?.views.includes('space-time') === true);
   return (
     <div className={styles.more}>
       {selection?.kind === 'node' ? (
-        <Selected id={selection.id} />
+        <SelectedNodeSummary id={selection.id} />
       ) : (
         <p className={styles.none}>Select a node in the picture: its values appear here.</p>
       )}
       <nav className={styles.doors} aria-label="Further tools">
-        {!wide && <NarrowTriggers hasStory={isLab} />}
+        {!wide && <NarrowScreenTriggers hasStory={isLab} />}
         <Trigger
           title="Break it for me"
           icon={<Zap size={18} />}
@@ -117,7 +117,7 @@ export function More() {
 }
 
 /** Tools that have buttons of their own on a wide screen. */
-function NarrowTriggers({ hasStory }: { hasStory: boolean }) {
+function NarrowScreenTriggers({ hasStory }: { hasStory: boolean }) {
   return (
     <>
       {hasStory && (
@@ -142,10 +142,10 @@ interface ToolTriggerProps {
   children: ReactNode;
 }
 
-function ToolTrigger({ id, ...door }: ToolTriggerProps) {
+function ToolTrigger({ id, ...triggerProps }: ToolTriggerProps) {
   return (
     <Trigger
-      {...door}
+      {...triggerProps}
       onClick={() => {
         showPanel(id);
       }}
@@ -153,14 +153,14 @@ function ToolTrigger({ id, ...door }: ToolTriggerProps) {
   );
 }
 
-function Selected({ id }: { id: string }) {
+function SelectedNodeSummary({ id }: { id: string }) {
   const details = useInspection(id);
   const title = useLab((state) => state.opened?.nodes.find((node) => node.id === id)?.title);
   const chip = useLab((state) => (state.summaries[id]?.life === 'down' ? null : state.summaries[id]?.chip));
   if (!details) return <h3 className={styles.name}>{id}</h3>;
   const { summary, counters } = details;
   const values = [
-    ...(summary.life === 'up' ? [[summary.headline.help, headlineWords(summary)] as const] : []),
+    ...(summary.life === 'up' ? [[summary.headline.help, formatHeadline(summary)] as const] : []),
     ...summary.meters.map(({ label, text, unit }) => [label, formatWithUnit(text, unit)] as const),
     ...counters.map(({ name, value }) => [name, formatNumber(value)] as const),
   ];
@@ -172,7 +172,7 @@ function Selected({ id }: { id: string }) {
         <small>{title}</small>
       </h3>
       <dl className={styles.values}>
-        {values.slice(0, VALUES).map(([name, value]) => (
+        {values.slice(0, MAX_VALUES).map(([name, value]) => (
           <div key={name}>
             <dt>{name}</dt>
             <dd>{value}</dd>

@@ -8,27 +8,32 @@ import { currentChartId } from '../../../scenario/signals';
 import { useKnobList } from './knob-list';
 import { LATENCY_KNOB } from '../../state/run/knob-spec';
 
-const FRAMES_WAITED = 40;
+const MAX_WAIT_FRAMES = 40;
 
 /** Polls for an element on each animation frame. If it does not appear, shows `missing` as a notice. */
-function whenThere(
+function waitForElement(
   selector: string,
   found: (element: HTMLElement) => void,
   missing: string,
-  left = FRAMES_WAITED,
+  framesLeft = MAX_WAIT_FRAMES,
 ): void {
   const element = document.querySelector<HTMLElement>(selector);
   if (element) found(element);
-  else if (left === 0) notify(missing);
+  else if (framesLeft === 0) notify(missing);
   else {
     requestAnimationFrame(() => {
       // Frames during which a panel is still loading do not count towards the limit.
-      whenThere(selector, found, missing, document.querySelector('[data-loading]') ? left : left - 1);
+      waitForElement(
+        selector,
+        found,
+        missing,
+        document.querySelector('[data-loading]') ? framesLeft : framesLeft - 1,
+      );
     });
   }
 }
 
-function bringToView(element: HTMLElement): void {
+function scrollToAndFlash(element: HTMLElement): void {
   element.scrollIntoView({ block: 'center', inline: 'nearest' });
   flash(element);
 }
@@ -41,7 +46,7 @@ export function pointAtNode(id: string): void {
   }
   showCanvas();
   select({ kind: 'node', id });
-  whenThere(
+  waitForElement(
     `:is(.react-flow__node, [data-node])[data-id="${CSS.escape(id)}"]`,
     flash,
     `The topology with ${id} is not shown now.`,
@@ -53,33 +58,33 @@ export function pointAtChart(id: string): void {
   const shown = currentChartId(id, useLab.getState().lab?.charts ?? []);
   const selector = `[data-chart="${CSS.escape(shown)}"]`;
   if (!document.querySelector(selector)) showPanel('charts');
-  whenThere(selector, bringToView, 'That chart is not shown now.');
+  waitForElement(selector, scrollToAndFlash, 'That chart is not shown now.');
 }
 
 /** Scrolls to an experiment in the story and highlights it. */
 export function pointAtExperiment(id: string): void {
   showPanel('story');
-  whenThere(`[data-experiment="${CSS.escape(id)}"]`, bringToView, 'The story is not shown now.');
+  waitForElement(`[data-experiment="${CSS.escape(id)}"]`, scrollToAndFlash, 'The story is not shown now.');
 }
 
 /** Shows a knob among the controls of the lab, or otherwise among the settings of its node. */
 export function pointAtKnob(target: string): void {
   const { lab } = useLab.getState();
-  const among = lab?.knobs.some((knob) => knob.target === target) === true;
-  if (among || target === LATENCY_KNOB) {
+  const isLabKnob = lab?.knobs.some((knob) => knob.target === target) === true;
+  if (isLabKnob || target === LATENCY_KNOB) {
     if (!lab || !mainKnobs(lab).some((knob) => knob.target === target))
-      useKnobList.setState({ isWhole: true, search: '' });
+      useKnobList.setState({ showsAll: true, search: '' });
     showPanel('controls');
   } else {
     select({ kind: 'node', id: target.slice(0, target.lastIndexOf('.')) });
     showPanel('inspect');
   }
-  whenThere(
+  waitForElement(
     `[data-knob="${CSS.escape(target)}"]`,
     (knob) => {
       const fold = knob.closest('details');
       if (fold) fold.open = true;
-      bringToView(knob);
+      scrollToAndFlash(knob);
       knob.querySelector<HTMLElement>('input, select, button')?.focus({ preventScroll: true });
     },
     `${target} has no effect as the other settings stand.`,

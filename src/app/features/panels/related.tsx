@@ -8,12 +8,12 @@ import { useLab } from '../../state/run/store';
 export function Related() {
   const labId = useLab((state) => state.labId);
   const exercises = TITLES.filter(({ lab }) => lab === labId);
-  const real = outages.filter(({ patterns, cures }) => [...patterns, ...cures].includes(labId));
+  const relatedOutages = outages.filter(({ patterns, cures }) => [...patterns, ...cures].includes(labId));
   return (
     <>
       <Links
         title="It really happened"
-        links={real.map(({ id, title }) => ({ path: `/${OUTAGE_LAB}${id}`, title }))}
+        links={relatedOutages.map(({ id, title }) => ({ path: `/${OUTAGE_LAB}${id}`, title }))}
       />
       <Links
         title="Write it yourself"

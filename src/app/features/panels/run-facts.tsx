@@ -57,14 +57,14 @@ export function RunFacts() {
           </p>
         ))}
       </div>
-      <p className={styles.empty}>{aboutCommand(isOwn, nextUs === summary.untilUs)}</p>
+      <p className={styles.empty}>{commandIntro(isOwn, nextUs === summary.untilUs)}</p>
       <Command text={command} />
     </section>
   );
 }
 
 function Command({ text }: { text: string }) {
-  const { copy, copied, byHand } = useCopy(text);
+  const { copy, copied, manualCopy: byHand } = useCopy(text);
   return (
     <>
       <div className={styles.command}>
@@ -88,7 +88,7 @@ function Command({ text }: { text: string }) {
  * @param isOwn whether the scenario belongs to no lab
  * @param isBetween whether more events follow at the same simulated time
  */
-function aboutCommand(isOwn: boolean, isBetween: boolean): string {
+function commandIntro(isOwn: boolean, isBetween: boolean): string {
   if (isOwn)
     return 'This run has a scenario of its own. Save it as a recording; the command line runs the file:';
   if (isBetween)

@@ -8,7 +8,7 @@ import { MessageMark } from '../../../ui/message-mark';
 import { startExperiment } from '../../state/run/experiments';
 import { NONE, useLab } from '../../state/run/store';
 import { ExperimentItem } from './experiment-item';
-import { pictureOf } from './glyph-words';
+import { iconForTerm } from './term-icons';
 import { pointAtChart, pointAtKnob, pointAtNode } from './point-at';
 import styles from './story.module.css';
 
@@ -30,7 +30,7 @@ function Node({ node }: { node: StoryNode }) {
     case 'experiment':
       return <OneExperiment id={node.id}>{inner}</OneExperiment>;
     case 'em':
-      return <Word nodes={node.inner} />;
+      return <Term nodes={node.inner} />;
     default:
       return <node.tag>{inner}</node.tag>;
   }
@@ -101,16 +101,16 @@ function StoryLink({ to, children }: { to: StoryTarget; children: ReactNode }) {
     case 'experiment':
       return <RunExperiment id={to.id}>{children}</RunExperiment>;
     case 'node':
-      return <Pointer point={pointAtNode} id={to.id} words={children} />;
+      return <HighlightLink point={pointAtNode} id={to.id} words={children} />;
     case 'chart':
-      return <Pointer point={pointAtChart} id={to.id} words={children} />;
+      return <HighlightLink point={pointAtChart} id={to.id} words={children} />;
     case 'knob':
-      return <Pointer point={pointAtKnob} id={to.id} words={children} />;
+      return <HighlightLink point={pointAtKnob} id={to.id} words={children} />;
   }
 }
 
 /** A link in a story that highlights its target. */
-function Pointer({ point, id, words }: { point: (id: string) => void; id: string; words: ReactNode }) {
+function HighlightLink({ point, id, words }: { point: (id: string) => void; id: string; words: ReactNode }) {
   return (
     <button
       type="button"
@@ -144,18 +144,14 @@ function RunExperiment({ id, children }: { id: string; children: ReactNode }) {
 }
 
 /** An emphasised term, with its icon if it has one. */
-function Word({ nodes }: { nodes: readonly StoryNode[] }) {
+function Term({ nodes }: { nodes: readonly StoryNode[] }) {
   const [words] = nodes;
-  const picture = typeof words === 'string' && nodes.length === 1 ? pictureOf(words) : null;
+  const icon = typeof words === 'string' && nodes.length === 1 ? iconForTerm(words) : null;
   const inner = <StoryNodes nodes={nodes} />;
-  if (picture === null) return <em>{inner}</em>;
+  if (icon === null) return <em>{inner}</em>;
   return (
     <span className={styles.word}>
-      {'glyph' in picture ? (
-        <GlyphMark glyph={picture.glyph} />
-      ) : (
-        <MessageMark mark={picture.mark} size={14} />
-      )}
+      {'glyph' in icon ? <GlyphMark glyph={icon.glyph} /> : <MessageMark mark={icon.mark} size={14} />}
       {inner}
     </span>
   );

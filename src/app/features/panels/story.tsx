@@ -14,7 +14,7 @@ import styles from './story.module.css';
 import { useLoaded } from './use-loaded';
 
 /** A table of contents is shown for at least this many sections. */
-const SECTIONS_TO_LIST = 3;
+const MIN_SECTIONS_FOR_CONTENTS = 3;
 
 export function Story() {
   const labId = useLab((state) => state.labId);
@@ -28,10 +28,10 @@ export function Story() {
   if (story.state === 'failed') {
     return <LoadError what="The story" error={story.error} again={story.again} />;
   }
-  return story.value ? <Told labId={labId} story={story.value} /> : <Untold />;
+  return story.value ? <StoryArticle labId={labId} story={story.value} /> : <NoStory />;
 }
 
-function Untold() {
+function NoStory() {
   return (
     <div className={styles.story}>
       <p>This lab has no story yet.</p>
@@ -40,7 +40,7 @@ function Untold() {
   );
 }
 
-function Told({ labId, story }: { labId: string; story: StoryData }) {
+function StoryArticle({ labId, story }: { labId: string; story: StoryData }) {
   const article = useRef<HTMLElement>(null);
   const labTitle = useLab((state) => state.lab?.scenario.title);
   // In a protocol lab, the narration offers protocol steps instead of the tour, so the tour is offered here.
@@ -54,7 +54,9 @@ function Told({ labId, story }: { labId: string; story: StoryData }) {
     <article ref={article} className={styles.story}>
       <h2>{story.title.length === 0 ? labTitle : <StoryNodes nodes={story.title} />}</h2>
       {hasProtocol && <ShowMe />}
-      {story.sections.length >= SECTIONS_TO_LIST && <Contents sections={story.sections} goTo={goTo} />}
+      {story.sections.length >= MIN_SECTIONS_FOR_CONTENTS && (
+        <Contents sections={story.sections} goTo={goTo} />
+      )}
       <StoryNodes nodes={story.intro} />
       <Related />
       <p>

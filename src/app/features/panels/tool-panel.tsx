@@ -31,7 +31,7 @@ const CONTENTS: Readonly<Record<ToolId, ComponentType>> = {
 };
 
 /** These are reached through *More*. */
-const FURTHER: readonly ToolId[] = ['inspect', 'code', 'log', 'interview'];
+const TOOLS_UNDER_MORE: readonly ToolId[] = ['inspect', 'code', 'log', 'interview'];
 
 /** A tool's content without the panel frame, below the highlighted causal chain if there is one. */
 export function ToolContent({ id }: { id: ToolId }) {
@@ -51,7 +51,7 @@ export function ToolPanel({ id }: { id: ToolId }) {
   return (
     <section className={styles.tool} aria-label={title}>
       <header className={styles.head}>
-        {FURTHER.includes(id) && (
+        {TOOLS_UNDER_MORE.includes(id) && (
           <IconButton
             label="Back to More"
             look="ghost"

@@ -7,12 +7,12 @@ import { FORMER_QUESTIONS } from '../../../labs/former-questions';
 import { between, idText, listOf, textOf, wholeBetween } from '../../../scenario/checking';
 import { requestPersistence } from '../../state/storage/persistence';
 import { loadFields, saveFields, type Fields } from '../../state/storage/storage';
-import { FORM, reportChange } from './store';
+import { PROGRESS_FORMAT, reportChange } from './store';
 
 /** Storage key prefixes. A lab id follows, or `ROUTE_ROUND` for a round. */
-export const ANSWERS = 'faultline.answers.';
-export const MARKS = 'faultline.marks.';
-export const ROUNDS = 'faultline.round.';
+export const ANSWERS_PREFIX = 'faultline.answers.';
+export const MARKS_PREFIX = 'faultline.marks.';
+export const ROUNDS_PREFIX = 'faultline.round.';
 /** The id of the round that spans several labs. Each lab also has a round of its own questions. */
 export const ROUTE_ROUND = 'route';
 
@@ -43,31 +43,31 @@ export type ReviewStep = v.InferOutput<typeof stepSchema>;
 export type Round = v.InferOutput<typeof roundSchema>;
 
 /** Separates two merged answers to the same question. */
-const BETWEEN = '\n\n---\n\n';
+const ANSWER_SEPARATOR = '\n\n---\n\n';
 
 /** Merges two answers to one question. An answer is dropped only if the other text repeats or extends it. */
 export function joinAnswers(own: string, other: string): string {
   const has = (text: string, answer: string): boolean =>
     text
-      .split(BETWEEN)
+      .split(ANSWER_SEPARATOR)
       .some((part) => part.startsWith(answer) && !/^[\p{L}\p{N}]/u.test(part.slice(answer.length)));
-  const lackedBy = (text: string, from: string): string[] =>
-    from.split(BETWEEN).filter((answer) => answer.trim() !== '' && !has(text, answer));
-  const added = lackedBy(own, other);
+  const answersMissingFrom = (text: string, from: string): string[] =>
+    from.split(ANSWER_SEPARATOR).filter((answer) => answer.trim() !== '' && !has(text, answer));
+  const added = answersMissingFrom(own, other);
   if (added.length === 0) return own;
-  return lackedBy(other, own).length === 0 ? other : [own, ...added].join(BETWEEN);
+  return answersMissingFrom(other, own).length === 0 ? other : [own, ...added].join(ANSWER_SEPARATOR);
 }
 
 const laterOf = (own: Mark, other: Mark): Mark => (other.atMs > own.atMs ? other : own);
 
 /** The current text of a question that may have been reworded since it was stored. */
-function wordsToday(lab: string, words: string): string {
+function currentQuestionText(lab: string, words: string): string {
   const former = FORMER_QUESTIONS[lab] ?? {};
   return (Object.hasOwn(former, words) ? former[words] : undefined) ?? words;
 }
 
 /** Merges the valid values of several sources, keyed by the current text of their questions. */
-function gathered<T>(
+function mergeByQuestion<T>(
   lab: string,
   sources: readonly Fields[],
   schema: v.GenericSchema<T>,
@@ -76,7 +76,7 @@ function gathered<T>(
   const found = new Map<string, T>();
   for (const [written, value] of sources.flatMap((fields) => Object.entries(fields))) {
     if (!v.is(schema, value)) continue;
-    const words = wordsToday(lab, written);
+    const words = currentQuestionText(lab, written);
     const known = found.get(words);
     found.set(words, known === undefined ? value : join(known, value));
   }
@@ -85,37 +85,45 @@ function gathered<T>(
 
 /** @param more imported answers, which are merged with the stored ones */
 export function answersOf(lab: string, more: Fields = {}): Map<string, string> {
-  return gathered(lab, [loadFields(ANSWERS + lab, FORM), more], v.string(), joinAnswers);
+  return mergeByQuestion(
+    lab,
+    [loadFields(ANSWERS_PREFIX + lab, PROGRESS_FORMAT), more],
+    v.string(),
+    joinAnswers,
+  );
 }
 
 /** @param more imported marks; the later mark of a question wins */
 export function marksOf(lab: string, more: Fields = {}): Map<string, Mark> {
-  return gathered(lab, [loadFields(MARKS + lab, FORM), more], markSchema, laterOf);
+  return mergeByQuestion(lab, [loadFields(MARKS_PREFIX + lab, PROGRESS_FORMAT), more], markSchema, laterOf);
 }
 
-function keep(name: string, fields: Fields): void {
-  saveFields(name, FORM, fields);
+function saveAndNotify(name: string, fields: Fields): void {
+  saveFields(name, PROGRESS_FORMAT, fields);
   reportChange();
 }
 
-export function keepAnswers(lab: string, answers: ReadonlyMap<string, string>): void {
+export function saveAnswers(lab: string, answers: ReadonlyMap<string, string>): void {
   requestPersistence();
-  keep(ANSWERS + lab, Object.fromEntries([...answers].filter(([, text]) => text !== '')));
+  saveAndNotify(ANSWERS_PREFIX + lab, Object.fromEntries([...answers].filter(([, text]) => text !== '')));
 }
 
-export function keepMarks(lab: string, marks: ReadonlyMap<string, Mark>): void {
+export function saveMarks(lab: string, marks: ReadonlyMap<string, Mark>): void {
   requestPersistence();
-  keep(MARKS + lab, Object.fromEntries(marks));
+  saveAndNotify(MARKS_PREFIX + lab, Object.fromEntries(marks));
 }
 
 /** The stored round; null when there is none that can be read. */
 export function roundOf(id: string): Round | null {
-  const round = loadFields(ROUNDS + id, FORM);
+  const round = loadFields(ROUNDS_PREFIX + id, PROGRESS_FORMAT);
   if (!v.is(roundSchema, round)) return null;
   const { steps, ...rest } = v.parse(roundSchema, round);
-  return { ...rest, steps: steps.map((step) => ({ ...step, words: wordsToday(step.lab, step.words) })) };
+  return {
+    ...rest,
+    steps: steps.map((step) => ({ ...step, words: currentQuestionText(step.lab, step.words) })),
+  };
 }
 
-export function keepRound(id: string, round: Round, atMs = Date.now()): void {
-  keep(ROUNDS + id, { ...round, atMs });
+export function saveRound(id: string, round: Round, atMs = Date.now()): void {
+  saveAndNotify(ROUNDS_PREFIX + id, { ...round, atMs });
 }

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { COURSE } from '../../../labs/routes';
 import { Button } from '../../../ui/button';
 import { saveAllWork } from '../backup/actions';
-import { WorkSentence } from '../backup/work-note';
+import { StorageStatus } from '../backup/work-note';
 import { pickScenarioFile } from '../commands/pick-file';
 import { loadAndRun } from '../../state/loading/on-demand';
 import styles from './progress-bar.module.css';
@@ -22,39 +22,39 @@ function reset(): void {
 
 export function ProgressBar() {
   useProgress();
-  const [isAsking, setAsking] = useState(false);
+  const [isConfirming, setConfirming] = useState(false);
   const done = doneLabs().filter((id) => COURSE.includes(id)).length;
   // The buttons stay in place and so keep the focus. The second click of a double click on Reset cancels it.
   const toggle = (): void => {
-    setAsking(!isAsking);
+    setConfirming(!isConfirming);
   };
   return (
     <section className={styles.bar} aria-label="Your progress">
       <p role="status">
-        {isAsking ? (
+        {isConfirming ? (
           <b>Delete all ticks, interview marks and typed answers in this browser?</b>
         ) : (
           <>
             <b>
               {done} of {COURSE.length} labs done.
             </b>{' '}
-            A lab is ticked when you have seen its third step. <WorkSentence />
+            A lab is ticked when you have seen its third step. <StorageStatus />
           </>
         )}
       </p>
       <div>
         <Button onClick={saveAllWork}>Save all work</Button>
         <Button
-          className={isAsking ? styles.deletes : undefined}
+          className={isConfirming ? styles.deletes : undefined}
           onClick={() => {
-            if (isAsking) reset();
+            if (isConfirming) reset();
             else pickScenarioFile();
-            setAsking(false);
+            setConfirming(false);
           }}
         >
-          {isAsking ? 'Yes, delete it' : 'Load saved work'}
+          {isConfirming ? 'Yes, delete it' : 'Load saved work'}
         </Button>
-        <Button onClick={toggle}>{isAsking ? 'Keep it' : 'Reset progress…'}</Button>
+        <Button onClick={toggle}>{isConfirming ? 'Keep it' : 'Reset progress…'}</Button>
       </div>
     </section>
   );

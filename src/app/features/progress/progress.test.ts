@@ -5,10 +5,10 @@ import type { StagedLessonStep } from '../../../protocol/messages';
 import { useLesson } from '../../state/lesson/store';
 import { loadQuestions } from '../interview/questions';
 import { useLab } from '../../state/run/store';
-import { answersOf, joinAnswers, keepAnswers, keepMarks, keepRound, marksOf, roundOf } from './answers';
-import { currentProgress, isProgress, loadProgress, resetProgress } from './file';
-import { followProgress } from './follow';
-import { doneLabs, keepPlace, lastPlace, tick } from './store';
+import { answersOf, joinAnswers, saveAnswers, saveMarks, saveRound, marksOf, roundOf } from './answers';
+import { currentProgress, isProgressFile, loadProgress, resetProgress } from './file';
+import { trackProgress } from './follow';
+import { doneLabs, saveLastVisit, lastVisit, markCompleted } from './store';
 
 let kept = new Map<string, string>();
 
@@ -45,21 +45,21 @@ const fileWith = (fields: object): string => JSON.stringify({ faultline: 'progre
 
 describe('the map', () => {
   it('ticks a lab at its third lesson step, and remembers where one was', () => {
-    const end = followProgress('saga', true);
+    const end = trackProgress('saga', true);
     const ticks = [0, 1, 2].map((index) => {
       useLesson.setState({ last: { index } as StagedLessonStep });
       return doneLabs();
     });
     end();
-    followProgress('raft', false)();
+    trackProgress('raft', false)();
     expect(ticks).toEqual([[], [], ['saga']]);
-    expect(lastPlace()?.lab).toBe('saga');
+    expect(lastVisit()?.lab).toBe('saga');
   });
 
   it('keeps the ticks of another tab', () => {
-    tick(['raft']);
+    markCompleted(['raft']);
     store('done', { labs: ['raft', 'cap'] });
-    tick(['saga']);
+    markCompleted(['saga']);
     expect(doneLabs()).toEqual(['raft', 'cap', 'saga']);
   });
 
@@ -77,7 +77,7 @@ describe('the map', () => {
     store('round.route', { topic: 'start', steps: [], at: 3, atMs: 1 });
     store('marks.raft', { 'Why?': 'yes' });
     kept.set('faultline.place', '{"lab":');
-    expect([doneLabs(), lastPlace(), roundOf('route'), marksOf('raft').size]).toEqual([[], null, null, 0]);
+    expect([doneLabs(), lastVisit(), roundOf('route'), marksOf('raft').size]).toEqual([[], null, null, 0]);
   });
 });
 
@@ -88,7 +88,7 @@ describe('an answer to a question that was reworded', () => {
         `answers.${lab}`,
         Object.fromEntries(Object.keys(former).map((words) => [words, `To: ${words}`])),
       );
-      keepAnswers(lab, answersOf(lab).set('Another?', 'Yes'));
+      saveAnswers(lab, answersOf(lab).set('Another?', 'Yes'));
       for (const [old, today] of Object.entries(former))
         expect(answersOf(lab).get(today)).toContain(`To: ${old}`);
     }
@@ -104,7 +104,7 @@ describe('an answer to a question that was reworded', () => {
     const [old = '', today = ''] = Object.entries(FORMER_QUESTIONS.raft).flat();
     store('answers.raft', { [old]: 'First', [today]: 'Second' });
     expect(answersOf('raft').get(today)).toBe('First\n\n---\n\nSecond');
-    keepAnswers('raft', answersOf('raft').set(today, ''));
+    saveAnswers('raft', answersOf('raft').set(today, ''));
     expect(answersOf('raft').size).toBe(0);
   });
 });
@@ -124,11 +124,11 @@ it.each([
 
 describe('a file', () => {
   function work(): void {
-    tick(['raft']);
-    keepPlace({ lab: 'cap', atMs: 5 });
-    keepAnswers('raft', new Map([['Why?', '<b>Größe</b> "x"\n=1']]));
-    keepMarks('raft', new Map([['Why?', { is: 'again', atMs: 5 }]]));
-    keepRound(
+    markCompleted(['raft']);
+    saveLastVisit({ lab: 'cap', atMs: 5 });
+    saveAnswers('raft', new Map([['Why?', '<b>Größe</b> "x"\n=1']]));
+    saveMarks('raft', new Map([['Why?', { is: 'again', atMs: 5 }]]));
+    saveRound(
       'route',
       { topic: 'start', steps: [{ lab: 'raft', words: 'Why?', isShown: true }], at: 0, atMs: 0 },
       5,
@@ -146,7 +146,7 @@ describe('a file', () => {
     resetProgress();
     expect([...kept.keys()]).toEqual(['faultline.prefs']);
     const content = saved(JSON.stringify({ faultline: 'progress', version: 1, ...before }, null, 2));
-    expect(isProgress(new Uint8Array(await new Blob([content]).arrayBuffer()))).toBe(true);
+    expect(isProgressFile(new Uint8Array(await new Blob([content]).arrayBuffer()))).toBe(true);
     expect(await load(content)).toContain('1 tick, 1 interview mark and 1 typed answer');
     expect(currentProgress()).toEqual(before);
   });

@@ -14,11 +14,11 @@ import {
   type StorageFormat,
 } from '../../state/storage/storage';
 
-export const DONE = 'faultline.done';
-export const PLACE = 'faultline.place';
-export const FORM: StorageFormat = { subject: 'progress', version: 1, migrations: {} };
+export const DONE_KEY = 'faultline.done';
+export const LAST_VISIT_KEY = 'faultline.place';
+export const PROGRESS_FORMAT: StorageFormat = { subject: 'progress', version: 1, migrations: {} };
 
-export interface Place {
+export interface LastVisit {
   lab: string;
   /** When it was opened, in milliseconds since 1970. */
   atMs: number;
@@ -40,27 +40,28 @@ export function useProgress(): void {
 }
 
 export function doneLabs(): string[] {
-  const { labs } = loadFields(DONE, FORM);
+  const { labs } = loadFields(DONE_KEY, PROGRESS_FORMAT);
   return Array.isArray(labs) ? labs.filter((id) => typeof id === 'string') : [];
 }
 
 /** The id under which an exercise is stored in the list of completed labs. */
-export const exerciseTick = (id: string): string => `code-${id}`;
+export const exerciseProgressId = (id: string): string => `code-${id}`;
 
-export function tick(ids: readonly string[]): void {
+export function markCompleted(ids: readonly string[]): void {
   const done = doneLabs();
   if (ids.every((id) => done.includes(id))) return;
-  saveFields(DONE, FORM, { labs: [...new Set([...done, ...ids])] });
+  saveFields(DONE_KEY, PROGRESS_FORMAT, { labs: [...new Set([...done, ...ids])] });
   reportChange();
 }
 
-export function lastPlace(): Place | null {
-  const { lab, atMs } = loadFields(PLACE, FORM);
+export function lastVisit(): LastVisit | null {
+  const { lab, atMs } = loadFields(LAST_VISIT_KEY, PROGRESS_FORMAT);
   return typeof lab === 'string' && typeof atMs === 'number' ? { lab, atMs } : null;
 }
 
 /** Storage failures are not reported here: a user who only opened a lab has no work to lose. */
-export function keepPlace(place: Place): void {
-  if (!isNewer(readText(PLACE), FORM)) writeText(PLACE, serializeVersioned({ ...place }, FORM));
+export function saveLastVisit(place: LastVisit): void {
+  if (!isNewer(readText(LAST_VISIT_KEY), PROGRESS_FORMAT))
+    writeText(LAST_VISIT_KEY, serializeVersioned({ ...place }, PROGRESS_FORMAT));
   reportChange();
 }

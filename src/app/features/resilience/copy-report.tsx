@@ -10,7 +10,7 @@ import { Button } from '../../../ui/button';
 import { systemLink } from '../share/system-link';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
-import { LINK_CHARS } from '../share/link';
+import { MAX_LINK_CHARS } from '../share/link';
 import { useCopy } from '../share/use-copy';
 import styles from './breaking.module.css';
 import { useLastGuesses } from './last-guesses';
@@ -19,29 +19,33 @@ import type { ReportSubject } from '../../state/resilience/opened';
 
 /** A line with a link to the system as it was tested; null when the link would be too long. */
 async function linkLine({ plan: { scenario, knobs }, isDrawing }: ReportSubject): Promise<string | null> {
-  const turned = isDrawing ? null : await controller.request('scenario', { knobs });
+  const withKnobs = isDrawing ? null : await controller.request('scenario', { knobs });
   const { labId } = useLab.getState();
   const origin = isDrawing || labId === OWN_LAB ? {} : { copyOf: labId };
-  const link = await systemLink({ ...(turned ?? scenario), ...origin }, location.href);
-  const settings = Object.entries(turned ? {} : knobs).map(([knob, value]) => `${knob}=${String(value)}`);
-  const tried = settings.length > 0 ? ` (tried with ${settings.join(', ')})` : '';
-  return link.length <= LINK_CHARS ? `The system${tried}: ${link}` : null;
+  const link = await systemLink({ ...(withKnobs ?? scenario), ...origin }, location.href);
+  const settings = Object.entries(withKnobs ? {} : knobs).map(([knob, value]) => `${knob}=${String(value)}`);
+  const settingsNote = settings.length > 0 ? ` (tried with ${settings.join(', ')})` : '';
+  return link.length <= MAX_LINK_CHARS ? `The system${settingsNote}: ${link}` : null;
 }
 
 export function CopyReport({ subject, report }: { subject: ReportSubject; report: Report }) {
-  const { copy, copied, byHand } = useCopy();
+  const { copy, copied, manualCopy: byHand } = useCopy();
   const [hasLink, setHasLink] = useState(false);
   const text = async (): Promise<string> => {
     const link = await linkLine(subject);
     setHasLink(link !== null);
     const last = useLastFixes.getState();
     const fixes = last.report === report && last.fixSearch ? fixesText(last.fixSearch) : [];
-    const tried = useLastGuesses.getState();
+    const lastGuesses = useLastGuesses.getState();
     const guesses =
-      tried.report === report && tried.guessed?.guesses ? guessesText(tried.guessed.guesses) : [];
+      lastGuesses.report === report && lastGuesses.guessed?.guesses
+        ? guessesText(lastGuesses.guessed.guesses)
+        : [];
     return [subject.plan.scenario.title, reportText(report), guesses, fixes, link ?? []].flat().join('\n\n');
   };
-  const said = hasLink ? 'Copied, with a link to the system.' : 'Copied. The system is too large for a link.';
+  const feedback = hasLink
+    ? 'Copied, with a link to the system.'
+    : 'Copied. The system is too large for a link.';
   return (
     <div className={styles.copy}>
       <Button
@@ -52,7 +56,7 @@ export function CopyReport({ subject, report }: { subject: ReportSubject; report
       >
         <Copy size={14} aria-hidden="true" /> Copy the findings
       </Button>
-      <span aria-live="polite">{copied !== null && said}</span>
+      <span aria-live="polite">{copied !== null && feedback}</span>
       {byHand}
     </div>
   );

@@ -22,11 +22,11 @@ import { cssPercent } from '../../../ui/format';
 import styles from './breaking.module.css';
 
 interface Props {
-  found: NoReturnAnalysis;
+  analysis: NoReturnAnalysis;
   onPlay: (rescue: Mitigation, point: Futures) => void;
 }
 
-const NOTHING = 'Doing nothing';
+const NO_MITIGATION_LABEL = 'Doing nothing';
 const KEY_STEPS: Readonly<Record<string, number>> = {
   ArrowLeft: -1,
   ArrowDown: -1,
@@ -37,12 +37,12 @@ const KEY_STEPS: Readonly<Record<string, number>> = {
 };
 
 /** The position of a time on the axis, from 0 to 1. */
-function placeOf({ trouble: { fromUs, toUs } }: NoReturnAnalysis, us: number): number {
+function axisPosition({ trouble: { fromUs, toUs } }: NoReturnAnalysis, us: number): number {
   return (us - fromUs) / Math.max(1, toUs - fromUs);
 }
 
-export function Curves({ found, onPlay }: Props) {
-  const { trouble, luck, curves, futures } = found;
+export function Curves({ analysis, onPlay }: Props) {
+  const { trouble, luck, curves, futures } = analysis;
   const { fromUs, toUs } = trouble;
   const ends = luck.filter((_, i) => i === 0 || i === luck.length - 1);
   return (
@@ -51,16 +51,16 @@ export function Curves({ found, onPlay }: Props) {
         Chance of a good end {curves.length > 0 && <span>click a moment to play it</span>}
       </h3>
       {curves.map((curve) => (
-        <Lane key={curve.rescue.title} found={found} curve={curve} onPlay={onPlay} />
+        <Lane key={curve.rescue.title} analysis={analysis} curve={curve} onPlay={onPlay} />
       ))}
       <div className={styles.lane}>
-        <span className={styles.what}>{NOTHING}</span>
+        <span className={styles.what}>{NO_MITIGATION_LABEL}</span>
         <div
           className={styles.plot}
           role="img"
-          aria-label={ends.map((point) => describePoint(NOTHING, point, futures)).join('. ')}
+          aria-label={ends.map((point) => describePoint(NO_MITIGATION_LABEL, point, futures)).join('. ')}
         >
-          <Plot found={found} points={luck} />
+          <Plot analysis={analysis} points={luck} />
         </div>
       </div>
       <div className={styles.axis} aria-hidden="true">
@@ -76,23 +76,25 @@ export function Curves({ found, onPlay }: Props) {
  * The index of the preselected point: the last at which the mitigation saves the run with its own seed, or the first
  * such point if the mitigation has no deadline.
  */
-function offeredIn(found: NoReturnAnalysis, curve: MitigationCurve): number {
+function defaultPointIndex(analysis: NoReturnAnalysis, curve: MitigationCurve): number {
   const good = curve.points.map((point) => mostlyEndsWell(point) && point.isOwnWell);
   return Math.max(
     0,
-    curve.saving && !worksUntilEnd(found, curve) ? good.lastIndexOf(true) : good.indexOf(true),
+    curve.saving && !worksUntilEnd(analysis, curve) ? good.lastIndexOf(true) : good.indexOf(true),
   );
 }
 
-function Lane({ found, curve, onPlay }: Props & { curve: MitigationCurve }) {
+function Lane({ analysis, curve, onPlay }: Props & { curve: MitigationCurve }) {
   const { rescue, points } = curve;
-  const offered = offeredIn(found, curve);
-  const [index, setIndex] = useState(offered);
+  const defaultIndex = defaultPointIndex(analysis, curve);
+  const [index, setIndex] = useState(defaultIndex);
   const point = points[index];
   if (!point) return null;
   const nearest = ({ currentTarget, clientX }: MouseEvent): number => {
     const { left, width } = currentTarget.getBoundingClientRect();
-    const distances = points.map(({ atUs }) => Math.abs(left + placeOf(found, atUs) * width - clientX));
+    const distances = points.map(({ atUs }) =>
+      Math.abs(left + axisPosition(analysis, atUs) * width - clientX),
+    );
     return distances.indexOf(Math.min(...distances));
   };
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -102,16 +104,16 @@ function Lane({ found, curve, onPlay }: Props & { curve: MitigationCurve }) {
     else return;
     event.preventDefault();
   };
-  const words = describePoint(rescue.title, point, found.futures);
+  const description = describePoint(rescue.title, point, analysis.futures);
   return (
     <div className={styles.lane}>
       <span className={styles.what}>
         {sentenceCase(rescue.title)}{' '}
-        <em data-saves={curve.saving !== null}>{describeWorkingInterval(found, curve)}</em>
+        <em data-saves={curve.saving !== null}>{describeWorkingInterval(analysis, curve)}</em>
       </span>
       <Button
         size="small"
-        title={words}
+        title={description}
         onClick={() => {
           onPlay(rescue, point);
         }}
@@ -122,40 +124,40 @@ function Lane({ found, curve, onPlay }: Props & { curve: MitigationCurve }) {
         className={styles.plot}
         role="slider"
         tabIndex={0}
-        title={words}
+        title={description}
         aria-label={`Moment of ${rescue.title}`}
         aria-valuemin={0}
         aria-valuemax={points.length - 1}
         aria-valuenow={index}
-        aria-valuetext={words}
+        aria-valuetext={description}
         onKeyDown={onKeyDown}
         onMouseMove={(event) => {
           setIndex(nearest(event));
         }}
         onMouseLeave={() => {
-          setIndex(offered);
+          setIndex(defaultIndex);
         }}
         onClick={(event) => {
           onPlay(rescue, points[nearest(event)] ?? point);
         }}
       >
-        <Plot found={found} points={points} chosen={point} />
+        <Plot analysis={analysis} points={points} chosen={point} />
       </div>
     </div>
   );
 }
 
 function Plot({
-  found,
+  analysis,
   points,
   chosen,
 }: {
-  found: NoReturnAnalysis;
+  analysis: NoReturnAnalysis;
   points: readonly Futures[];
   chosen?: Futures;
 }) {
-  const xs = points.map(({ atUs }) => placeOf(found, atUs));
-  const line = points.map(({ atUs, well }) => `${placeOf(found, atUs)},${1 - well}`).join(' ');
+  const xs = points.map(({ atUs }) => axisPosition(analysis, atUs));
+  const line = points.map(({ atUs, well }) => `${axisPosition(analysis, atUs)},${1 - well}`).join(' ');
   return (
     <>
       <svg viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true">
@@ -167,7 +169,7 @@ function Plot({
           key={point.atUs}
           data-saves={mostlyEndsWell(point)}
           data-chosen={point === chosen}
-          style={{ left: cssPercent(placeOf(found, point.atUs)), top: cssPercent(1 - point.well) }}
+          style={{ left: cssPercent(axisPosition(analysis, point.atUs)), top: cssPercent(1 - point.well) }}
         />
       ))}
     </>

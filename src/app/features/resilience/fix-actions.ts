@@ -12,8 +12,8 @@ import { changeScenario, openSystem, runSystem, useOwnSystem } from '../../state
 import { notify } from '../../state/run/store';
 import { useAppliedFix } from '../../state/resilience/applied';
 import { setRunCaption } from '../../state/resilience/on-screen';
-import { keepLimit, keptLimit } from './kept-limit';
-import { inputsOf, startOf } from './subject';
+import { saveLatencyLimit, savedLatencyLimit } from './latency-limit';
+import { sampleInputs, sampleStart } from './subject';
 import type { ReportSubject } from '../../state/resilience/opened';
 
 /** Applies the fix in the builder, as an edit that can be undone. A lab is first copied into the builder. */
@@ -34,7 +34,7 @@ export function applyFix({ id, visit: { back, challenge }, lab, plan }: ReportSu
   // The run on screen is of the system before the edit, so it cannot be resumed.
   if (!isEditing) useOwnSystem.setState({ isEditing: true, left: null });
   const fixed = useOwnSystem.getState().system;
-  keepLimit(fixed.id, keptLimit(id));
+  saveLatencyLimit(fixed.id, savedLatencyLimit(id));
   useAppliedFix.setState({
     id: fixed.id,
     nodes: fixed.scenario.nodes,
@@ -46,17 +46,23 @@ export function applyFix({ id, visit: { back, challenge }, lab, plan }: ReportSu
 export function watchFix(subject: ReportSubject, { failures }: Report, fix: Fix): void {
   const { plan, visit, lab } = subject;
   const { says, cures, run, scenario, before } = fix;
-  const first = failures.find(({ title }) => title === cures)?.run ?? run;
+  const unfixedRun = failures.find(({ title }) => title === cures)?.run ?? run;
   const { knobs, seed } = { ...plan, ...run };
-  const spec = { scenario: plan.scenario, knobs, seed, invariants: [], log: createLog(inputsOf(first)) };
-  const text = `${says}. When ${cures}, ${formatPercentRange(run.share)} are harmed in this run, and ${formatPercentRange(first === run ? before : first.share)} without the mend.`;
+  const spec = {
+    scenario: plan.scenario,
+    knobs,
+    seed,
+    invariants: [],
+    log: createLog(sampleInputs(unfixedRun)),
+  };
+  const text = `${says}. When ${cures}, ${formatPercentRange(run.share)} are harmed in this run, and ${formatPercentRange(unfixedRun === run ? before : unfixedRun.share)} without the mend.`;
   const onOpen = (): void => {
     const apply = (): void => {
       applyFix(subject, fix);
     };
     setRunCaption('report', text, { subject, apply, ghost: { spec, fromUs: run.fromUs, toUs: run.toUs } });
   };
-  const from = { ...visit, ...startOf({ ...run, wrongAtUs: first.wrongAtUs }), scenario, onOpen };
+  const from = { ...visit, ...sampleStart({ ...run, wrongAtUs: unfixedRun.wrongAtUs }), scenario, onOpen };
   useDialogs.setState({ open: null, resume: false });
   if (!lab) runSystem(from);
   else openSystem(plan.scenario, { from: { ...from, back: { title: 'Back to the lab', path: lab.path } } });

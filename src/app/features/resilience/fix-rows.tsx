@@ -12,8 +12,8 @@ import styles from './breaking.module.css';
 import { useLastFixes } from './last-fixes';
 import { applyFix, watchFix } from './fix-actions';
 import type { ReportSubject } from '../../state/resilience/opened';
-import { useWork, type Work } from './use-work';
-import { Progress } from './working';
+import { useAnalysis, type Analysis } from './use-analysis';
+import { Progress } from './analysis-status';
 
 interface Props {
   subject: ReportSubject;
@@ -21,13 +21,13 @@ interface Props {
 }
 
 export function FixRows(props: Props) {
-  const isEarly = props.subject.visit.challenge?.isHinted === false;
+  const isLocked = props.subject.visit.challenge?.isHinted === false;
   return (
     <section>
       <h3 className={styles.heading}>
-        {FIXES_HEADING} {!isEarly && <span>each edit was tried</span>}
+        {FIXES_HEADING} {!isLocked && <span>each edit was tried</span>}
       </h3>
-      {isEarly ? (
+      {isLocked ? (
         <p className={styles.rest}>In a challenge, mends come after the last hint.</p>
       ) : (
         <Fixes {...props} />
@@ -40,29 +40,29 @@ function Fixes({ subject, report }: Props) {
   const { plan, visit } = subject;
   const limits = visit.challenge?.limits;
   const work = useMemo(
-    (): Work<FixSearch> => ({
+    (): Analysis<FixSearch> => ({
       plan,
-      lead: (ask, onProgress) => findFixes(kinds, report, ask, { limits, onProgress }),
+      coordinate: (runJob, onProgress) => findFixes(kinds, report, runJob, { limits, onProgress }),
     }),
     [plan, report, limits],
   );
-  const known = useLastFixes((last) => (last.report === report ? last.fixSearch : undefined));
-  const { standing, toggle } = useWork(work, known);
-  const fixSearch = standing.is === 'done' ? standing.result : null;
+  const cached = useLastFixes((last) => (last.report === report ? last.fixSearch : undefined));
+  const { status, toggle } = useAnalysis(work, cached);
+  const fixSearch = status.is === 'done' ? status.result : null;
   useEffect(() => {
     if (fixSearch) useLastFixes.setState({ report, fixSearch });
   }, [report, fixSearch]);
   return (
-    <div aria-live="polite" aria-busy={standing.is === 'working'} className={styles.mends}>
-      {standing.is === 'stopped' && <p className={styles.rest}>{standing.says}</p>}
-      <Progress standing={standing} toggle={toggle} />
+    <div aria-live="polite" aria-busy={status.is === 'working'} className={styles.mends}>
+      {status.is === 'stopped' && <p className={styles.rest}>{status.says}</p>}
+      <Progress status={status} toggle={toggle} />
       {fixSearch?.mends.map((fix) => (
         <FixRow key={fix.says} {...{ subject, report, fix }} />
       ))}
       {fixSearch &&
-        unfixedNotes(fixSearch).map((words) => (
-          <p key={words} className={styles.rest}>
-            {words}
+        unfixedNotes(fixSearch).map((note) => (
+          <p key={note} className={styles.rest}>
+            {note}
           </p>
         ))}
     </div>

@@ -21,13 +21,13 @@ import { Button } from '../../../ui/button';
 import { kinds } from '../../state/kinds';
 import styles from './breaking.module.css';
 import { useLastGuesses } from './last-guesses';
-import { useWork, type Work } from './use-work';
-import { Progress } from './working';
+import { useAnalysis, type Analysis } from './use-analysis';
+import { Progress } from './analysis-status';
 
 const SECTION = 'report-guesses';
 
 /** A caveat below the report's headline, so that nobody mistakes it for a measurement. */
-export function RestsOnGuesses({ report }: { report: Report }) {
+export function GuessesCaveat({ report }: { report: Report }) {
   const guessed = useLastGuesses((last) => (last.report === report ? last.guessed : undefined));
   if (guessed && !guessed.guesses) return null;
   return (
@@ -51,19 +51,19 @@ export function RestsOnGuesses({ report }: { report: Report }) {
 
 /** Runs the analysis in the background while the report is on screen, then shows its results. */
 export function GuessRows({ plan, report }: { plan: ResiliencePlan; report: Report }) {
-  const work = useMemo((): Work<Guessed> => {
+  const work = useMemo((): Analysis<Guessed> => {
     // The default latency limit depends on the guessed values, so each variation computes its own.
     const limitMs = report.limitMs === defaultLimitMs(report.calm.p99Ms) ? undefined : report.limitMs;
     return {
       plan,
-      lead: async (ask, onProgress) => ({
-        guesses: await analyzeSensitivity(kinds, plan, report, ask, { limitMs, onProgress }),
+      coordinate: async (runJob, onProgress) => ({
+        guesses: await analyzeSensitivity(kinds, plan, report, runJob, { limitMs, onProgress }),
       }),
     };
   }, [plan, report]);
-  const known = useLastGuesses((last) => (last.report === report ? last.guessed : undefined));
-  const { standing, toggle } = useWork(work, known);
-  const guessed = standing.is === 'done' ? standing.result : null;
+  const cached = useLastGuesses((last) => (last.report === report ? last.guessed : undefined));
+  const { status, toggle } = useAnalysis(work, cached);
+  const guessed = status.is === 'done' ? status.result : null;
   useEffect(() => {
     if (guessed) useLastGuesses.setState({ report, guessed });
   }, [report, guessed]);
@@ -73,9 +73,9 @@ export function GuessRows({ plan, report }: { plan: ResiliencePlan; report: Repo
       <h3 className={styles.heading}>
         {GUESSES_HEADING} <span>one at a time was changed</span>
       </h3>
-      <div aria-live="polite" aria-busy={standing.is === 'working'} className={styles.mends}>
-        {standing.is === 'stopped' && <p className={styles.rest}>{standing.says}</p>}
-        <Progress standing={standing} toggle={toggle} />
+      <div aria-live="polite" aria-busy={status.is === 'working'} className={styles.mends}>
+        {status.is === 'stopped' && <p className={styles.rest}>{status.says}</p>}
+        <Progress status={status} toggle={toggle} />
         {guessed?.guesses && <p className={styles.holds}>{sensitivitySummary(guessed.guesses)}</p>}
       </div>
       {guessed?.guesses && <Rows work={guessed.guesses} />}
@@ -84,10 +84,10 @@ export function GuessRows({ plan, report }: { plan: ResiliencePlan; report: Repo
 }
 
 function Rows({ work }: { work: Guesswork }) {
-  const [isWhole, setWhole] = useState(false);
+  const [showsAll, setShowsAll] = useState(false);
   const rows = guessRows(work);
   const all = rows.length + work.untried.length + work.fixed.length;
-  const shown = rows.filter(({ isFirst }) => isFirst || isWhole);
+  const shown = rows.filter(({ isFirst }) => isFirst || showsAll);
   return (
     <div className={styles.mends}>
       {shown.map(({ guess, isFirst }) => (
@@ -95,14 +95,15 @@ function Rows({ work }: { work: Guesswork }) {
           {isFirst ? `Measure first: ${guess.title}` : capitalised(guess.title)}{' '}
           <em>now {formatGuessValue(guess.value, guess)}</em>
           {[guess.halved, guess.doubled].map(
-            (is) => is && <small key={is.value}>{describeVariation(work, guess, is)}</small>,
+            (variation) =>
+              variation && <small key={variation.value}>{describeVariation(work, guess, variation)}</small>,
           )}
         </div>
       ))}
-      {isWhole &&
-        untestedNotes(work).map((words) => (
-          <p key={words} className={styles.rest}>
-            {words}
+      {showsAll &&
+        untestedNotes(work).map((note) => (
+          <p key={note} className={styles.rest}>
+            {note}
           </p>
         ))}
       {all > work.measureFirst.length && (
@@ -111,12 +112,12 @@ function Rows({ work }: { work: Guesswork }) {
             look="ghost"
             size="small"
             className={styles.more}
-            aria-expanded={isWhole}
+            aria-expanded={showsAll}
             onClick={() => {
-              setWhole(!isWhole);
+              setShowsAll(!showsAll);
             }}
           >
-            {isWhole ? 'Show fewer guesses' : 'Show all guesses'}
+            {showsAll ? 'Show fewer guesses' : 'Show all guesses'}
           </Button>
         </div>
       )}

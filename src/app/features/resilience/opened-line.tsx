@@ -8,17 +8,17 @@ import { DismissButton } from '../../../ui/dismiss-button';
 import { openResilienceDialog } from '../../state/dialogs';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
-import { Line } from '../share/line';
+import { Banner } from '../share/banner';
 import { isReportRunOnScreen } from '../../state/resilience/on-screen';
 import { useReportRun } from '../../state/resilience/opened';
 
-export function OpenedLine() {
+export function ReportRunBanner() {
   const opened = useReportRun((state) => state.opened);
   const isShown = useLab(isReportRunOnScreen);
   const isPaused = useLab(({ life }) => life === 'paused');
   if (!opened || !isShown) return null;
   return (
-    <Line text={opened.text}>
+    <Banner text={opened.text}>
       {isPaused && (
         <Button
           size="small"
@@ -48,6 +48,6 @@ export function OpenedLine() {
           useReportRun.setState({ opened: null });
         }}
       />
-    </Line>
+    </Banner>
   );
 }

@@ -10,30 +10,30 @@ import { closeDialogs, useDialogs } from '../../state/dialogs';
 import { notify } from '../../state/run/store';
 import styles from './breaking.module.css';
 import { CopyReport } from './copy-report';
-import { GuessRows, RestsOnGuesses } from './guess-rows';
-import { keepLimit, keptLimit } from './kept-limit';
+import { GuessRows, GuessesCaveat } from './guess-rows';
+import { saveLatencyLimit, savedLatencyLimit } from './latency-limit';
 import { FixRows } from './fix-rows';
 import { ReportRows } from './report-rows';
-import { openSample, subjectNow } from './subject';
+import { openSample, currentReportSubject } from './subject';
 import type { ReportSubject } from '../../state/resilience/opened';
-import { useWork, type Work } from './use-work';
-import { Working } from './working';
+import { useAnalysis, type Analysis } from './use-analysis';
+import { AnalysisHeadline } from './analysis-status';
 
 /** Caches the last report with its serialized plan, to show it again while the system is unchanged. */
-const useLast = create<{ plan?: string; report?: Report }>(() => ({}));
+const useLastReport = create<{ plan?: string; report?: Report }>(() => ({}));
 
 export function ReportDialog() {
   const [subject, setSubject] = useState<ReportSubject>();
   const [limitMs, setLimitMs] = useState<number>();
   useEffect(() => {
-    subjectNow().then(setSubject, () => {
+    currentReportSubject().then(setSubject, () => {
       closeDialogs();
       notify('The report could not be loaded. Try again, or reload the page.', 'bad');
     });
   }, []);
   return (
     <Dialog title="Break it for me" onClose={closeDialogs} isWide>
-      {subject && <Reporting key={limitMs} subject={subject} limitMs={limitMs} onLimit={setLimitMs} />}
+      {subject && <ReportBody key={limitMs} subject={subject} limitMs={limitMs} onLimit={setLimitMs} />}
     </Dialog>
   );
 }
@@ -44,23 +44,26 @@ interface Props {
   onLimit: (ms: number) => void;
 }
 
-function Reporting({ subject, limitMs: chosenMs, onLimit }: Props) {
+function ReportBody({ subject, limitMs: chosenMs, onLimit }: Props) {
   const { id, plan } = subject;
-  const [limitMs] = useState(() => chosenMs ?? keptLimit(id));
+  const [limitMs] = useState(() => chosenMs ?? savedLatencyLimit(id));
   const text = useMemo(() => JSON.stringify(plan), [plan]);
   const work = useMemo(
-    (): Work<Report> => ({ plan, lead: (ask, onProgress) => makeReport(plan, ask, { limitMs, onProgress }) }),
+    (): Analysis<Report> => ({
+      plan,
+      coordinate: (runJob, onProgress) => makeReport(plan, runJob, { limitMs, onProgress }),
+    }),
     [plan, limitMs],
   );
-  const known = useLast((last) =>
+  const cached = useLastReport((last) =>
     last.plan === text && last.report?.limitMs === limitMs ? last.report : undefined,
   );
-  const { standing, toggle } = useWork(work, known);
-  const report = standing.is === 'done' ? standing.result : null;
+  const { status, toggle } = useAnalysis(work, cached);
+  const report = status.is === 'done' ? status.result : null;
   useEffect(() => {
     if (!report) return;
-    useLast.setState({ plan: text, report });
-    keepLimit(id, report.limitMs);
+    useLastReport.setState({ plan: text, report });
+    saveLatencyLimit(id, report.limitMs);
   }, [id, text, report]);
   const hasGuesses = plan.scenario.nodes.some(({ guessed }) => guessed?.length);
   const open = (title: string, run: Sample): void => {
@@ -69,26 +72,26 @@ function Reporting({ subject, limitMs: chosenMs, onLimit }: Props) {
   };
   return (
     <div className={styles.body}>
-      <Working
-        standing={standing}
+      <AnalysisHeadline
+        status={status}
         toggle={toggle}
-        does="Each part is taken away and made slow. Then the load is raised."
+        description="Each part is taken away and made slow. Then the load is raised."
         says={({ says }) => says}
       />
       {report && (
         <>
           {report.adds.length > 0 && <p className={styles.adds}>{report.adds.join(' ')}</p>}
-          {hasGuesses && <RestsOnGuesses report={report} />}
+          {hasGuesses && <GuessesCaveat report={report} />}
           <ReportRows
             report={report}
             onOpen={open}
-            limitNote={chosenMs === undefined && <KeptLimit report={report} onLimit={onLimit} />}
+            limitNote={chosenMs === undefined && <SavedLimitNote report={report} onLimit={onLimit} />}
           >
             <FixRows subject={subject} report={report} />
           </ReportRows>
           {hasGuesses && <GuessRows plan={plan} report={report} />}
           <div className={styles.method}>
-            <Limit ms={report.limitMs} onLimit={onLimit} />
+            <LatencyLimitForm ms={report.limitMs} onLimit={onLimit} />
             <p>{describeReportMethod(report)}</p>
             <CopyReport subject={subject} report={report} />
           </div>
@@ -99,7 +102,7 @@ function Reporting({ subject, limitMs: chosenMs, onLimit }: Props) {
 }
 
 /** Explains that the latency limit was carried over from the last report, and offers the current default. */
-function KeptLimit({
+function SavedLimitNote({
   report: { limitMs, calm: baseline },
   onLimit,
 }: {
@@ -125,7 +128,7 @@ function KeptLimit({
   );
 }
 
-function Limit({ ms, onLimit }: { ms: number; onLimit: Props['onLimit'] }) {
+function LatencyLimitForm({ ms, onLimit }: { ms: number; onLimit: Props['onLimit'] }) {
   const [typed, setTyped] = useState(String(ms));
   return (
     <form

@@ -16,7 +16,7 @@ import { cssPercent } from '../../../ui/format';
 import styles from './breaking.module.css';
 
 /** How many failures are listed until the user expands the list. */
-const WORST = 6;
+const MAX_COLLAPSED_ROWS = 6;
 
 export function ReportRows({
   report,
@@ -31,14 +31,14 @@ export function ReportRows({
   /** Below the failures: their fixes. */
   children: ReactNode;
 }) {
-  const [isWhole, setWhole] = useState(false);
+  const [showsAll, setShowsAll] = useState(false);
   const { failures, slowness, load, growth } = report;
   const baseline = baselineWarning(report);
   const worst = failures
     .filter(({ harms: impacts, also }, i) => i === 0 || impacts || also !== null)
-    .slice(0, WORST);
+    .slice(0, MAX_COLLAPSED_ROWS);
   const hasMore = worst.length < failures.length || slowness.length > 1;
-  const opens = (title: string, run: Sample) => () => {
+  const openHandler = (title: string, run: Sample) => () => {
     onOpen(title, run);
   };
   return (
@@ -50,14 +50,14 @@ export function ReportRows({
         </h3>
         <p className={styles.rest}>{impactDefinition(report)}</p>
         {limitNote}
-        {(isWhole ? failures : worst).map((one) => (
+        {(showsAll ? failures : worst).map((one) => (
           <Row
             key={one.title}
             title={one.title}
             note={failureNote(one)}
             harmed={one.harmed}
             isMild={!one.harms}
-            onClick={opens(one.title, one.run)}
+            onClick={openHandler(one.title, one.run)}
           />
         ))}
         {hasMore && (
@@ -65,12 +65,12 @@ export function ReportRows({
             look="ghost"
             size="small"
             className={styles.more}
-            aria-expanded={isWhole}
+            aria-expanded={showsAll}
             onClick={() => {
-              setWhole(!isWhole);
+              setShowsAll(!showsAll);
             }}
           >
-            {isWhole ? 'Show only the worst' : `Show all ${failures.length}`}
+            {showsAll ? 'Show only the worst' : `Show all ${failures.length}`}
           </Button>
         )}
       </section>
@@ -80,8 +80,13 @@ export function ReportRows({
           <h3 className={styles.heading}>
             {SLOWNESS_HEADING} <span>harmed in the worst run</span>
           </h3>
-          {slowness.slice(0, isWhole ? undefined : 1).map(({ title, run }) => (
-            <Row key={title} title={title} harmed={[run.share, run.share]} onClick={opens(title, run)} />
+          {slowness.slice(0, showsAll ? undefined : 1).map(({ title, run }) => (
+            <Row
+              key={title}
+              title={title}
+              harmed={[run.share, run.share]}
+              onClick={openHandler(title, run)}
+            />
           ))}
         </section>
       )}
@@ -89,7 +94,7 @@ export function ReportRows({
         <section>
           <h3 className={styles.heading}>More load</h3>
           {loadRows(report).map(({ title, note, run }) => (
-            <Row key={title} title={title} note={note} onClick={opens(formatRequestRate(run), run)} />
+            <Row key={title} title={title} note={note} onClick={openHandler(formatRequestRate(run), run)} />
           ))}
           {growth.length > 0 && <p className={styles.rest}>{growth.join(' ')}</p>}
         </section>

@@ -5,41 +5,41 @@ import { Dialog } from '../../../ui/dialog';
 import { closeDialogs, useDialogs } from '../../state/dialogs';
 import styles from './breaking.module.css';
 import { Curves } from './curves';
-import { playRescue, questionNow, type Question } from './rescue';
-import { useWork } from './use-work';
-import { Working } from './working';
+import { playRescue, currentRescueQuery, type RescueQuery } from './rescue';
+import { useAnalysis } from './use-analysis';
+import { AnalysisHeadline } from './analysis-status';
 
 export function RescueDialog() {
-  const [question] = useState(questionNow);
+  const [question] = useState(currentRescueQuery);
   return (
     <Dialog title="The point of no return" onClose={closeDialogs} isWide>
-      {question && <Rescuing question={question} />}
+      {question && <RescueBody question={question} />}
     </Dialog>
   );
 }
 
-function Rescuing({ question }: { question: Question }) {
-  const { standing, toggle } = useWork(question, question.known);
-  const found = standing.is === 'done' ? standing.result : null;
+function RescueBody({ question }: { question: RescueQuery }) {
+  const { status, toggle } = useAnalysis(question, question.known);
+  const analysis = status.is === 'done' ? status.result : null;
   return (
     <div className={styles.body}>
-      <Working
-        standing={standing}
+      <AnalysisHeadline
+        status={status}
         toggle={toggle}
-        does="The run is rewound to many moments, and each repair is tried there."
+        description="The run is rewound to many moments, and each repair is tried there."
         says={(result) => describeNoReturn(result).says}
       />
-      {found && (
+      {analysis && (
         <>
-          <p className={styles.adds}>{describeNoReturn(found).adds}</p>
+          <p className={styles.adds}>{describeNoReturn(analysis).adds}</p>
           <Curves
-            found={found}
+            analysis={analysis}
             onPlay={(rescue, point) => {
               useDialogs.setState({ open: null, resume: false });
-              void playRescue(question, found, rescue, point);
+              void playRescue(question, analysis, rescue, point);
             }}
           />
-          <p className={styles.method}>{describeFuturesMethod(found)}</p>
+          <p className={styles.method}>{describeFuturesMethod(analysis)}</p>
         </>
       )}
     </div>

@@ -10,48 +10,49 @@ import { recordUndoStep } from '../../state/run/history';
 import { useLab } from '../../state/run/store';
 import { isReportRunOnScreen, setRunCaption } from '../../state/resilience/on-screen';
 import { useReportRun } from '../../state/resilience/opened';
-import type { Work } from './use-work';
+import type { Analysis } from './use-analysis';
 
-export interface Question extends Work<NoReturnAnalysis> {
+export interface RescueQuery extends Analysis<NoReturnAnalysis> {
   branch: string;
   /** The result, if the analysis has already run. */
   known?: NoReturnAnalysis;
 }
 
 /** The analysis whose mitigation was played last. */
-let played: Question | null = null;
+let lastPlayed: RescueQuery | null = null;
 
 /**
  * The analysis to run. It targets the latest invariant violation, unless requests are failing after a later input. If
  * the run on screen already shows a mitigation, returns the analysis that it came from.
  */
-export function questionNow(): Question | null {
+export function currentRescueQuery(): RescueQuery | null {
   const state = useLab.getState();
-  if (useReportRun.getState().opened?.from === 'rescue' && isReportRunOnScreen(state)) return played;
+  if (useReportRun.getState().opened?.from === 'rescue' && isReportRunOnScreen(state)) return lastPlayed;
   const place = controller.resumePoint();
   if (!place) return null;
   const { log, ...spec } = place.spec;
   const nowUs = place.position.us;
   const inputs = currentBranch(log).inputs.filter(({ muted, atUs }) => !muted && atUs <= nowUs);
-  const broken = state.invariants
+  const violated = state.invariants
     .filter(({ brokenAtUs }) => brokenAtUs >= 0)
     .sort((a, b) => a.brokenAtUs - b.brokenAtUs)
     .at(-1);
   const isFailing = state.narration?.rule === 'outage' || state.narration?.rule === 'loses';
   const invariantId =
-    !broken || (isFailing && inputs.some(({ atUs }) => atUs > broken.brokenAtUs)) ? null : broken.id;
+    !violated || (isFailing && inputs.some(({ atUs }) => atUs > violated.brokenAtUs)) ? null : violated.id;
   const plan = { ...spec, inputs };
   return {
     plan,
     branch: log.current,
-    lead: (ask, onProgress) => findNoReturn(plan, { nowUs, promise: invariantId }, ask, { onProgress }),
+    coordinate: (runJob, onProgress) =>
+      findNoReturn(plan, { nowUs, promise: invariantId }, runJob, { onProgress }),
   };
 }
 
 /** Plays a mitigation, from one second before it is applied. The original run is kept as a branch. */
 export async function playRescue(
-  question: Question,
-  found: NoReturnAnalysis,
+  question: RescueQuery,
+  analysis: NoReturnAnalysis,
   rescue: Mitigation,
   point: Futures,
 ): Promise<void> {
@@ -62,15 +63,15 @@ export async function playRescue(
   const title = `${rescue.title.slice(0, 40)} at ${formatMoment(point.atUs)}`;
   const fromUs = Math.max(0, point.atUs - US_PER_S);
   const log = withFork({ ...before, current: parent.id }, title, inputs, Math.min(fromUs, parent.headUs));
-  const answer = await controller.requestSeek('setLog', { log }, false);
-  if (!answer) return;
-  useLab.setState({ log: answer.log });
-  recordUndoStep({ words: title, log: answer.before });
+  const response = await controller.requestSeek('setLog', { log }, false);
+  if (!response) return;
+  useLab.setState({ log: response.log });
+  recordUndoStep({ words: title, log: response.before });
   await controller.seek(fromUs);
-  played = { ...question, known: found };
+  lastPlayed = { ...question, known: analysis };
   setRunCaption(
     'rescue',
-    `${describePoint(rescue.title, point, found.futures)}. This branch ends ${point.isOwnWell ? 'well' : 'badly'}.`,
+    `${describePoint(rescue.title, point, analysis.futures)}. This branch ends ${point.isOwnWell ? 'well' : 'badly'}.`,
   );
   controller.play();
 }

@@ -6,7 +6,7 @@ import { createLog } from '../../../run/history/log';
 import { labForOwnSystem } from '../../../run/history/saved-moment';
 import { OWN_LAB } from '../../../scenario/types';
 import { parseInput } from '../../../scenario/read-input';
-import { prefersStillness } from '../../diagram/canvas/stillness';
+import { prefersReducedMotion } from '../../diagram/canvas/reduced-motion';
 import { runSystem, useOwnSystem } from '../../state/own-system';
 import { controller } from '../../state/run/controller';
 import { currentKnobs, splitTarget, useLab, type LabState } from '../../state/run/store';
@@ -15,7 +15,7 @@ import { fixOnScreen, setRunCaption } from '../../state/resilience/on-screen';
 import type { ReportSubject } from '../../state/resilience/opened';
 
 /** The current knob values, plus parameters that an active `set` input has changed but that are not lab knobs. */
-function settingsOf(state: LabState): RunSpec['knobs'] {
+function currentSettings(state: LabState): RunSpec['knobs'] {
   const { us } = state.position;
   const knobs = { ...currentKnobs(state) };
   for (const { input, endsAtUs } of state.clips) {
@@ -27,7 +27,7 @@ function settingsOf(state: LabState): RunSpec['knobs'] {
 }
 
 /** The system to test. The seed is the scenario's, as on the command line. */
-export async function subjectNow(): Promise<ReportSubject> {
+export async function currentReportSubject(): Promise<ReportSubject> {
   const state = useLab.getState();
   const { system, from, isEditing } = useOwnSystem.getState();
   const isOwn = pathOf(location.hash).split('/')[1] === OWN_LAB;
@@ -41,14 +41,14 @@ export async function subjectNow(): Promise<ReportSubject> {
   const spec = isOwn && (isEditing || (hasChanged && !from.back)) ? null : state.spec;
   const { scenario, invariants } = spec ?? (await labForOwnSystem(system.scenario));
   const names = ['links', ...scenario.nodes.flatMap(({ id, group = id }) => [id, group])];
-  const settings = Object.entries(isOwn && isEditing ? {} : settingsOf(state));
+  const settings = Object.entries(isOwn && isEditing ? {} : currentSettings(state));
   const knobs = Object.fromEntries(settings.filter(([target]) => names.includes(splitTarget(target)[0])));
   const plan = { scenario, invariants, knobs, seed: scenario.seed, inputs: [] };
   const lab = isOwn ? null : { id: state.labId, path: location.hash.slice(1) };
   return { id: (lab ?? visit.back)?.path ?? system.id, plan, isDrawing: !spec, visit, lab };
 }
 
-export function inputsOf({ inputs }: Sample) {
+export function sampleInputs({ inputs }: Sample) {
   return inputs.flatMap((words, i) => {
     const read = parseInput(words, `i${i + 1}`);
     return read.ok ? read.value : [];
@@ -59,9 +59,9 @@ export function inputsOf({ inputs }: Sample) {
  * Start options for a run of the report: one second before it goes wrong, and paused if the user prefers reduced
  * motion.
  */
-export function startOf(sample: Sample) {
+export function sampleStart(sample: Sample) {
   const atUs = Math.max(0, sample.wrongAtUs - US_PER_S);
-  return { seed: sample.seed, inputs: inputsOf(sample), atUs, playing: !prefersStillness() };
+  return { seed: sample.seed, inputs: sampleInputs(sample), atUs, playing: !prefersReducedMotion() };
 }
 
 /** Plays the run of a row. */
@@ -71,7 +71,7 @@ export async function openSample(
   text: string,
 ): Promise<void> {
   const { scenario, knobs, invariants } = plan;
-  const { seed, inputs, atUs, playing } = startOf(sample);
+  const { seed, inputs, atUs, playing } = sampleStart(sample);
   const onOpen = (): void => {
     setRunCaption('report', text);
   };

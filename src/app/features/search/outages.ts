@@ -1,17 +1,17 @@
 /** Finds outages by company, product and symptom. Pure. */
 import { outages, type Outage } from '../../../labs/outages/index';
-import { isFiller, termOf, wordsIn } from './terms';
+import { isStopWord, termOf, wordsIn } from './terms';
 
 const termsIn = (text: string): string[] =>
   wordsIn(text)
-    .filter((word) => !isFiller(word))
+    .filter((word) => !isStopWord(word))
     .map(termOf);
 
 /** Generic terms for an outage, which identify no particular one. */
-const GENERAL = termsIn('outage incident postmortem post mortem report real downtime');
+const GENERAL_TERMS = termsIn('outage incident postmortem post mortem report real downtime');
 
 /** Matches whole terms, and prefixes of at least four characters. */
-const isIn = (terms: readonly string[], typed: string): boolean =>
+const matchesTerm = (terms: readonly string[], typed: string): boolean =>
   terms.some((term) => term === typed || (typed.length > 3 && term.startsWith(typed)));
 
 /**
@@ -21,16 +21,16 @@ const isIn = (terms: readonly string[], typed: string): boolean =>
 function scoreOf({ id, title, summary, words }: Outage, typed: readonly string[]): number {
   const name = termsIn([id, title, ...words.products].join(' '));
   const rest = termsIn([summary, ...words.keywords, ...words.symptoms].join(' '));
-  const scores = typed.map((term): number => (isIn(name, term) ? 2 : isIn(rest, term) ? 1 : 0));
+  const scores = typed.map((term): number => (matchesTerm(name, term) ? 2 : matchesTerm(rest, term) ? 1 : 0));
   const found = scores.filter((score) => score > 0).length;
-  const isNamed = typed.some((term) => isIn(termsIn(title.replace(/,.*/, '')), term));
+  const isNamed = typed.some((term) => matchesTerm(termsIn(title.replace(/,.*/, '')), term));
   return isNamed || found > typed.length / 2 ? scores.reduce((sum, score) => sum + score) : 0;
 }
 
 /** Matching outages, best first; all of them for a generic query such as `post-mortem`. */
 export function searchOutages(text: string): Outage[] {
   const all = termsIn(text);
-  const typed = all.filter((term) => !GENERAL.includes(term));
+  const typed = all.filter((term) => !GENERAL_TERMS.includes(term));
   if (typed.length === 0) return all.length > 0 ? [...outages] : [];
   const hits = outages.map((outage) => ({ outage, score: scoreOf(outage, typed) }));
   return hits
@@ -40,9 +40,9 @@ export function searchOutages(text: string): Outage[] {
 }
 
 /** The outage that Enter opens instead of a lab: when no lab matches, or the query asks for one or has its year. */
-export function bestOutage(text: string, labs: number): Outage | undefined {
+export function bestOutage(text: string, labHitCount: number): Outage | undefined {
   const best = searchOutages(text).at(0);
-  const isAsked =
+  const wantsOutage =
     /\b(outage|incident|post.?mortem)/i.test(text) || (best && text.includes(best.id.slice(-4)));
-  return isAsked || labs === 0 ? best : undefined;
+  return wantsOutage || labHitCount === 0 ? best : undefined;
 }

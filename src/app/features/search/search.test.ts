@@ -5,7 +5,7 @@ import { wordsOf } from '../../../labs/keywords';
 import { releasedLabIds } from '../../../labs/testing/open-lab';
 import { typosBetween } from '../../../patterns/reading/typos';
 import { searchLabs } from './search';
-import { isFiller, termOf, wordsIn } from './terms';
+import { isStopWord, termOf, wordsIn } from './terms';
 
 const found = (text: string): string[] => searchLabs(text).map(({ lab }) => lab.id);
 
@@ -115,7 +115,9 @@ const FIRST: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** The search ignores filler words, so it cannot find a draft called `my-lab` by its name. */
-const namedLabs = labEntries.filter(({ id }) => releasedLabIds.includes(id) || !wordsIn(id).every(isFiller));
+const namedLabs = labEntries.filter(
+  ({ id }) => releasedLabIds.includes(id) || !wordsIn(id).every(isStopWord),
+);
 
 describe('the first lab', () => {
   const ranked = [...new Set([...releasedLabIds, ...Object.keys(FIRST)])];

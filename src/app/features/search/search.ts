@@ -7,7 +7,7 @@ import { COURSE } from '../../../labs/routes';
 import { wordsOf } from '../../../labs/keywords';
 import { typosBetween } from '../../../patterns/reading/typos';
 import { FAMILIES } from '../../../scenario/types';
-import { ALIKE_WORDS, isFiller, termOf, wordsIn } from './terms';
+import { SYNONYM_WORDS, isStopWord, termOf, wordsIn } from './terms';
 
 export interface Hit {
   lab: LabEntry;
@@ -26,19 +26,19 @@ interface Phrase {
 }
 
 /** The index terms that a query word may stand for, each with a confidence from 0 to 1. */
-type Reading = ReadonlyMap<string, number>;
+type TermCandidates = ReadonlyMap<string, number>;
 
 /** Longer queries are truncated. */
-const MOST_WORDS = 60;
+const MAX_QUERY_WORDS = 60;
 /** For a query of several words, hits below this fraction of the best score are dropped. */
-const WEAK = 0.4;
-const CERTAINTY = { beginning: 0.8, typo: 0.7 };
+const MIN_RELATIVE_SCORE = 0.4;
+const CONFIDENCE = { prefix: 0.8, typo: 0.7 };
 
 function phrasesOf({ id, title, question, summary, family }: LabEntry) {
   const { keywords, products, symptoms } = wordsOf(id);
   const own = (text: string, weight: number) => ({ text, weight, by: null });
-  const listed = (texts: readonly string[], weight: number, less: number) =>
-    texts.map((text, place) => ({ text, weight: weight - place * less, by: text }));
+  const listed = (texts: readonly string[], weight: number, weightStep: number) =>
+    texts.map((text, place) => ({ text, weight: weight - place * weightStep, by: text }));
   return [
     own(title, 12),
     own(id, 12),
@@ -56,9 +56,9 @@ function buildIndex() {
   const words = new Map<string, string>();
   const labs = entriesOf(COURSE).map((lab) => {
     const phrases = phrasesOf(lab).map(({ text, weight, by }): Phrase => {
-      const telling = wordsIn(text).filter((word) => !isFiller(word));
-      for (const word of telling) words.set(word, termOf(word));
-      return { terms: [...new Set(telling.map(termOf))], weight, by };
+      const significant = wordsIn(text).filter((word) => !isStopWord(word));
+      for (const word of significant) words.set(word, termOf(word));
+      return { terms: [...new Set(significant.map(termOf))], weight, by };
     });
     return { lab, phrases };
   });
@@ -67,7 +67,7 @@ function buildIndex() {
     for (const term of new Set(phrases.flatMap(({ terms }) => terms)))
       labsWith.set(term, (labsWith.get(term) ?? 0) + 1);
   }
-  for (const word of ALIKE_WORDS) if (labsWith.has(termOf(word))) words.set(word, termOf(word));
+  for (const word of SYNONYM_WORDS) if (labsWith.has(termOf(word))) words.set(word, termOf(word));
   /** Inverse document frequency: the fewer labs have a term, the more it weighs. */
   const rarity = new Map([...labsWith].map(([term, count]) => [term, Math.log(1 + labs.length / count)]));
   return { labs, words, rarity };
@@ -76,67 +76,70 @@ function buildIndex() {
 const INDEX = buildIndex();
 
 const isKnown = (word: string): boolean => INDEX.rarity.has(termOf(word));
-const exactly = (word: string): Reading => new Map([[termOf(word), 1]]);
+const exactly = (word: string): TermCandidates => new Map([[termOf(word), 1]]);
 
-function wordsLike(fits: (known: string) => boolean, certainty: number): Reading {
-  return new Map([...INDEX.words].filter(([known]) => fits(known)).map(([, term]) => [term, certainty]));
+function wordsLike(fits: (known: string) => boolean, confidence: number): TermCandidates {
+  return new Map([...INDEX.words].filter(([known]) => fits(known)).map(([, term]) => [term, confidence]));
 }
 
 /** Tries an exact match, a prefix, one typo, two words with the space missing, and two typos, in that order. */
-function readingsOf(word: string, mayBeBegun: boolean): Reading[] {
+function candidatesFor(word: string, mayBePrefix: boolean): TermCandidates[] {
   if (isKnown(word)) return [exactly(word)];
-  const begun = wordsLike((known) => mayBeBegun && known.startsWith(word), CERTAINTY.beginning);
-  if (begun.size > 0 || word.length < 4 || word.length > 30 || /^\d+$/.test(word)) return [begun];
-  const fixed = (typos: number): Reading =>
+  const byPrefix = wordsLike((known) => mayBePrefix && known.startsWith(word), CONFIDENCE.prefix);
+  if (byPrefix.size > 0 || word.length < 4 || word.length > 30 || /^\d+$/.test(word)) return [byPrefix];
+  const withTypos = (typos: number): TermCandidates =>
     wordsLike(
       (known) =>
         (known[0] === word[0] || word.length > 6) &&
         Math.abs(known.length - word.length) <= typos &&
         typosBetween(word, known) <= typos,
-      CERTAINTY.typo,
+      CONFIDENCE.typo,
     );
-  const near = fixed(1);
+  const near = withTypos(1);
   if (near.size > 0) return [near];
   for (let at = 3; at <= word.length - 3; at++) {
     const halves = [word.slice(0, at), word.slice(at)];
     if (halves.every(isKnown)) return halves.map(exactly);
   }
-  return [word.length >= 8 ? fixed(2) : near];
+  return [word.length >= 8 ? withTypos(2) : near];
 }
 
-function read(text: string): Reading[] {
-  const typed = wordsIn(text).slice(0, MOST_WORDS);
-  const readings: Reading[] = [];
+function parseQuery(text: string): TermCandidates[] {
+  const typed = wordsIn(text).slice(0, MAX_QUERY_WORDS);
+  const queryTerms: TermCandidates[] = [];
   for (let i = 0; i < typed.length; i++) {
     const [word = '', next = ''] = typed.slice(i, i + 2);
     // `zoo keeper` is one word.
     if (next !== '' && INDEX.words.has(word + next) && ![word, next].every(isKnown)) {
-      readings.push(exactly(word + next));
+      queryTerms.push(exactly(word + next));
       i++;
-    } else if (!isFiller(word) || typed.length === 1) {
-      readings.push(...readingsOf(word, next === '' || word.length >= 4));
+    } else if (!isStopWord(word) || typed.length === 1) {
+      queryTerms.push(...candidatesFor(word, next === '' || word.length >= 4));
     }
   }
-  return [...new Map(readings.map((one, i) => [[...one.keys()].join() || i, one])).values()];
+  return [...new Map(queryTerms.map((one, i) => [[...one.keys()].join() || i, one])).values()];
 }
 
 /** Scores a lab. Each query word counts in the phrase where it scores highest, and the best phrase adds a bonus. */
-function hitOf(lab: LabEntry, phrases: readonly Phrase[], readings: readonly Reading[]): Hit {
-  const ofWord = readings.map(() => 0);
+function scoreLab(lab: LabEntry, phrases: readonly Phrase[], queryTerms: readonly TermCandidates[]): Hit {
+  const wordScores = queryTerms.map(() => 0);
   let best = { score: 0, by: null as string | null };
   for (const { terms, weight, by } of phrases) {
-    const values = readings.map((reading) =>
-      Math.max(0, ...terms.map((term) => (reading.get(term) ?? 0) * (INDEX.rarity.get(term) ?? 0) * weight)),
+    const values = queryTerms.map((candidates) =>
+      Math.max(
+        0,
+        ...terms.map((term) => (candidates.get(term) ?? 0) * (INDEX.rarity.get(term) ?? 0) * weight),
+      ),
     );
     const found = values.filter((value) => value > 0).length;
-    const whole = Math.min(1, found / terms.length);
+    const coverage = Math.min(1, found / terms.length);
     for (const [i, value] of values.entries())
-      ofWord[i] = Math.max(ofWord[i] ?? 0, (value * (1 + whole)) / 2);
-    const score = sum(values) * whole * Math.min(found, 2);
+      wordScores[i] = Math.max(wordScores[i] ?? 0, (value * (1 + coverage)) / 2);
+    const score = sum(values) * coverage * Math.min(found, 2);
     if (score > best.score) best = { score, by };
   }
-  const share = ofWord.filter((value) => value > 0).length / readings.length;
-  return { lab, score: (sum(ofWord) + best.score) * Math.sqrt(share), share, by: best.by };
+  const share = wordScores.filter((value) => value > 0).length / queryTerms.length;
+  return { lab, score: (sum(wordScores) + best.score) * Math.sqrt(share), share, by: best.by };
 }
 
 function sum(values: readonly number[]): number {
@@ -145,18 +148,20 @@ function sum(values: readonly number[]): number {
 
 /** The labs that match a name, a product, a symptom or a whole sentence, with the best first. */
 export function searchLabs(text: string): Hit[] {
-  const readings = read(text);
-  const wanted = new Set(readings.flatMap((reading) => [...reading.keys()]));
+  const queryTerms = parseQuery(text);
+  const wanted = new Set(queryTerms.flatMap((candidates) => [...candidates.keys()]));
   const isWanted = (term: string): boolean => wanted.has(term);
   const hits = INDEX.labs
     .map(({ lab, phrases }) =>
-      hitOf(
+      scoreLab(
         lab,
         phrases.filter(({ terms }) => terms.some(isWanted)),
-        readings,
+        queryTerms,
       ),
     )
     .filter(({ score }) => score > 0)
     .sort((a, b) => b.score - a.score);
-  return readings.length > 1 ? hits.filter(({ score }) => score >= (hits[0]?.score ?? 0) * WEAK) : hits;
+  return queryTerms.length > 1
+    ? hits.filter(({ score }) => score >= (hits[0]?.score ?? 0) * MIN_RELATIVE_SCORE)
+    : hits;
 }

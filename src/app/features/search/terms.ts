@@ -1,6 +1,6 @@
 /** Normalizes text into search terms: tokenizing, stop words, stemming and synonyms. Pure. */
 
-const FILLER = new Set(
+const STOP_WORDS = new Set(
   `a about after also am an and any are as at be because been before being but by can cannot cant could did didnt do does
   doesnt dont each even ever find for from get gets getting go goes going got had happen happens has have having help how
   i if im in into is isnt issue issues it its ive just keep keeps kept lab labs learn me mine must my need never no not of
@@ -10,7 +10,7 @@ const FILLER = new Set(
 );
 
 /** Words that mean the same in a search. */
-const ALIKE = [
+const SYNONYMS = [
   'twice double doubled duplicate duplicated duplicates duplication dupe',
   'charge billed debited',
   'user customer buyer visitor people',
@@ -61,8 +61,8 @@ function stemOf(word: string): string {
   return bare.replace(/(?<=...)e$/, '').replace(/(?<=..)([^aeiou])\1$/, '$1');
 }
 
-const SAME_AS = new Map(
-  ALIKE.flatMap((words) => {
+const CANONICAL_STEMS = new Map(
+  SYNONYMS.flatMap((words) => {
     const [first = '', ...others] = words.split(' ').map(stemOf);
     return others.map((other) => [other, first] as const);
   }),
@@ -79,14 +79,14 @@ export function wordsIn(text: string): string[] {
   return plain.match(/[\p{L}\p{N}]+/gu) ?? [];
 }
 
-export function isFiller(word: string): boolean {
-  return FILLER.has(word);
+export function isStopWord(word: string): boolean {
+  return STOP_WORDS.has(word);
 }
 
 export function termOf(word: string): string {
   const stem = stemOf(word);
-  return SAME_AS.get(stem) ?? stem;
+  return CANONICAL_STEMS.get(stem) ?? stem;
 }
 
 /** All words of the synonym table, so that typos in them are corrected too. */
-export const ALIKE_WORDS = ALIKE.flatMap((words) => words.split(' '));
+export const SYNONYM_WORDS = SYNONYMS.flatMap((words) => words.split(' '));

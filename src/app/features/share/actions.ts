@@ -10,9 +10,9 @@ import { saveBlob } from '../../../ui/save-file';
 import { controller } from '../../state/run/controller';
 import { currentKnobs, notify, useLab } from '../../state/run/store';
 import { copyText } from './clipboard';
-import { LINK_CHARS, linkOf } from './link';
+import { MAX_LINK_CHARS, momentLink } from './link';
 import { useShare, type SharedMoment } from '../../state/share';
-import { takeMoment } from './take';
+import { captureMoment } from './take';
 
 /** Pauses the run, copies a link to the current moment (the run and a position in it), and opens the share dialog. */
 export async function shareMoment(): Promise<void> {
@@ -25,28 +25,31 @@ export async function shareMoment(): Promise<void> {
 }
 
 async function linkToMoment(): Promise<Omit<SharedMoment, 'copied'> | null> {
-  const taken = await takeMoment(() => void shareMoment());
-  if (taken?.ok === false) notify(`This moment cannot be shared. ${taken.problem}`, 'bad');
-  if (!taken?.ok) return null;
-  const moment = taken.value;
-  return { moment, ...linkIfItFits(await linkOf(moment, location.href), moment.program && CODE_LINK_CHARS) };
+  const captured = await captureMoment(() => void shareMoment());
+  if (captured?.ok === false) notify(`This moment cannot be shared. ${captured.problem}`, 'bad');
+  if (!captured?.ok) return null;
+  const moment = captured.value;
+  return {
+    moment,
+    ...linkIfItFits(await momentLink(moment, location.href), moment.program && CODE_LINK_CHARS),
+  };
 }
 
-export type Linked = Omit<SharedMoment, 'moment'>;
+export type LinkResult = Omit<SharedMoment, 'moment'>;
 
 /** Copies a link that is still being built. Call it synchronously in the click handler, like `copyText`. */
-export async function withLinkCopied<T extends Pick<Linked, 'link'>>(
-  making: Promise<T | null>,
-): Promise<(T & Pick<Linked, 'copied'>) | null> {
-  const copied = await copyText(making.then((made) => made?.link ?? null));
-  const made = await making;
+export async function withLinkCopied<T extends Pick<LinkResult, 'link'>>(
+  pendingLink: Promise<T | null>,
+): Promise<(T & Pick<LinkResult, 'copied'>) | null> {
+  const copied = await copyText(pendingLink.then((made) => made?.link ?? null));
+  const made = await pendingLink;
   return made && { ...made, copied };
 }
 
 /** The link if it is short enough to send; otherwise the reason why there is none. */
-export function linkIfItFits(link: string, most = LINK_CHARS): Omit<Linked, 'copied'> {
-  if (link.length <= most) return { link, reason: '' };
-  const [length, limit] = [link.length, most].map((count) => count.toLocaleString('en'));
+export function linkIfItFits(link: string, maxChars = MAX_LINK_CHARS): Omit<LinkResult, 'copied'> {
+  if (link.length <= maxChars) return { link, reason: '' };
+  const [length, limit] = [link.length, maxChars].map((count) => count.toLocaleString('en'));
   return {
     link: null,
     reason: `The link would have ${length ?? ''} characters, and many programs cut links over ${limit ?? ''}. Share a file instead.`,
@@ -55,10 +58,10 @@ export function linkIfItFits(link: string, most = LINK_CHARS): Omit<Linked, 'cop
 
 /** Saves the run with all its branches and its current position. */
 export async function saveRecording(): Promise<void> {
-  const taken = useShare.getState().shared?.moment ?? (await takenOrSaid());
-  if (!taken) return;
-  const name = recordingName(taken);
-  saveBlob(jsonFile(recordingText(taken)), name);
+  const captured = useShare.getState().shared?.moment ?? (await captureOrNotify());
+  if (!captured) return;
+  const name = recordingName(captured);
+  saveBlob(jsonFile(recordingText(captured)), name);
   notify(`Saved ${name}.`);
 }
 
@@ -66,10 +69,10 @@ function jsonFile(text: string): Blob {
   return new Blob([text], { type: 'application/json' });
 }
 
-async function takenOrSaid() {
-  const taken = await takeMoment(() => void saveRecording());
-  if (taken?.ok === false) notify(`This run cannot be saved. ${taken.problem}`, 'bad');
-  return taken?.ok === true ? taken.value : null;
+async function captureOrNotify() {
+  const captured = await captureMoment(() => void saveRecording());
+  if (captured?.ok === false) notify(`This run cannot be saved. ${captured.problem}`, 'bad');
+  return captured?.ok === true ? captured.value : null;
 }
 
 /** Saves the scenario with the current knobs. */

@@ -21,14 +21,16 @@ export function CopyField({ name, what, text, copied = false, rows, children }: 
   const field = useRef<HTMLInputElement & HTMLTextAreaElement>(null);
   const Field = rows === undefined ? 'input' : 'textarea';
   const [last, setLast] = useState({ text, said: copied ? COPIED : '' });
-  const setSaid = (sentence: string): void => {
+  const setFeedback = (sentence: string): void => {
     setLast({ text, said: sentence });
   };
   const copy = async (): Promise<void> => {
-    if (await copyText(text)) setSaid(COPIED);
+    if (await copyText(text)) setFeedback(COPIED);
     else {
       field.current?.select();
-      setSaid(`The browser does not allow copying here. The ${what} is selected: copy it with the keyboard.`);
+      setFeedback(
+        `The browser does not allow copying here. The ${what} is selected: copy it with the keyboard.`,
+      );
     }
   };
   return (

@@ -6,14 +6,14 @@ import type { Moment } from '../../../scenario/moment';
 import { shortMoment } from '../../../scenario/moment-link';
 import { moments, smallMoment } from '../../../scenario/testing/moments';
 import { pathOf } from '../../state/address';
-import { codeOf, linkOf } from './link';
+import { encodedMomentIn, momentLink } from './link';
 import { readLink } from './read-link';
 
 const PAGE = 'https://faultline.example/play/';
 
 /** The moment that a browser opens for a link. */
 async function opened(link: string, lab: string): Promise<unknown> {
-  const code = codeOf(new URL(link).hash, lab);
+  const code = encodedMomentIn(new URL(link).hash, lab);
   return code === null ? null : readLink(lab, code);
 }
 
@@ -77,7 +77,7 @@ describe('a link', () => {
     const behind = fc.oneof(fc.constantFrom(...BEHIND, '_', '__', 'and so on'), fc.string());
     await fc.assert(
       fc.asyncProperty(moments, damage, behind, async (moment, impact, rest) => {
-        const link = impact(await linkOf(moment, PAGE)) + rest;
+        const link = impact(await momentLink(moment, PAGE)) + rest;
         expect(await opened(link, moment.lab)).toEqual({ ok: true, value: moment });
       }),
       { numRuns: 200 },
@@ -85,7 +85,7 @@ describe('a link', () => {
   });
 
   it('has whatever came between its ends left out, such as the marks of a reply', async () => {
-    const link = await linkOf(smallMoment, PAGE);
+    const link = await momentLink(smallMoment, PAGE);
     const middle = link.length - 40;
     const quoted = `${link.slice(0, middle)}\n> ${link.slice(middle)}\n> Best regards`;
     expect(await opened(quoted, smallMoment.lab)).toEqual({ ok: true, value: smallMoment });

@@ -9,10 +9,10 @@ import { CopyField } from './copy-field';
 import { useShare } from '../../state/share';
 import { frameCode, linkCode } from './embed-code';
 import styles from './embedding.module.css';
-import { offersOf } from './embed-offers';
+import { embedActions } from './embed-actions';
 
 /** The value of the menu option for an action that the user types. */
-const OWN = '';
+const CUSTOM = '';
 
 /** @param link the link to the current moment */
 export function Embedding({ link, title }: { link: string; title: string }) {
@@ -63,11 +63,11 @@ export function Embedding({ link, title }: { link: string; title: string }) {
 }
 
 function LinkCode({ address }: { address: string }) {
-  const [offers] = useState(() => offersOf(useLab.getState()));
-  const [chosen, setChosen] = useState(offers[0]?.does ?? OWN);
-  const [own, setOwn] = useState('');
-  const problem = useProblem(chosen === OWN ? own : '');
-  const title = offers.find(({ does }) => does === chosen)?.title ?? own;
+  const [actions] = useState(() => embedActions(useLab.getState()));
+  const [chosen, setChosen] = useState(actions[0]?.does ?? CUSTOM);
+  const [custom, setCustom] = useState('');
+  const problem = useActionError(chosen === CUSTOM ? custom : '');
+  const title = actions.find(({ does }) => does === chosen)?.title ?? custom;
   const text = title.charAt(0).toLowerCase() + title.slice(1);
   return (
     <>
@@ -76,19 +76,19 @@ function LinkCode({ address }: { address: string }) {
         <select
           value={chosen}
           onChange={({ target }) => {
-            if (target.value === OWN && own === '') setOwn(chosen);
+            if (target.value === CUSTOM && custom === '') setCustom(chosen);
             setChosen(target.value);
           }}
         >
-          {offers.map(({ title: name, does }) => (
+          {actions.map(({ title: name, does }) => (
             <option key={does} value={does}>
               {name}
             </option>
           ))}
-          <option value={OWN}>Something else, or a knob…</option>
+          <option value={CUSTOM}>Something else, or a knob…</option>
         </select>
       </label>
-      {chosen === OWN && <OwnWords words={own} onChange={setOwn} />}
+      {chosen === CUSTOM && <CustomActionField words={custom} onChange={setCustom} />}
       {problem !== null || title.trim() === '' ? (
         <p role="alert" className={styles.problem}>
           {problem ?? 'Type what the link does.'}
@@ -97,7 +97,7 @@ function LinkCode({ address }: { address: string }) {
         <CopyField
           name="Code of the link"
           what="text link"
-          text={linkCode(address, chosen || own, text)}
+          text={linkCode(address, chosen || custom, text)}
           rows={2}
         >
           {`It reads “${text}”; you can change these words. A click also starts a paused frame. A page can have any number of links and frames.`}
@@ -107,7 +107,7 @@ function LinkCode({ address }: { address: string }) {
   );
 }
 
-function OwnWords({ words, onChange }: { words: string; onChange: (words: string) => void }) {
+function CustomActionField({ words, onChange }: { words: string; onChange: (words: string) => void }) {
   const knobs = useLab(({ lab }) => lab?.knobs.map(({ target }) => target).join(', '));
   return (
     <>
@@ -130,7 +130,7 @@ function OwnWords({ words, onChange }: { words: string; onChange: (words: string
 }
 
 /** The validation error for a typed action, or null. It is no error that there is no leader at this moment. */
-function useProblem(text: string): string | null {
+function useActionError(text: string): string | null {
   const [known, setKnown] = useState<{ text: string; problem: string | null }>();
   useEffect(() => {
     if (['', 'break'].includes(text.trim())) return;

@@ -9,7 +9,7 @@ import { labRevision } from '../../../scenario/revision';
 import type { Experiment } from '../../../scenario/types';
 import { animate, lab, openPage, settle, installFakeBrowser } from '../../state/run/testing/page';
 import type { StoredDraft } from '../../state/storage/drafts';
-import { Database, storageOf } from './testing/database';
+import { Database, fakeStorage } from './testing/database';
 import { sampleText } from './testing/samples';
 
 installFakeBrowser();
@@ -22,7 +22,7 @@ beforeEach(() => {
   database = new Database();
   kept = new Map();
   vi.doMock('idb', () => database.idb);
-  vi.stubGlobal('localStorage', storageOf(kept));
+  vi.stubGlobal('localStorage', fakeStorage(kept));
   vi.stubGlobal('IDBKeyRange', { bound: (from: unknown, to: unknown) => [from, to] });
   vi.stubGlobal('matchMedia', () => ({ matches: true, addEventListener: () => undefined }));
   vi.stubGlobal('navigator', {});
@@ -45,7 +45,7 @@ async function visit() {
   const page = await openPage();
   const { useShare } = await import('../../state/share');
   useShare.setState({ home: { id: 'chain', lab, revision: labRevision(lab) } });
-  const { allKept, draftOnScreen, keepDrafts } = await import('./keep');
+  const { whenDraftsSaved: allKept, draftOnScreen, startAutosave: keepDrafts } = await import('./keep');
   const list = await import('./kept');
   const end = keepDrafts();
   /** Waits until everything is stored. */
@@ -184,7 +184,16 @@ describe('a draft of the first release', () => {
     const id = 'load-balancing';
     const was = 'spike clients, crash s2, do s3, duplicate lb<->s3';
     kept.set(`faultline.draft.${id}`, sampleText('draft.json'));
-    const { controller, crash, end, keptRuns, offerRun, openRun, pass, useShare } = await visit();
+    const {
+      controller,
+      crash,
+      end,
+      listSavedRuns: keptRuns,
+      offerRestore: offerRun,
+      openRun,
+      pass,
+      useShare,
+    } = await visit();
     const { loadLab } = await import('../../../labs/index');
     const own = await loadLab(id);
     if (!own) throw new Error('There is no such lab.');
@@ -235,7 +244,7 @@ describe('two tabs of a lab', () => {
 });
 
 /** Opens the newest stored run. */
-async function open({ keptRuns, openRun }: Awaited<ReturnType<typeof visit>>): Promise<void> {
+async function open({ listSavedRuns: keptRuns, openRun }: Awaited<ReturnType<typeof visit>>): Promise<void> {
   const [run] = await keptRuns('chain');
   if (!run.draft.ok) throw new Error('No run is kept.');
   const opening = openRun(run.draft.value);
@@ -261,7 +270,16 @@ describe('the shelf', () => {
   });
 
   it('gives up a run when it is deleted, and takes it back', async () => {
-    const { crash, controller, deleteRun, done: all, end, keptRuns, pass, restoreRun } = await visit();
+    const {
+      crash,
+      controller,
+      deleteRun,
+      done: all,
+      end,
+      listSavedRuns: keptRuns,
+      pass,
+      restoreRun,
+    } = await visit();
     await crash('back');
     await all(controller.restart());
     await pass();
@@ -283,7 +301,7 @@ describe('a page that is left', () => {
     expect(onShelf()).toEqual([]);
     expect([...kept.keys()]).toEqual(['faultline.draft.chain']);
     const second = await visit();
-    const [run] = await second.keptRuns('chain');
+    const [run] = await second.listSavedRuns('chain');
     expect(run.draft.ok).toBe(true);
     expect(onShelf()).toEqual(['crash back']);
     expect(kept.size).toBe(0);
@@ -301,7 +319,7 @@ describe('a page that is left', () => {
     second.leave();
     expect(kept.size).toBe(2);
     const third = await visit();
-    expect(await third.keptRuns('chain')).toHaveLength(2);
+    expect(await third.listSavedRuns('chain')).toHaveLength(2);
     expect(onShelf().sort()).toEqual(['crash back, crash front', 'crash front']);
     expect(kept.size).toBe(0);
   });
@@ -314,7 +332,7 @@ describe('a page that is left', () => {
     expect(kept.size).toBe(1);
     // Another tab has moved it to the database.
     const other = await visit();
-    await other.keptRuns('chain');
+    await other.listSavedRuns('chain');
     await crash('front');
     await pass();
     expect(onShelf()).toEqual(['crash back, crash front']);
@@ -334,7 +352,7 @@ describe('a run that is kept', () => {
       [true, true],
       [false, false],
     ]) {
-      const { declineRun, offerRun, useShare } = await visit();
+      const { declineRestore: declineRun, offerRestore: offerRun, useShare } = await visit();
       await offerRun('chain');
       expect(useShare.getState().offer?.line.startsWith('Your run of ') ?? false).toBe(offered);
       if (decline) declineRun();
@@ -343,7 +361,7 @@ describe('a run that is kept', () => {
   });
 
   it('is not offered while it is on screen', async () => {
-    const { crash, end, offerRun, pass, useShare } = await visit();
+    const { crash, end, offerRestore: offerRun, pass, useShare } = await visit();
     await crash('back');
     await pass();
     await offerRun('chain');
@@ -354,7 +372,7 @@ describe('a run that is kept', () => {
   it('in a text that makes no sense is listed as it is, unless a newer page has written it', async () => {
     kept.set('faultline.draft.chain', '{{damaged');
     kept.set('faultline.draft.chain.new', '{"$version":9}');
-    const { keptRuns, offerRun, useShare } = await visit();
+    const { listSavedRuns: keptRuns, offerRestore: offerRun, useShare } = await visit();
     const runs = await keptRuns('chain');
     expect(runs.map(({ text, draft }) => [text, draft.ok]).sort()).toEqual([
       ['{"$version":9}', false],
@@ -369,7 +387,7 @@ describe('a run that is kept', () => {
 
 describe('a browser', () => {
   it('without a database keeps runs in its storage', async () => {
-    database.refusal = new Error('Internal error.');
+    database.openError = new Error('Internal error.');
     const first = await visit();
     await first.crash('back');
     await first.pass();
@@ -379,11 +397,11 @@ describe('a browser', () => {
     expect(first.notices()).toEqual([]);
     first.end();
     const second = await visit();
-    expect((await second.keptRuns('chain')).map(done).sort()).toEqual(['crash back', 'crash front']);
+    expect((await second.listSavedRuns('chain')).map(done).sort()).toEqual(['crash back', 'crash front']);
   });
 
   it('that keeps nothing runs all the same, and whoever changes a run is told once', async () => {
-    database.refusal = new Error('Access is denied.');
+    database.openError = new Error('Access is denied.');
     vi.stubGlobal('localStorage', undefined);
     const { controller, crash, done: all, end, notices, pass, state } = await visit();
     await pass();

@@ -3,23 +3,23 @@ import { FileDown, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { Button, IconButton } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
-import { WorkNote } from '../backup/work-note';
+import { StorageNote } from '../backup/work-note';
 import { closeDialogs, useDialogs } from '../../state/dialogs';
 import { useLoaded } from '../panels/use-loaded';
 import { useLab } from '../../state/run/store';
 import { showCanvas } from '../../state/sheet';
-import { draftOnScreen, keepNow } from './keep';
-import { deleteRun, keptRuns, openRun, restoreRun, saveRun, type Listed } from './kept';
+import { draftOnScreen, autosaveNow } from './keep';
+import { deleteRun, listSavedRuns, openRun, restoreRun, downloadDraft, type ListedDraft } from './kept';
 import styles from './kept-runs.module.css';
-import { doneWords, momentParts, timeOfDay } from './words';
+import { describeLastInputs, momentPhrases, timeOfDay } from './words';
 
 /** Loads the list of runs and the time at which it was opened. */
 async function load(lab: string) {
-  await keepNow();
-  return { runs: await keptRuns(lab), onScreen: draftOnScreen(), nowMs: Date.now() };
+  await autosaveNow();
+  return { runs: await listSavedRuns(lab), onScreen: draftOnScreen(), nowMs: Date.now() };
 }
 
-export function KeptRuns() {
+export function SavedRunsDialog() {
   const labId = useLab((state) => state.labId);
   const loaded = useLoaded(labId, load);
   return (
@@ -27,7 +27,7 @@ export function KeptRuns() {
       <p className={styles.lead}>
         These are the last 30 runs of this lab that you changed. Opening one also keeps the run on screen.
       </p>
-      <WorkNote />
+      <StorageNote />
       {loaded.state === 'there' && loaded.value.runs.length === 0 && (
         <p>There is no kept run yet. A run is kept as soon as you change something.</p>
       )}
@@ -47,7 +47,7 @@ export function KeptRuns() {
   );
 }
 
-function Row({ run, time, isOnScreen }: { run: Listed; time: string; isOnScreen: boolean }) {
+function Row({ run, time, isOnScreen }: { run: ListedDraft; time: string; isOnScreen: boolean }) {
   const [deleted, setDeleted] = useState(false);
   if (deleted) {
     return (
@@ -70,13 +70,18 @@ function Row({ run, time, isOnScreen }: { run: Listed; time: string; isOnScreen:
     <li>
       <div>
         <p>
-          <strong>{time}</strong> {draft.ok ? doneWords(draft.value.moment) : 'This run cannot be read.'}
+          <strong>{time}</strong>{' '}
+          {draft.ok ? describeLastInputs(draft.value.moment) : 'This run cannot be read.'}
         </p>
         <p className={styles.parts}>
-          {draft.ok ? momentParts(draft.value.moment).join(', ') : draft.problem}
+          {draft.ok ? momentPhrases(draft.value.moment).join(', ') : draft.problem}
         </p>
       </div>
-      {isOnScreen ? <span className={styles.parts}>on screen</span> : <Use run={run} time={time} />}
+      {isOnScreen ? (
+        <span className={styles.parts}>on screen</span>
+      ) : (
+        <OpenOrDownloadButton run={run} time={time} />
+      )}
       <IconButton
         label={`Delete the run of ${time}`}
         look="ghost"
@@ -92,14 +97,14 @@ function Row({ run, time, isOnScreen }: { run: Listed; time: string; isOnScreen:
 }
 
 /** Opens a saved run or, if this version cannot read it, downloads it as a file. */
-function Use({ run, time }: { run: Listed; time: string }) {
+function OpenOrDownloadButton({ run, time }: { run: ListedDraft; time: string }) {
   const { draft } = run;
   if (!draft.ok) {
     return (
       <Button
         size="small"
         onClick={() => {
-          saveRun(run);
+          downloadDraft(run);
         }}
       >
         <FileDown size={13} aria-hidden="true" /> Save as a file

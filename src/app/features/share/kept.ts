@@ -10,25 +10,25 @@ import { controller } from '../../state/run/controller';
 import { readText, removeText } from '../../state/storage/storage';
 import { workFingerprint, type Draft, type StoredDraft } from '../../state/storage/drafts';
 import { isFromNewerVersion, parseStoredDraft, readDraft } from '../../state/storage/read-draft';
-import { allKept } from './keep';
-import { leaveDraft, leftDrafts } from './left';
-import { takeLeft, draftWith } from './find-draft';
+import { whenDraftsSaved } from './keep';
+import { writeLocalDraft, localDrafts } from './left';
+import { removeLocalCopies, findDraftByFingerprint } from './find-draft';
 import { openMoment } from './open';
-import { decline, shelve, shelved, unshelve } from './shelf';
+import { markDeclined, putDraft, storedDrafts, deleteDraft } from './shelf';
 import { useShare } from '../../state/share';
 import { momentAt } from './take';
-import { draftLine } from './words';
+import { describeDraft } from './words';
 
 /** A stored draft with its content, if it can be read. */
-export interface Listed extends StoredDraft {
+export interface ListedDraft extends StoredDraft {
   draft: Checked<Draft>;
 }
 
 /** All drafts of a lab, the newest first. */
-export async function keptRuns(lab: string): Promise<Listed[]> {
-  await allKept();
-  const waiting = await shelveLeft(lab);
-  const all = [...(await shelved(lab).catch(() => [])), ...waiting];
+export async function listSavedRuns(lab: string): Promise<ListedDraft[]> {
+  await whenDraftsSaved();
+  const waiting = await moveLocalDrafts(lab);
+  const all = [...(await storedDrafts(lab).catch(() => [])), ...waiting];
   return all.sort((a, b) => b.savedAtMs - a.savedAtMs).map((kept) => ({ ...kept, draft: readDraft(kept) }));
 }
 
@@ -36,24 +36,26 @@ export async function keptRuns(lab: string): Promise<Listed[]> {
  * Moves drafts from `localStorage`, where they were written on leaving the page, to IndexedDB.
  * @returns the drafts that could not be moved
  */
-async function shelveLeft(lab: string): Promise<StoredDraft[]> {
-  const staying: StoredDraft[] = [];
-  for (const { name, text } of leftDrafts(lab)) {
+async function moveLocalDrafts(lab: string): Promise<StoredDraft[]> {
+  const unmoved: StoredDraft[] = [];
+  for (const { name, text } of localDrafts(lab)) {
     const { kept, known } = parseStoredDraft(text, lab, Date.now());
     // Drafts written by a newer version of the app are left for that version.
-    const moved = !isFromNewerVersion(text) && (await moveToShelf(kept, known));
-    if (!moved) staying.push(kept);
+    const moved = !isFromNewerVersion(text) && (await moveToDatabase(kept, known));
+    if (!moved) unmoved.push(kept);
     else if (readText(name) === text) removeText(name);
   }
-  return staying;
+  return unmoved;
 }
 
 /** Moves a draft to the database. It replaces a draft with the same content. */
-async function moveToShelf(kept: StoredDraft, known: readonly number[]): Promise<boolean> {
+async function moveToDatabase(kept: StoredDraft, known: readonly number[]): Promise<boolean> {
   try {
     const draft = readDraft(kept);
-    const same = draft.ok ? await draftWith(workFingerprint(draft.value.moment), kept.lab) : undefined;
-    await (same ? shelve({ ...kept, id: same.id }, [same.savedAtMs]) : shelve(kept, known));
+    const same = draft.ok
+      ? await findDraftByFingerprint(workFingerprint(draft.value.moment), kept.lab)
+      : undefined;
+    await (same ? putDraft({ ...kept, id: same.id }, [same.savedAtMs]) : putDraft(kept, known));
     return true;
   } catch {
     return false;
@@ -61,25 +63,25 @@ async function moveToShelf(kept: StoredDraft, known: readonly number[]): Promise
 }
 
 /** Offers to restore the newest changed run, or otherwise the newest run, unless it is on screen or was declined. */
-export async function offerRun(lab: string): Promise<void> {
+export async function offerRestore(lab: string): Promise<void> {
   // All user-built systems share one lab id, and differ in their revision.
-  const isOfHere = ({ moment }: Draft): boolean =>
+  const isOfThisSystem = ({ moment }: Draft): boolean =>
     lab !== OWN_LAB || moment.revision === useShare.getState().home?.revision;
-  const runs = (await keptRuns(lab)).filter(({ draft }) => draft.ok && isOfHere(draft.value));
+  const runs = (await listSavedRuns(lab)).filter(({ draft }) => draft.ok && isOfThisSystem(draft.value));
   const last = runs.find(({ changed }) => changed === 1) ?? runs[0];
   const place = controller.resumePoint();
   const here = place && momentAt(place, null);
   if (!last?.draft.ok || last.declined || here?.lab !== lab || useGuide.getState().guide) return;
   const { draft, ...kept } = last;
   if (workFingerprint(draft.value.moment) === workFingerprint(here)) return;
-  useShare.setState({ offer: { ...draft.value, kept, line: draftLine(draft.value, Date.now()) } });
+  useShare.setState({ offer: { ...draft.value, kept, line: describeDraft(draft.value, Date.now()) } });
 }
 
 /** Closes the offer. The run stays in the list of stored runs. */
-export function declineRun(): void {
+export function declineRestore(): void {
   const { offer } = useShare.getState();
   useShare.setState({ offer: null });
-  if (offer) void decline(offer.kept.id).catch(() => undefined);
+  if (offer) void markDeclined(offer.kept.id).catch(() => undefined);
 }
 
 /** Opens a stored run. The current run is stored too. */
@@ -92,16 +94,16 @@ export async function openRun({ moment }: Draft): Promise<boolean> {
 /** Deletes a stored run. */
 export async function deleteRun(kept: StoredDraft): Promise<void> {
   if (useShare.getState().offer?.kept.id === kept.id) useShare.setState({ offer: null });
-  takeLeft(kept);
-  await unshelve(kept.id).catch(() => undefined);
+  removeLocalCopies(kept);
+  await deleteDraft(kept.id).catch(() => undefined);
 }
 
 /** Restores a run that has just been deleted. */
 export async function restoreRun(kept: StoredDraft): Promise<void> {
-  await shelve(kept, []).catch(() => leaveDraft(kept));
+  await putDraft(kept, []).catch(() => writeLocalDraft(kept));
 }
 
 /** Downloads the stored text unchanged, for a version of the app that can read it. */
-export function saveRun({ id, lab, text }: StoredDraft): void {
+export function downloadDraft({ id, lab, text }: StoredDraft): void {
   saveBlob(new Blob([text], { type: 'application/json' }), `${lab}-${id}.draft.json`);
 }

@@ -6,31 +6,32 @@ import { writeText, keysWithPrefix, readText, type StorageFailure } from '../../
 import type { StoredDraft } from '../../state/storage/drafts';
 
 /** The lab's primary key, without a draft id. Early versions of the app use only this key. */
-const nameOf = (lab: string): string => `faultline.draft.${lab}`;
+const primaryKey = (lab: string): string => `faultline.draft.${lab}`;
 
 /** The key for a draft when another draft occupies the primary key. */
-export const leftName = ({ lab, id }: StoredDraft): string => `${nameOf(lab)}.${id}`;
+export const localDraftKey = ({ lab, id }: StoredDraft): string => `${primaryKey(lab)}.${id}`;
 
 /** The draft that this tab last wrote to each primary key. Any other value there must not be overwritten. */
-const lastLeft = new Map<string, StoredDraft>();
+const lastWritten = new Map<string, StoredDraft>();
 
 /**
  * Stores a draft.
  * @returns the reason why it could not be stored, or null
  */
-export function leaveDraft(kept: StoredDraft): StorageFailure | null {
-  const { id, lab, text } = kept;
-  const name = nameOf(lab);
-  const [there, last] = [readText(name), lastLeft.get(lab)];
-  if (there !== null && !(last?.id === id && last.text === there)) return writeText(leftName(kept), text);
-  const refusal = writeText(name, text);
-  if (refusal === null) lastLeft.set(lab, kept);
-  return refusal;
+export function writeLocalDraft(draft: StoredDraft): StorageFailure | null {
+  const { id, lab, text } = draft;
+  const name = primaryKey(lab);
+  const [existing, last] = [readText(name), lastWritten.get(lab)];
+  if (existing !== null && !(last?.id === id && last.text === existing))
+    return writeText(localDraftKey(draft), text);
+  const failure = writeText(name, text);
+  if (failure === null) lastWritten.set(lab, draft);
+  return failure;
 }
 
 /** The keys and texts of a lab's drafts in `localStorage`. */
-export function leftDrafts(lab: string): { name: string; text: string }[] {
-  const own = nameOf(lab);
+export function localDrafts(lab: string): { name: string; text: string }[] {
+  const own = primaryKey(lab);
   return keysWithPrefix(own)
     .filter((name) => name === own || name.startsWith(`${own}.`))
     .flatMap((name) => {
@@ -40,8 +41,8 @@ export function leftDrafts(lab: string): { name: string; text: string }[] {
 }
 
 /** The drafts of all labs in `localStorage`. */
-export function allLeft(): { lab: string; text: string }[] {
-  return keysWithPrefix(nameOf('')).map((name) => ({
+export function allLocalDrafts(): { lab: string; text: string }[] {
+  return keysWithPrefix(primaryKey('')).map((name) => ({
     lab: name.split('.')[2] ?? '',
     text: readText(name) ?? '',
   }));

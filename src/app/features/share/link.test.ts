@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { moments, smallMoment } from '../../../scenario/testing/moments';
-import { codeOf, LINK_CHARS, linkOf } from './link';
+import { encodedMomentIn, MAX_LINK_CHARS, momentLink } from './link';
 import { readLink } from './read-link';
 import { pack } from '../../../scenario/pack';
 
@@ -9,8 +9,8 @@ const PAGE = 'https://faultline.example/play/#/raft';
 
 /** The part of the link that holds the moment. */
 async function codeFor(moment = smallMoment): Promise<string> {
-  const link = new URL(await linkOf(moment, PAGE));
-  const code = codeOf(link.hash, moment.lab);
+  const link = new URL(await momentLink(moment, PAGE));
+  const code = encodedMomentIn(link.hash, moment.lab);
   if (code === null) throw new Error('The link holds no moment.');
   return code;
 }
@@ -23,7 +23,7 @@ async function problemOf(code: string): Promise<string> {
 
 describe('a link to a moment', () => {
   it('stands in the fragment of the page that is open, under its lab and with its version', async () => {
-    expect(await linkOf(smallMoment, PAGE)).toMatch(
+    expect(await momentLink(smallMoment, PAGE)).toMatch(
       /^https:\/\/faultline\.example\/play\/#\/load-balancing\/m\/1\.[A-Za-z0-9_-]+\.e$/,
     );
   });
@@ -46,14 +46,14 @@ describe('a link to a moment', () => {
       action: i % 2 === 0 ? 'crash' : 'restart',
     }));
     const log = { branches: [{ ...trunk, inputs }], current: 'b0' };
-    expect((await linkOf({ ...smallMoment, log }, PAGE)).length).toBeLessThan(LINK_CHARS / 2);
+    expect((await momentLink({ ...smallMoment, log }, PAGE)).length).toBeLessThan(MAX_LINK_CHARS / 2);
   });
 
   it('is looked for only in addresses of its lab', () => {
-    expect(codeOf('#/raft/m/1.abc', 'raft')).toBe('1.abc');
-    expect(codeOf('#/raft/m/', 'raft')).toBe('');
+    expect(encodedMomentIn('#/raft/m/1.abc', 'raft')).toBe('1.abc');
+    expect(encodedMomentIn('#/raft/m/', 'raft')).toBe('');
     for (const other of ['#/raft', '#/raft/', '#/rafts/m/1.abc', ''])
-      expect(codeOf(other, 'raft')).toBeNull();
+      expect(encodedMomentIn(other, 'raft')).toBeNull();
   });
 });
 

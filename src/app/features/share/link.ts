@@ -5,15 +5,15 @@ import { pack } from '../../../scenario/pack';
 import { pathOf } from '../../state/address';
 
 /** Many programs truncate longer links. */
-export const LINK_CHARS = 2_000;
+export const MAX_LINK_CHARS = 2_000;
 
 /** The link to a moment, relative to the page's URL. */
-export async function linkOf(moment: Moment, page: string): Promise<string> {
+export async function momentLink(moment: Moment, page: string): Promise<string> {
   return addressOf(page, moment.lab, await pack(shortMoment(moment)));
 }
 
 /** The encoded moment in a URL fragment; null when there is none for this lab. */
-export function codeOf(fragment: string, lab: string): string | null {
+export function encodedMomentIn(fragment: string, lab: string): string | null {
   const [path, start] = [pathOf(fragment), `/${lab}/m/`];
   return path.startsWith(start) ? path.slice(start.length) : null;
 }

@@ -4,7 +4,7 @@ import type { Checked } from '../../../patterns/reading/checked';
 import type { Moment } from '../../../scenario/moment';
 import { CODE_LAB, type Program } from '../../../scenario/types';
 import { pathOf } from '../../state/address';
-import { codeOf } from './link';
+import { encodedMomentIn } from './link';
 import { readLink } from './read-link';
 
 export interface LinkedCode {
@@ -17,7 +17,7 @@ export interface LinkedCode {
 
 /** Null when the URL contains no program. */
 export async function linkedCode(fragment: string, exercise: string): Promise<Checked<LinkedCode> | null> {
-  const code = codeOf(fragment, CODE_LAB + exercise);
+  const code = encodedMomentIn(fragment, CODE_LAB + exercise);
   if (code !== null) {
     const read = await readLink(CODE_LAB + exercise, code);
     if (!read.ok) return read;

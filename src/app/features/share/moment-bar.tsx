@@ -8,13 +8,13 @@ import { DismissButton } from '../../../ui/dismiss-button';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { formatMoment } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
-import { Line } from './line';
+import { Banner } from './banner';
 import { openMoment } from './open';
 import { useShare } from '../../state/share';
 
-const OfferLine = lazyComponent(
+const RestoreBanner = lazyComponent(
   'The line about your last run',
-  async () => (await import('./offer-line')).OfferLine,
+  async () => (await import('./offer-line')).RestoreBanner,
   {
     waiting: null,
   },
@@ -25,7 +25,7 @@ export function MomentBar() {
   return (
     <>
       {replayingUs !== null && (
-        <Line text={`Replaying the run up to ${formatMoment(replayingUs)} …`}>
+        <Banner text={`Replaying the run up to ${formatMoment(replayingUs)} …`}>
           <Button
             size="small"
             onClick={() => {
@@ -34,26 +34,26 @@ export function MomentBar() {
           >
             Stop
           </Button>
-        </Line>
+        </Banner>
       )}
       {whole && (
-        <Line text={`This lab runs with the settings that ${whole.part} has in “${whole.title}”.`}>
+        <Banner text={`This lab runs with the settings that ${whole.part} has in “${whole.title}”.`}>
           <Button size="small" onClick={() => void openMoment(whole.moment, 'Your run')}>
             Back to {whole.title}
           </Button>
-        </Line>
+        </Banner>
       )}
-      {offer && !whole && <OfferLine offer={offer} />}
+      {offer && !whole && <RestoreBanner offer={offer} />}
     </>
   );
 }
 
 /** Describes the opened moment. A lab shows it among the notices, so that the diagram is as large as the sender's. */
-export function ArrivalLine() {
+export function OpenedMomentBanner() {
   const arrival = useShare((state) => state.arrival);
   if (!arrival) return null;
   return (
-    <Line text={arrival.line} warning={arrival.warning}>
+    <Banner text={arrival.line} warning={arrival.warning}>
       <Button
         size="small"
         look="primary"
@@ -68,6 +68,6 @@ export function ArrivalLine() {
           useShare.setState({ arrival: null });
         }}
       />
-    </Line>
+    </Banner>
   );
 }

@@ -3,19 +3,19 @@ import { Button } from '../../../ui/button';
 import { DismissButton } from '../../../ui/dismiss-button';
 import { openSavedRuns } from '../../state/dialogs';
 import type { Draft } from '../../state/storage/drafts';
-import { declineRun, openRun } from './kept';
-import { Line } from './line';
+import { declineRestore, openRun } from './kept';
+import { Banner } from './banner';
 
-export function OfferLine({ offer }: { offer: Draft & { line: string } }) {
+export function RestoreBanner({ offer }: { offer: Draft & { line: string } }) {
   return (
-    <Line text={offer.line}>
+    <Banner text={offer.line}>
       <Button size="small" onClick={() => void openRun(offer)}>
         Open it
       </Button>
       <Button size="small" look="ghost" onClick={openSavedRuns}>
         All kept runs…
       </Button>
-      <DismissButton label="Not now" onClick={declineRun} />
-    </Line>
+      <DismissButton label="Not now" onClick={declineRestore} />
+    </Banner>
   );
 }

@@ -8,7 +8,7 @@ import type { Lesson } from '../../../scenario/lesson';
 import type { Moment } from '../../../scenario/moment';
 import { labRevision } from '../../../scenario/revision';
 import { CODE_LAB, OUTAGE_LAB, OWN_LAB, type Lab } from '../../../scenario/types';
-import { takeUpLessonStep } from '../lesson/player';
+import { restoreLessonStep } from '../lesson/player';
 import { enterLesson } from '../../state/lesson/store';
 import { GuideCard } from '../guide/lazy-card';
 import { withGuides } from '../guide/with-guides';
@@ -20,15 +20,15 @@ import type { ErrorLocator, RunStart } from '../../state/run/place';
 import { showStep } from '../../state/run/steps';
 import { notify, select, useLab } from '../../state/run/store';
 import { loadWithRetry } from '../../state/run/load-with-retry';
-import { bringRange } from '../../charts/live/brought';
+import { restoreLinkZoom } from '../../charts/live/link-zoom';
 import { setOpenViews } from '../../state/open-views';
 import { replayRequest } from '../../state/why/ask-why';
 import { displayModeOf, pathOf } from '../../state/address';
-import { codeOf, linkOf } from './link';
+import { encodedMomentIn, momentLink } from './link';
 import { startOfMoment, type MomentStart } from '../../state/run/start';
 import { useShare } from '../../state/share';
 import { isKnownLab, labTitle } from './title';
-import { momentLine } from './words';
+import { describeMoment } from './words';
 
 /** Names for lazily loaded code, for the error message if it fails to load. */
 const SCENARIO = 'The scenario of this moment';
@@ -38,22 +38,22 @@ const loadReader = () => import('./read-link');
 const loadExperiments = () => import('../panels/open-experiment');
 
 /** A replay that takes longer gets a progress banner. */
-const SLOW_MS = 600;
+const SLOW_REPLAY_MS = 600;
 
-interface Brought {
+interface IncomingMoment {
   moment: Moment;
   name: string;
   placed?: ErrorLocator;
 }
 
 /** A moment of another lab, held until the navigation to that lab is complete. */
-let waiting: Brought | null = null;
+let pendingMoment: IncomingMoment | null = null;
 
 /** A lab to open. For a user-built system, it comes with the start of its run. */
-export interface Entry {
+export interface LabToOpen {
   lab: Lab;
   start?: RunStart;
-  brought?: Brought;
+  brought?: IncomingMoment;
   onOpen?: () => void;
 }
 
@@ -64,42 +64,44 @@ export interface Entry {
 export async function enterLab(
   id: string,
   lab: Lab,
-  alive: () => boolean,
+  isMounted: () => boolean,
   lesson: Lesson | null = null,
-  own: Omit<Entry, 'lab'> = {},
+  own: Omit<LabToOpen, 'lab'> = {},
 ): Promise<void> {
-  const code = own.start ? null : codeOf(location.hash, id);
+  const code = own.start ? null : encodedMomentIn(location.hash, id);
   const linked =
-    code === null ? null : await (await loadWithRetry(LINK, loadReader, alive)).readLink(id, code);
-  if (!alive()) return;
-  const brought = waiting?.moment.lab === id ? waiting : own.brought;
-  waiting = null;
-  const left = endNavigation(id);
+    code === null ? null : await (await loadWithRetry(LINK, loadReader, isMounted)).readLink(id, code);
+  if (!isMounted()) return;
+  const brought = pendingMoment?.moment.lab === id ? pendingMoment : own.brought;
+  pendingMoment = null;
+  const previous = endNavigation(id);
   const moment = brought?.moment ?? (linked?.ok ? linked.value : null);
   const home = { id, lab, revision: labRevision(lab) };
-  const awaitsGuide = namesGuide(id);
+  const awaitsGuide = urlNamesGuide(id);
   useShare.setState({ home, awaitsGuide, offer: null, arrival: null, shared: null });
-  const form = displayModeOf(location.hash);
+  const displayMode = displayModeOf(location.hash);
   const isBare =
-    !moment && (form.length === 0 || form.includes('beats')) && /^\/[\w-]+\/?$/.test(pathOf(location.hash));
+    !moment &&
+    (displayMode.length === 0 || displayMode.includes('beats')) &&
+    /^\/[\w-]+\/?$/.test(pathOf(location.hash));
   enterLesson(lab, lesson, isBare);
   const whole = brought && useShare.getState().whole;
   useShare.setState({ whole: whole?.moment.lab === id ? null : whole });
-  if (left) {
-    const { spec, position } = left.place;
+  if (previous) {
+    const { spec, position } = previous.place;
     const start = { spec, at: position, name: 'Your run' };
-    const back = await replaying(position.us, () => controller.openLab(id, lab, start));
-    if (!back || !alive()) return;
-    await restoreContext(left.place);
-    left.arrived();
+    const back = await withReplayBanner(position.us, () => controller.openLab(id, lab, start));
+    if (!back || !isMounted()) return;
+    await restoreContext(previous.place);
+    previous.arrived();
     return;
   }
   if (awaitsGuide) void GuideCard.preload();
-  const start = moment && (await loadWithRetry(SCENARIO, () => startOfMoment(moment, home), alive));
-  if (!alive()) return;
+  const start = moment && (await loadWithRetry(SCENARIO, () => startOfMoment(moment, home), isMounted));
+  if (!isMounted()) return;
   const name = brought?.name ?? 'The link';
   const placed = brought?.placed;
-  const opened = await replaying(moment?.us, () =>
+  const opened = await withReplayBanner(moment?.us, () =>
     controller.openLab(
       id,
       lab,
@@ -107,29 +109,29 @@ export async function enterLab(
       isBare ? lesson?.opening : {},
     ),
   );
-  if (!alive()) return;
+  if (!isMounted()) return;
   if (linked?.ok === false) notify(linked.problem, 'bad');
-  if (opened && moment && start) await arrive(moment, start, name);
-  else await followGuide(id);
+  if (opened && moment && start) await restoreViewState(moment, start, name);
+  else await openGuideFromUrl(id);
   if (opened && useShare.getState().whole) controller.play();
 }
 
 /** The path in the URL. An outage's URL without further segments is an alias for its tour. */
-function pathIn(lab: string): string {
+function currentPath(lab: string): string {
   const path = pathOf(location.hash);
   return lab.startsWith(OUTAGE_LAB) && path.replace(/\/$/, '') === `/${lab}` ? `/${lab}/guide/tour` : path;
 }
 
-export function namesGuide(lab: string): boolean {
-  return ['guide', 'g'].some((part) => pathIn(lab).startsWith(`/${lab}/${part}/`));
+export function urlNamesGuide(lab: string): boolean {
+  return ['guide', 'g'].some((part) => currentPath(lab).startsWith(`/${lab}/${part}/`));
 }
 
 /** Opens the guide or the experiment that the URL names, if any. */
-async function followGuide(lab: string): Promise<void> {
-  const path = pathIn(lab);
-  if (namesGuide(lab)) await withGuides((code) => code.openGuidePath(path));
+async function openGuideFromUrl(lab: string): Promise<void> {
+  const path = currentPath(lab);
+  if (urlNamesGuide(lab)) await withGuides((code) => code.openGuidePath(path));
   else if (path.startsWith(`/${lab}/experiment/`))
-    await (await loadOrNotify(LINK, loadExperiments, () => void followGuide(lab)))?.openExperiment(path);
+    await (await loadOrNotify(LINK, loadExperiments, () => void openGuideFromUrl(lab)))?.openExperiment(path);
   else if (path.startsWith(`/${lab}/r/`))
     notify(
       'This result belongs to a guide in a file. Give the link and that file to “Read the results of a class”.',
@@ -138,12 +140,12 @@ async function followGuide(lab: string): Promise<void> {
 }
 
 /** Handles a change of the URL within the current lab: opens the moment, guide or experiment that it names. */
-export async function followAddress(): Promise<void> {
+export async function handleUrlChange(): Promise<void> {
   const { home } = useShare.getState();
-  const code = home ? codeOf(location.hash, home.id) : null;
+  const code = home ? encodedMomentIn(location.hash, home.id) : null;
   if (!home || home.id === OWN_LAB || home.id.startsWith(CODE_LAB)) return;
-  if (code === null) return followGuide(home.id);
-  const reader = await loadOrNotify(LINK, loadReader, () => void followAddress());
+  if (code === null) return openGuideFromUrl(home.id);
+  const reader = await loadOrNotify(LINK, loadReader, () => void handleUrlChange());
   if (!reader) return;
   const linked = await reader.readLink(home.id, code);
   if (linked.ok) await openMoment(linked.value, 'The link');
@@ -159,8 +161,8 @@ export async function followAddress(): Promise<void> {
 export async function openMoment(moment: Moment, name: string, placed?: ErrorLocator): Promise<boolean> {
   if (moment.program) {
     // The exercise page accepts external code only through its URL, so that the learner's draft is not replaced.
-    waiting = { moment, name, placed };
-    navigate((await linkOf(moment, '')).slice(1));
+    pendingMoment = { moment, name, placed };
+    navigate((await momentLink(moment, '')).slice(1));
     return true;
   }
   if (moment.scenario) {
@@ -174,7 +176,7 @@ export async function openMoment(moment: Moment, name: string, placed?: ErrorLoc
   }
   const { home } = useShare.getState();
   if (!home) return false;
-  if (moment.lab !== home.id) return openElsewhere(moment, name, placed);
+  if (moment.lab !== home.id) return openInOtherLab(moment, name, placed);
   const start = await loadOrNotify(
     SCENARIO,
     () => startOfMoment(moment, home),
@@ -182,29 +184,29 @@ export async function openMoment(moment: Moment, name: string, placed?: ErrorLoc
   );
   if (!start) return false;
   const words = `open ${name.replace(/^(The|Your) /, (word) => word.toLowerCase())}`;
-  const opened = await replaying(moment.us, () =>
+  const opened = await withReplayBanner(moment.us, () =>
     controller.openUndoable(words, { ...start, name, placed, playing: false }),
   );
   if (!opened) return false;
-  await arrive(moment, start, name);
+  await restoreViewState(moment, start, name);
   return true;
 }
 
-function openElsewhere(moment: Moment, name: string, placed?: ErrorLocator): boolean {
+function openInOtherLab(moment: Moment, name: string, placed?: ErrorLocator): boolean {
   const known = isKnownLab(moment.lab);
   if (known) {
-    waiting = { moment, name, placed };
+    pendingMoment = { moment, name, placed };
     navigate(`/${moment.lab}`);
   } else notify(`${name} was not opened: there is no lab called ${moment.lab}.`, 'bad');
   return known;
 }
 
 /** Calls `open`. If the replay up to `us` is slow, shows a banner with a button that stops it. */
-async function replaying(us: number | undefined, open: () => Promise<boolean>): Promise<boolean> {
+async function withReplayBanner(us: number | undefined, open: () => Promise<boolean>): Promise<boolean> {
   if (us === undefined) return open();
   const timer = setTimeout(() => {
     useShare.setState({ replayingUs: us });
-  }, SLOW_MS);
+  }, SLOW_REPLAY_MS);
   const opened = await open();
   clearTimeout(timer);
   useShare.setState({ replayingUs: null });
@@ -212,27 +214,29 @@ async function replaying(us: number | undefined, open: () => Promise<boolean>): 
 }
 
 /** Restores the state of the page for an opened moment, and shows what was opened. */
-async function arrive(moment: Moment, { lab, known }: MomentStart, name: string): Promise<void> {
+async function restoreViewState(moment: Moment, { lab, known }: MomentStart, name: string): Promise<void> {
   useLab.setState({ lab, speed: moment.speed });
-  select(knownSelection(moment));
+  select(validSelection(moment));
   setOpenViews(moment.lab, moment.views);
-  bringRange(moment);
-  const there = await controller.request('moment', {});
+  restoreLinkZoom(moment);
+  const actual = await controller.request('moment', {});
   const title = labTitle(moment.lab, moment.scenario);
   useShare.setState({
     arrival: {
-      line: `${name}: ${momentLine(title, moment)}`,
+      line: `${name}: ${describeMoment(title, moment)}`,
       warning:
-        known && there && isSameRun(moment, { ...there.position, hash: there.hash }) ? null : OTHER_VERSION,
+        known && actual && isSameRun(moment, { ...actual.position, hash: actual.hash })
+          ? null
+          : OTHER_VERSION,
     },
   });
-  if (moment.beat !== undefined) void takeUpLessonStep(moment.beat, moment.pressUs);
+  if (moment.beat !== undefined) void restoreLessonStep(moment.beat, moment.pressUs);
   if (moment.why !== undefined) void replayRequest(moment.why, true);
   else if (moment.step) await showStep(moment.step.size, moment.step.follows);
 }
 
 /** The moment's selection; null if the selected element does not exist in this run. */
-function knownSelection({ selection }: Moment): Moment['selection'] {
+function validSelection({ selection }: Moment): Moment['selection'] {
   const { opened } = useLab.getState();
   if (selection?.kind === 'node')
     return opened?.nodes.some(({ id }) => id === selection.id) ? selection : null;

@@ -6,8 +6,8 @@ import { unpack } from '../../../scenario/pack';
 import { readShortMoment } from '../../../scenario/read-moment-link';
 
 /** Programs add or strip underscores at the end of a link, because Markdown uses them for emphasis. */
-const EDGE = '_';
-const EDGES = 3;
+const UNDERSCORE = '_';
+const MAX_UNDERSCORES = 3;
 
 /** Decodes the moment in a link, or returns an error message. */
 export async function readLink(lab: string, code: string): Promise<Checked<Moment>> {
@@ -19,16 +19,17 @@ export async function readLink(lab: string, code: string): Promise<Checked<Momen
 /** The version and the unchecked content of `1.<packed>.e`. */
 export async function unpackCode(code: string): Promise<{ version: number; content: Checked<unknown> }> {
   const [, version = '', rest = ''] = /^(\d{1,9})\.(.*)$/s.exec(code) ?? [];
-  const content = version === '' ? problem('its version is missing.') : await contentOf(packings(rest));
+  const content =
+    version === '' ? problem('its version is missing.') : await decodeFirstValid(packedCandidates(rest));
   return { version: Number(version), content };
 }
 
 /** The content of the first candidate that decodes; otherwise the error of the first candidate. */
-async function contentOf([packed = '', ...others]: readonly string[]): Promise<Checked<unknown>> {
+async function decodeFirstValid([packed = '', ...others]: readonly string[]): Promise<Checked<unknown>> {
   const unpacked = await unpack(packed);
   const content = unpacked.ok ? parse(unpacked.value) : unpacked;
   if (content.ok || others.length === 0) return content;
-  const other = await contentOf(others);
+  const other = await decodeFirstValid(others);
   return other.ok ? other : content;
 }
 
@@ -41,14 +42,16 @@ function parse(text: string): Checked<unknown> {
 }
 
 /** Candidates for the packed text of a link that other programs may have mangled, the most probable first. */
-function packings(rest: string): string[] {
+function packedCandidates(rest: string): string[] {
   const end = rest.indexOf(END);
   // Before the end marker, any character outside the packed alphabet was inserted by another program.
   const marked = end < 0 ? [] : [rest.slice(0, end).replace(/[^\w-]/g, '')];
   const bare = /^[\w-]*/.exec(rest)?.[0] ?? '';
-  const edges = Array.from({ length: EDGES }, (_, i) => EDGE.repeat(i + 1));
-  const longer = edges.map((edge) => bare + edge);
-  const shorter = edges.filter((edge) => bare.endsWith(edge)).map((edge) => bare.slice(0, -edge.length));
+  const suffixes = Array.from({ length: MAX_UNDERSCORES }, (_, i) => UNDERSCORE.repeat(i + 1));
+  const longer = suffixes.map((suffix) => bare + suffix);
+  const shorter = suffixes
+    .filter((suffix) => bare.endsWith(suffix))
+    .map((suffix) => bare.slice(0, -suffix.length));
   return [...marked, bare, ...longer, ...shorter];
 }
 

@@ -12,11 +12,11 @@ import { releasedLabIds } from '../../../labs/testing/open-lab';
 import { isSameRun } from '../../../run/history/saved-moment';
 import { readFile } from '../../../scenario/file';
 import { labRevision } from '../../../scenario/revision';
-import { codeOf } from './link';
+import { encodedMomentIn } from './link';
 import { readLink } from './read-link';
-import { makeSample, openMoment, runScenario, sampleText, type Stand } from './testing/samples';
+import { makeSample, openMoment, runScenario, sampleText, type RunPosition } from './testing/samples';
 
-interface Sample extends Stand {
+interface Sample extends RunPosition {
   lab: string;
   /** The revision of the lab at the time of the release. */
   revision: string;
@@ -27,7 +27,7 @@ const FILE = 'moments.json';
 const samples = JSON.parse(sampleText(FILE)) as Sample[];
 
 async function momentOf({ lab, link }: Sample) {
-  const read = await readLink(lab, codeOf(link, lab) ?? '');
+  const read = await readLink(lab, encodedMomentIn(link, lab) ?? '');
   if (!read.ok) throw new Error(read.problem);
   return read.value;
 }

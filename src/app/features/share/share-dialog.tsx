@@ -10,7 +10,7 @@ import { CopyField } from './copy-field';
 import styles from './share-dialog.module.css';
 import { useShare, type SharedMoment } from '../../state/share';
 import { labTitle } from './title';
-import { momentParts } from './words';
+import { momentPhrases } from './words';
 
 export function ShareDialog() {
   const shared = useShare((state) => state.shared);
@@ -23,7 +23,7 @@ export function ShareDialog() {
         Opens <strong>{title}</strong> paused at this moment, with:
       </p>
       <ul className={styles.parts}>
-        {momentParts(moment).map((part) => (
+        {momentPhrases(moment).map((part) => (
           <li key={part}>{part}</li>
         ))}
         {moment.program && <li>the code of this run</li>}

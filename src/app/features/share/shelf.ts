@@ -6,9 +6,9 @@ import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
 import { DRAFT_FORMAT, randomId, type StoredDraft } from '../../state/storage/drafts';
 
 /** The maximum number of drafts per lab. */
-const MOST = 30;
+const MAX_DRAFTS_PER_LAB = 30;
 
-interface Shelf extends DBSchema {
+interface DraftsSchema extends DBSchema {
   drafts: {
     key: string;
     value: StoredDraft;
@@ -16,19 +16,19 @@ interface Shelf extends DBSchema {
   };
 }
 
-let opening: Promise<IDBPDatabase<Shelf>> | null = null;
+let opening: Promise<IDBPDatabase<DraftsSchema>> | null = null;
 
-function shelf(): Promise<IDBPDatabase<Shelf>> {
+function connection(): Promise<IDBPDatabase<DraftsSchema>> {
   opening ??= open();
   return opening;
 }
 
-async function open(): Promise<IDBPDatabase<Shelf>> {
+async function open(): Promise<IDBPDatabase<DraftsSchema>> {
   const forget = (): void => {
     opening = null;
   };
   try {
-    return await openDB<Shelf>('faultline', 1, {
+    return await openDB<DraftsSchema>('faultline', 1, {
       upgrade: (database) => {
         const drafts = database.createObjectStore('drafts', { keyPath: 'id' });
         drafts.createIndex('lab', 'lab');
@@ -54,42 +54,42 @@ async function open(): Promise<IDBPDatabase<Shelf>> {
  * another tab has continued the draft, and this one gets a new id
  * @returns its id
  */
-export async function shelve(draft: StoredDraft, known: readonly number[]): Promise<string> {
-  const change = (await shelf()).transaction('drafts', 'readwrite');
-  const there = await change.store.get(draft.id);
-  const isOwn = !there || [...known, draft.savedAtMs].includes(there.savedAtMs);
+export async function putDraft(draft: StoredDraft, known: readonly number[]): Promise<string> {
+  const transaction = (await connection()).transaction('drafts', 'readwrite');
+  const existing = await transaction.store.get(draft.id);
+  const isOwn = !existing || [...known, draft.savedAtMs].includes(existing.savedAtMs);
   const id = isOwn ? draft.id : randomId();
-  await change.store.put({ ...draft, id, ...(isOwn && there?.changed === 1 ? { changed: 1 } : {}) });
+  await transaction.store.put({ ...draft, id, ...(isOwn && existing?.changed === 1 ? { changed: 1 } : {}) });
   const all = IDBKeyRange.bound([DRAFT_FORMAT.version, draft.lab], [DRAFT_FORMAT.version, draft.lab, []]);
-  const ids = await change.store.index('age').getAllKeys(all);
-  await Promise.all(ids.slice(0, -MOST).map((old) => change.store.delete(old)));
-  await change.done;
+  const ids = await transaction.store.index('age').getAllKeys(all);
+  await Promise.all(ids.slice(0, -MAX_DRAFTS_PER_LAB).map((old) => transaction.store.delete(old)));
+  await transaction.done;
   return id;
 }
 
 /** All drafts of a lab. */
-export async function shelved(lab: string): Promise<StoredDraft[]> {
-  return (await shelf()).getAllFromIndex('drafts', 'lab', lab);
+export async function storedDrafts(lab: string): Promise<StoredDraft[]> {
+  return (await connection()).getAllFromIndex('drafts', 'lab', lab);
 }
 
-export async function allShelved(): Promise<StoredDraft[]> {
-  return (await shelf()).getAll('drafts');
+export async function allStoredDrafts(): Promise<StoredDraft[]> {
+  return (await connection()).getAll('drafts');
 }
 
 /** Stores the drafts atomically, and evicts none. */
-export async function addAll(drafts: readonly StoredDraft[]): Promise<void> {
-  const change = (await shelf()).transaction('drafts', 'readwrite');
-  await Promise.all([...drafts.map((draft) => change.store.put(draft)), change.done]);
+export async function putAllDrafts(drafts: readonly StoredDraft[]): Promise<void> {
+  const transaction = (await connection()).transaction('drafts', 'readwrite');
+  await Promise.all([...drafts.map((draft) => transaction.store.put(draft)), transaction.done]);
 }
 
 /** Records that the user declined to restore a draft. Storing the draft again clears the flag. */
-export async function decline(id: string): Promise<void> {
-  const change = (await shelf()).transaction('drafts', 'readwrite');
-  const there = await change.store.get(id);
-  if (there) await change.store.put({ ...there, declined: true });
-  await change.done;
+export async function markDeclined(id: string): Promise<void> {
+  const transaction = (await connection()).transaction('drafts', 'readwrite');
+  const existing = await transaction.store.get(id);
+  if (existing) await transaction.store.put({ ...existing, declined: true });
+  await transaction.done;
 }
 
-export async function unshelve(id: string): Promise<void> {
-  await (await shelf()).delete('drafts', id);
+export async function deleteDraft(id: string): Promise<void> {
+  await (await connection()).delete('drafts', id);
 }

@@ -9,7 +9,7 @@ import { lessonStepNumber, lessonStartUs } from '../../state/lesson/store';
 import { loadOrNotify } from '../../state/loading/on-demand';
 import { controller } from '../../state/run/controller';
 import { useLab, type ResumePoint } from '../../state/run/store';
-import { rangeForLink } from '../../charts/live/brought';
+import { rangeForLink } from '../../charts/live/link-zoom';
 import { openViews } from '../../state/open-views';
 import { replayRequest } from '../../state/why/ask-why';
 import { useWhy } from '../../state/why/store';
@@ -48,13 +48,13 @@ export function momentAt({ spec, position, speed, lab }: ResumePoint, hash: stri
 
 /**
  * The current moment with its trace hash from the worker, or the reason why it cannot be shared.
- * @param again retries the user's action if the validation code fails to load
+ * @param retry retries the user's action if the validation code fails to load
  */
-export async function takeMoment(again: () => void): Promise<Checked<Moment> | null> {
+export async function captureMoment(retry: () => void): Promise<Checked<Moment> | null> {
   // A *Why?* replay has rewound the run. The moment to share is the one at which the user started the replay.
   const { request: why } = useWhy.getState();
-  const { step: told } = useLab.getState();
-  const step = told ? { size: told.size, follows: told.follows } : undefined;
+  const { step: currentStep } = useLab.getState();
+  const step = currentStep ? { size: currentStep.size, follows: currentStep.follows } : undefined;
   await controller.leaveReplay?.();
   const place = controller.resumePoint();
   const facts = place ? await controller.request('moment', {}) : null;
@@ -68,7 +68,7 @@ export async function takeMoment(again: () => void): Promise<Checked<Moment> | n
   const code = await loadOrNotify(
     'The code that checks runs',
     () => import('../../../scenario/moment'),
-    again,
+    retry,
   );
   return code && code.checkMoment(written);
 }

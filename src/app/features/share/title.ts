@@ -6,7 +6,8 @@ import { CODE_LAB, OWN_LAB, type Scenario } from '../../../scenario/types';
 import { useShare } from '../../state/share';
 
 /** False for a user-built system, an exercise and an outage, which have no story, presentation or source to read. */
-export const isInLab = ({ labId }: { labId: string }): boolean => labId !== OWN_LAB && !labId.includes('/');
+export const isRegularLab = ({ labId }: { labId: string }): boolean =>
+  labId !== OWN_LAB && !labId.includes('/');
 
 /** Every lab and every outage has a tour, so an id without guides is unknown. */
 export const isKnownLab = (id: string): boolean => guideIds(id).length > 0;

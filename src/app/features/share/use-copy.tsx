@@ -3,17 +3,17 @@ import { useState, type ReactNode } from 'react';
 import { copyText } from './clipboard';
 import styles from './use-copy.module.css';
 
-interface Copying {
+interface CopyState {
   /** Call it synchronously in the click handler. Pass a promise if the text is not ready yet. */
   copy: (text: string | Promise<string>) => void;
   /** The text that was copied last; null for none. */
   copied: string | null;
   /** A field with the text selected for manual copying, shown after the browser has denied the write. */
-  byHand: ReactNode;
+  manualCopy: ReactNode;
 }
 
 /** @param current the text that the button would copy now, if it can change. Feedback about an older text is hidden */
-export function useCopy(current?: string): Copying {
+export function useCopy(current?: string): CopyState {
   const [last, setLast] = useState<{ text: string; isCopied: boolean } | null>(null);
   const copy = async (text: string | Promise<string>): Promise<void> => {
     setLast(null);
@@ -24,7 +24,7 @@ export function useCopy(current?: string): Copying {
   return {
     copy: (text) => void copy(text),
     copied: shown?.isCopied ? shown.text : null,
-    byHand: shown?.isCopied === false && (
+    manualCopy: shown?.isCopied === false && (
       <label className={styles.byHand}>
         The browser does not allow copying here. Copy this with the keyboard:
         <textarea

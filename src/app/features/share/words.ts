@@ -6,13 +6,13 @@ import { formatMoment } from '../../../ui/format';
 import type { Draft } from '../../state/storage/drafts';
 
 /** The number of inputs that the description names. */
-const DONE_TOLD = 3;
+const MAX_INPUTS_LISTED = 3;
 
 /** The fields of a moment that descriptions use. `beat` is the number of the lesson step. */
 export type DescribedMoment = Pick<Moment, 'us' | 'seed' | 'knobs' | 'log' | 'scenario' | 'beat' | 'why'>;
 
 /** Phrases that describe a moment apart from its lab: time, seed, inputs and so on. */
-export function momentParts({
+export function momentPhrases({
   us,
   seed,
   knobs,
@@ -21,7 +21,7 @@ export function momentParts({
   beat: lessonStep,
   why,
 }: DescribedMoment): string[] {
-  const turned = Object.keys(knobs).length;
+  const knobCount = Object.keys(knobs).length;
   const inputs = new Set(log.branches.flatMap((branch) => branch.inputs.map(({ id }) => id))).size;
   return [
     `at ${formatMoment(us)}`,
@@ -29,7 +29,7 @@ export function momentParts({
     `seed ${seed}`,
     // A lesson step sets its knobs itself, so they are not reported as changed.
     ...(lessonStep ? [`step ${lessonStep} of 3`] : []),
-    ...(turned > 0 && lessonStep === undefined ? [`${counted(turned, 'knob')} turned`] : []),
+    ...(knobCount > 0 && lessonStep === undefined ? [`${counted(knobCount, 'knob')} turned`] : []),
     inputs > 0 ? counted(inputs, 'input') : 'no inputs',
     ...(why === undefined ? [] : ['the answer to “Why?”']),
     ...(log.branches.length > 1 ? [counted(log.branches.length, 'branch', 'branches')] : []),
@@ -38,21 +38,21 @@ export function momentParts({
 }
 
 /** A moment in one line: `Load balancing at 2.314 s, seed 7, 3 inputs`. */
-export function momentLine(title: string, told: DescribedMoment): string {
-  return `${title} ${momentParts({ ...told, scenario: null }).join(', ')}`;
+export function describeMoment(title: string, moment: DescribedMoment): string {
+  return `${title} ${momentPhrases({ ...moment, scenario: null }).join(', ')}`;
 }
 
 /** The last inputs of a run: `s2 crash, clients spike 10× and 3 more`; empty when there are none. */
-export function doneWords({ log }: Pick<DescribedMoment, 'log'>): string {
+export function describeLastInputs({ log }: Pick<DescribedMoment, 'log'>): string {
   const inputs = log.branches.find(({ id }) => id === log.current)?.inputs ?? [];
-  const last = inputs.slice(-DONE_TOLD).map(inputWords).join(', ');
-  const more = inputs.length - DONE_TOLD;
+  const last = inputs.slice(-MAX_INPUTS_LISTED).map(inputWords).join(', ');
+  const more = inputs.length - MAX_INPUTS_LISTED;
   return more > 0 ? `${last} and ${more} more` : last;
 }
 
 /** A stored run in one line. */
-export function draftLine({ moment, savedAtMs }: Draft, nowMs: number): string {
-  return `Your run of ${timeOfDay(savedAtMs, nowMs)} is kept: ${momentParts(moment).join(', ')}.`;
+export function describeDraft({ moment, savedAtMs }: Draft, nowMs: number): string {
+  return `Your run of ${timeOfDay(savedAtMs, nowMs)} is kept: ${momentPhrases(moment).join(', ')}.`;
 }
 
 /** The time of day, `12:40`. The day is added when it is not today. */

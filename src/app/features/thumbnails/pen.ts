@@ -14,7 +14,7 @@ export interface Shape {
 export type Drawing = readonly (Shape | readonly Shape[])[];
 
 /** Maps the colour letters of a drawing to CSS variables of the theme. */
-const INKS: Readonly<Record<string, string>> = {
+const COLOURS: Readonly<Record<string, string>> = {
   a: 'acc',
   w: 'warn-fill',
   b: 'bad',
@@ -27,16 +27,17 @@ const INKS: Readonly<Record<string, string>> = {
   i: 'ink',
 };
 
-const colour = (ink: string): string => `var(--${INKS[ink.toLowerCase()]})`;
+const colour = (ink: string): string => `var(--${COLOURS[ink.toLowerCase()]})`;
 
 /**
  * `style` is one letter. Lower case fills with that colour, and upper case outlines. `d` is dim blue, `n` dim grey, and
  * `x` a dashed outline for something that is down or lost.
  */
-function shape(d: string, look: string): Shape {
-  if (look === 'd' || look === 'n') return { d, fill: colour(look === 'd' ? 'a' : 'k'), fillOpacity: 0.36 };
-  if (look === 'x') return dashed(d, 'b');
-  return look in INKS ? { d, fill: colour(look) } : line(d, look, 1.6);
+function shape(d: string, style: string): Shape {
+  if (style === 'd' || style === 'n')
+    return { d, fill: colour(style === 'd' ? 'a' : 'k'), fillOpacity: 0.36 };
+  if (style === 'x') return dashed(d, 'b');
+  return style in COLOURS ? { d, fill: colour(style) } : line(d, style, 1.6);
 }
 
 export function line(d: string, ink = 'k', strokeWidth = 2): Shape {
@@ -49,7 +50,7 @@ export function dashed(d: string, ink = 'k'): Shape {
 
 const path = (...parts: readonly (string | number)[]): string => parts.join(' ');
 
-export function box(x: number, y: number, width: number, height: number, look: string): Shape {
+export function box(x: number, y: number, width: number, height: number, style: string): Shape {
   const r = Math.min(3, width / 2, height / 2);
   const [w, h] = [width - 2 * r, height - 2 * r];
   const corner = (dx: number, dy: number): string => path('a', r, r, '0 0 1', dx * r, dy * r);
@@ -67,11 +68,11 @@ export function box(x: number, y: number, width: number, height: number, look: s
     -h,
     corner(1, -1),
   ];
-  return shape(path('M', x + r, y, ...sides, 'z'), look);
+  return shape(path('M', x + r, y, ...sides, 'z'), style);
 }
 
-export function dot(x: number, y: number, r: number, look: string): Shape {
-  return shape(path('M', x - r, y, 'a', r, r, '0 1 0', 2 * r, 0, 'a', r, r, '0 1 0', -2 * r, 0), look);
+export function dot(x: number, y: number, r: number, style: string): Shape {
+  return shape(path('M', x - r, y, 'a', r, r, '0 1 0', 2 * r, 0, 'a', r, r, '0 1 0', -2 * r, 0), style);
 }
 
 /** A curve from left to right, like a link in the diagram. */
@@ -91,30 +92,30 @@ export function cross(x: number, y: number, r: number): Shape {
 /**
  * Draws one shape per style letter of a pattern such as `aab/a.a`. A slash starts a row, and a dot is an empty cell.
  */
-function each(rows: string, draw: (column: number, row: number, look: string) => Shape): Shape[] {
+function drawPattern(rows: string, draw: (column: number, row: number, style: string) => Shape): Shape[] {
   return rows
     .split('/')
-    .flatMap((looks, row) =>
-      Array.from(looks).flatMap((look, column) => (look === '.' ? [] : draw(column, row, look))),
+    .flatMap((styles, row) =>
+      Array.from(styles).flatMap((style, column) => (style === '.' ? [] : draw(column, row, style))),
     );
 }
 
 /** Boxes of one size in rows, 3 apart. */
 export function grid(x: number, y: number, width: number, height: number, rows: string): Shape[] {
-  return each(rows, (column, row, look) =>
-    box(x + column * (width + 3), y + row * (height + 3), width, height, look),
+  return drawPattern(rows, (column, row, style) =>
+    box(x + column * (width + 3), y + row * (height + 3), width, height, style),
   );
 }
 
 /** Dots in rows, with their centres `step` apart. */
 export function dots(x: number, y: number, r: number, step: number, rows: string): Shape[] {
-  return each(rows, (column, row, look) => dot(x + column * step, y + row * step, r, look));
+  return drawPattern(rows, (column, row, style) => dot(x + column * step, y + row * step, r, style));
 }
 
 /** Dots on a circle around the centre of the view box, clockwise from the top. */
-export function ring(looks: string, r: number): Shape[] {
-  return Array.from(looks, (look, i) => {
-    const angle = (2 * Math.PI * i) / looks.length;
-    return dot(60 + 27 * Math.sin(angle), 37 - 27 * Math.cos(angle), r, look);
+export function ring(styles: string, r: number): Shape[] {
+  return Array.from(styles, (style, i) => {
+    const angle = (2 * Math.PI * i) / styles.length;
+    return dot(60 + 27 * Math.sin(angle), 37 - 27 * Math.cos(angle), r, style);
   });
 }

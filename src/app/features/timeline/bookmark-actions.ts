@@ -13,7 +13,7 @@ export async function addBookmark(note = ''): Promise<void> {
   const marks = log?.bookmarks ?? [];
   const same = marks.find((mark) => mark.branch === branch && mark.us === us && mark.events === events);
   if (same) {
-    notify(`${formatMoment(us)} is bookmarked already.`, 'calm', noteOn(same.id));
+    notify(`${formatMoment(us)} is bookmarked already.`, 'calm', addNoteAction(same.id));
     return;
   }
   const used = new Set(marks.map(({ id }) => id));
@@ -21,10 +21,10 @@ export async function addBookmark(note = ''): Promise<void> {
   while (used.has(`m${number}`)) number++;
   const bookmark = { id: `m${number}`, branch, us, events, note };
   if (!(await changeLog(`bookmark ${formatMoment(us)}`, { kind: 'bookmark', bookmark }))) return;
-  notify(`Bookmarked ${formatMoment(us)}.`, 'calm', noteOn(bookmark.id));
+  notify(`Bookmarked ${formatMoment(us)}.`, 'calm', addNoteAction(bookmark.id));
 }
 
-function noteOn(id: string): Notice['action'] {
+function addNoteAction(id: string): Notice['action'] {
   return {
     title: 'Add a note',
     run: () => {

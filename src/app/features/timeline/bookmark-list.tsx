@@ -43,22 +43,22 @@ export function BookmarkList() {
 
 function BookmarkRow({ mark }: { mark: Bookmark }) {
   const id = useId();
-  const elsewhere = useLab(({ log }) =>
+  const otherBranchTitle = useLab(({ log }) =>
     log && log.current !== mark.branch
       ? log.branches.find((one) => one.id === mark.branch)?.title
       : undefined,
   );
-  const noting = useTimeTools((tools) => tools.noting === mark.id);
+  const noting = useTimeTools((tools) => tools.editingNoteId === mark.id);
   const time = formatMoment(mark.us);
   return (
     <li className={styles.row}>
       <Button
         size="small"
-        title={elsewhere ? `On branch ${elsewhere}` : undefined}
+        title={otherBranchTitle ? `On branch ${otherBranchTitle}` : undefined}
         onClick={() => void goToBookmark(mark)}
       >
         {time}
-        {elsewhere !== undefined && <span className={styles.elsewhere}>{elsewhere}</span>}
+        {otherBranchTitle !== undefined && <span className={styles.elsewhere}>{otherBranchTitle}</span>}
       </Button>
       <label htmlFor={id} className="visually-hidden">
         Note at {time}
@@ -73,7 +73,7 @@ function BookmarkRow({ mark }: { mark: Bookmark }) {
         autoComplete="off"
         autoFocus={noting}
         onFocus={() => {
-          useTimeTools.setState({ noting: null });
+          useTimeTools.setState({ editingNoteId: null });
         }}
         onBlur={(event) => {
           const note = event.target.value.trim();

@@ -10,10 +10,10 @@ import { cssPercent, formatMoment } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import styles from './branches.module.css';
-import { LINES_SHOWN } from '../../charts/slider/timeline-range';
+import { MAX_BRANCHES_SHOWN } from '../../charts/slider/timeline-range';
 
 export function BranchLines({ log, rangeUs }: { log: InputLog; rangeUs: number }) {
-  const others = log.branches.filter(({ id }) => id !== log.current).slice(-LINES_SHOWN);
+  const others = log.branches.filter(({ id }) => id !== log.current).slice(-MAX_BRANCHES_SHOWN);
   const compared = useLab((state) => state.overlay?.branch);
   return others.map((branch, row) => (
     <BranchLine

@@ -31,7 +31,7 @@ export function BranchList() {
           Go back in time and change something: the previous future stays here as a branch.
         </p>
       )}
-      <DivergenceWords />
+      <DivergenceNote />
     </>
   );
 }
@@ -64,7 +64,7 @@ function BranchRow({ log, branch }: { log: InputLog; branch: Branch }) {
         }}
       >
         <span className={styles.title}>{branch.title}</span>
-        <span className={styles.facts}>{factsOf(log, branch, headUs)}</span>
+        <span className={styles.facts}>{describeBranch(log, branch, headUs)}</span>
       </button>
       <BranchButtons
         branch={branch}
@@ -78,7 +78,7 @@ function BranchRow({ log, branch }: { log: InputLog; branch: Branch }) {
   );
 }
 
-function factsOf(log: InputLog, { id, parentId, forkAtUs }: Branch, headUs: number): string {
+function describeBranch(log: InputLog, { id, parentId, forkAtUs }: Branch, headUs: number): string {
   const parent = log.branches.find((one) => one.id === parentId);
   const from = parent ? `left ${parent.title} at ${formatMoment(forkAtUs)}, ` : '';
   return `${from}${id === log.current ? 'on screen, ' : ''}run to ${formatSince(headUs)}`;
@@ -161,7 +161,7 @@ function Rename({ branch: { id, title }, onDone }: { branch: Branch; onDone: () 
         defaultValue={title}
         maxLength={60}
         autoComplete="off"
-        ref={focusAll}
+        ref={selectText}
       />
       <Button type="submit" size="small">
         Rename
@@ -170,12 +170,12 @@ function Rename({ branch: { id, title }, onDone }: { branch: Branch; onDone: () 
   );
 }
 
-function focusAll(field: HTMLInputElement | null): void {
+function selectText(field: HTMLInputElement | null): void {
   field?.select();
 }
 
 /** The time at which the compared branch diverges from the current one, in words. */
-function DivergenceWords() {
+function DivergenceNote() {
   const overlay = useLab((state) => state.overlay);
   const log = useLab((state) => state.log);
   const here = log?.branches.find(({ id }) => id === log.current)?.title ?? '';

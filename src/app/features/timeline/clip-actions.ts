@@ -12,12 +12,16 @@ import { timelineRange } from '../../charts/slider/timeline-range';
 const useClipboard = create<{ id: string | null; words: string }>(() => ({ id: null, words: '' }));
 
 /** Changes the start and end of a clip. Quick changes with the same `undoGroup` are undone in one step. */
-export function setSpan({ input, words }: Clip, span: Span, join = ''): void {
-  const whole =
+export function setSpan({ input, words }: Clip, span: Span, undoGroup = ''): void {
+  const keepsLength =
     span.untilUs === null
       ? input.untilUs === null
       : input.untilUs !== null && span.untilUs - span.atUs === input.untilUs - input.atUs;
-  void changeLog(`${whole ? 'move' : 'stretch'} ${words}`, { kind: 'time', id: input.id, ...span }, join);
+  void changeLog(
+    `${keepsLength ? 'move' : 'stretch'} ${words}`,
+    { kind: 'time', id: input.id, ...span },
+    undoGroup,
+  );
 }
 
 /** Moves a clip or one of its ends by a time. Quick repetitions are undone in one step. */
@@ -72,10 +76,12 @@ export interface ClipAction {
 
 export function clipActions(clip: Clip): ClipAction[] {
   const { input, endsAtUs, lasts } = clip;
-  const here = controller.frames.latest?.position.us ?? useLab.getState().position.us;
+  const playheadUs = controller.frames.latest?.position.us ?? useLab.getState().position.us;
   const noEnd = lasts ? undefined : 'This input has no duration.';
   const late =
-    endsAtUs !== null && lasts && here >= endsAtUs ? 'The playhead is after the end of the clip.' : undefined;
+    endsAtUs !== null && lasts && playheadUs >= endsAtUs
+      ? 'The playhead is after the end of the clip.'
+      : undefined;
   return [
     {
       title: `Go to ${formatMoment(input.atUs)}`,
@@ -89,17 +95,17 @@ export function clipActions(clip: Clip): ClipAction[] {
         setSpan(
           clip,
           lasts && input.untilUs !== null
-            ? { atUs: here + 1, untilUs: input.untilUs }
-            : { atUs: here + 1, untilUs: null },
+            ? { atUs: playheadUs + 1, untilUs: input.untilUs }
+            : { atUs: playheadUs + 1, untilUs: null },
         );
       },
     },
     {
       title: 'End at the playhead',
       refusal:
-        noEnd ?? (here <= input.atUs ? 'The playhead is before the beginning of the clip.' : undefined),
+        noEnd ?? (playheadUs <= input.atUs ? 'The playhead is before the beginning of the clip.' : undefined),
       run: () => {
-        setSpan(clip, { atUs: input.atUs, untilUs: here });
+        setSpan(clip, { atUs: input.atUs, untilUs: playheadUs });
       },
     },
     {

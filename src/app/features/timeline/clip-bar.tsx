@@ -13,7 +13,7 @@ import { useClipDrag } from './use-clip-drag';
 /** The most rows of clips. If more clips overlap in time, some cover others. */
 export const LANES = 3;
 /** A clip shorter than this fraction of the timeline is too narrow for its label. */
-const SHORT = 0.12;
+const MIN_LABEL_SHARE = 0.12;
 
 export const ClipBar = memo(function ClipBar({
   clip,
@@ -33,30 +33,31 @@ export const ClipBar = memo(function ClipBar({
   /** The visible label. The accessible label uses the input syntax of the command line instead. */
   name: string;
 }) {
-  const moment = isMoment(clip);
-  const { span, part, handlers } = useClipDrag(clip, headUs, rangeUs, !moment);
+  const isInstant = isMoment(clip);
+  const { span, part, handlers } = useClipDrag(clip, headUs, rangeUs, !isInstant);
   const longPress = useLongPress((_, at) => {
     openClipMenu(clip.input.id, at.x, at.y);
   });
   const atUs = span?.atUs ?? clip.input.atUs;
   const endsAtUs = span ? (span.untilUs ?? (clip.closedEarly ? clip.endsAtUs : null)) : clip.endsAtUs;
   const shownEndUs = endsAtUs === null ? Math.max(headUs, atUs) : Math.min(endsAtUs, rangeUs);
-  const isNamedBeside = moment || (isNewest && endsAtUs !== null && endsAtUs - atUs < SHORT * rangeUs);
-  const words = wordsOf(clip, atUs, moment ? atUs : endsAtUs);
+  const isNamedBeside =
+    isInstant || (isNewest && endsAtUs !== null && endsAtUs - atUs < MIN_LABEL_SHARE * rangeUs);
+  const words = accessibleLabel(clip, atUs, isInstant ? atUs : endsAtUs);
   return (
     <button
       type="button"
       className={classes(
-        moment ? styles.moment : styles.clip,
-        !moment && endsAtUs === null && styles.open,
+        isInstant ? styles.moment : styles.clip,
+        !isInstant && endsAtUs === null && styles.open,
         clip.input.muted && styles.muted,
         span !== null && styles.dragged,
       )}
       style={{
         ['--row' as string]: row % LANES,
-        ['--after' as string]: 1 - (moment ? atUs : shownEndUs) / rangeUs,
+        ['--after' as string]: 1 - (isInstant ? atUs : shownEndUs) / rangeUs,
         left: cssPercent(atUs, rangeUs),
-        width: moment ? undefined : cssPercent(Math.max(0, shownEndUs - atUs), rangeUs),
+        width: isInstant ? undefined : cssPercent(Math.max(0, shownEndUs - atUs), rangeUs),
       }}
       data-clip={clip.input.id}
       data-part={part ?? undefined}
@@ -92,8 +93,8 @@ export const ClipBar = memo(function ClipBar({
         openClipMenu(clip.input.id, event.clientX, event.clientY);
       }}
     >
-      {(!moment || isNewest) && <span className={isNamedBeside ? styles.name : styles.words}>{name}</span>}
-      {span && <span className={styles.tag}>{spanWords(atUs, moment ? atUs : endsAtUs)}</span>}
+      {(!isInstant || isNewest) && <span className={isNamedBeside ? styles.name : styles.words}>{name}</span>}
+      {span && <span className={styles.tag}>{formatTimeSpan(atUs, isInstant ? atUs : endsAtUs)}</span>}
     </button>
   );
 });
@@ -102,12 +103,12 @@ function isMenuKey({ key, shiftKey }: KeyboardEvent): boolean {
   return key === 'ContextMenu' || (key === 'F10' && shiftKey);
 }
 
-function spanWords(atUs: number, endsAtUs: number | null): string {
+function formatTimeSpan(atUs: number, endsAtUs: number | null): string {
   if (endsAtUs === atUs) return formatMoment(atUs);
   return `${formatMoment(atUs)} … ${endsAtUs === null ? '' : formatMoment(endsAtUs)}`;
 }
 
-function wordsOf({ words, input }: Clip, atUs: number, endsAtUs: number | null): string {
+function accessibleLabel({ words, input }: Clip, atUs: number, endsAtUs: number | null): string {
   const when =
     endsAtUs === atUs
       ? `at ${formatMoment(atUs)}`

@@ -11,7 +11,7 @@ export interface Span {
 export type ClipPart = 'whole' | 'start' | 'end';
 
 /** The minimum length of a clip. */
-const LEAST_US = 10_000;
+const MIN_LENGTH_US = 10_000;
 
 /**
  * The times of a clip after a part of it was moved by a time.
@@ -32,7 +32,7 @@ export function movedSpan(
     part === 'whole'
       ? movedWhole(clip.input, by, rangeUs)
       : part === 'start'
-        ? { atUs: clamp(atUs + by, 0, (clip.endsAtUs ?? rangeUs) - LEAST_US), untilUs }
+        ? { atUs: clamp(atUs + by, 0, (clip.endsAtUs ?? rangeUs) - MIN_LENGTH_US), untilUs }
         : movedEnd(clip, by, headUs, rangeUs);
   return span.atUs === atUs && span.untilUs === untilUs ? null : span;
 }
@@ -48,7 +48,7 @@ function movedEnd(clip: Clip, by: number, headUs: number, rangeUs: number): Span
   const end = clip.endsAtUs ?? Math.max(headUs, atUs);
   // If another input ends the clip, its end cannot be moved to a later time.
   const latest = clip.closedEarly ? end : Math.max(end, rangeUs);
-  const to = clamp(end + by, atUs + LEAST_US, latest);
+  const to = clamp(end + by, atUs + MIN_LENGTH_US, latest);
   return clip.closedEarly && to === end ? { atUs, untilUs } : { atUs, untilUs: to };
 }
 

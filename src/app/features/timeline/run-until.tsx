@@ -5,9 +5,9 @@ import { lazyComponent } from '../../state/loading/lazy-component';
 import { PopoverButton } from '../../state/loading/popover-button';
 import { useTimeTools } from './tools';
 
-const UntilQuestions = lazyComponent(
+const UntilForm = lazyComponent(
   'The form of Run until',
-  async () => (await import('./until-questions')).UntilQuestions,
+  async () => (await import('./until-questions')).UntilForm,
 );
 
 export function RunUntil() {
@@ -21,7 +21,7 @@ export function RunUntil() {
       }}
       button={<IconButton label="Run until…" icon={<Goal size={16} />} />}
     >
-      <UntilQuestions />
+      <UntilForm />
     </PopoverButton>
   );
 }

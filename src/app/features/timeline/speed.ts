@@ -5,7 +5,7 @@ import { formatSpeed } from '../../../ui/format';
 export const SPEED_STOPS = [0.001, 0.005, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 2, 5, 10, 50, 200, 1000] as const;
 
 /** The next higher or lower speed of the list. */
-export function nextStop(speed: number, up: boolean): number {
+export function nextSpeed(speed: number, up: boolean): number {
   const found = up
     ? SPEED_STOPS.find((stop) => stop > speed * 1.001)
     : SPEED_STOPS.findLast((stop) => stop < speed * 0.999);
@@ -13,7 +13,7 @@ export function nextStop(speed: number, up: boolean): number {
 }
 
 /** A speed compared with real time: `5× slower`. */
-export function speedWords(speed: number): string {
+export function describeSpeed(speed: number): string {
   const factor = formatSpeed(Math.max(speed, 1 / speed));
   return factor === '1×' ? 'real time' : `${factor} ${speed < 1 ? 'slower' : 'faster'}`;
 }

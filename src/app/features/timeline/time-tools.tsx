@@ -13,7 +13,7 @@ const ToolRow = lazyComponent('The tools of time', async () => (await import('./
 
 /** Renders the toolbar while it is expanded. The watchers run even while it is collapsed. */
 export function TimeTools() {
-  const unfolded = useTimeTools((tools) => tools.unfolded);
+  const unfolded = useTimeTools((tools) => tools.isExpanded);
   useEffect(watchOverlay, []);
   useEffect(watchBaseline, []);
   useEffect(watchExperiment, []);
@@ -21,7 +21,7 @@ export function TimeTools() {
 }
 
 export function ToolsButton() {
-  const unfolded = useTimeTools((tools) => tools.unfolded);
+  const unfolded = useTimeTools((tools) => tools.isExpanded);
   return (
     <IconButton
       label={unfolded ? 'Fewer tools' : 'More tools of time'}
@@ -29,7 +29,7 @@ export function ToolsButton() {
       aria-expanded={unfolded}
       icon={<Ellipsis size={16} />}
       onClick={() => {
-        useTimeTools.setState({ unfolded: !unfolded });
+        useTimeTools.setState({ isExpanded: !unfolded });
         usePrefs.setState({ timeTools: !unfolded });
       }}
     />

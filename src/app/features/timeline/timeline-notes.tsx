@@ -14,18 +14,22 @@ import { useLab, type LabState } from '../../state/run/store';
 import styles from './timeline.module.css';
 
 /** The label of the run with which the current lesson step is compared. */
-function firstRunName(state: LabState): string | undefined {
-  const [lesson, staged] = [lessonFor(state), currentLessonStep(state)];
+function comparedRunLabel(state: LabState): string | undefined {
+  const [lesson, currentStep] = [lessonFor(state), currentLessonStep(state)];
   const lessonStep =
-    lesson && 'impact' in lesson && staged && staged.index > 0 && lessonStepsOf(lesson)[staged.index];
+    lesson &&
+    'impact' in lesson &&
+    currentStep &&
+    currentStep.index > 0 &&
+    lessonStepsOf(lesson)[currentStep.index];
   return lessonStep ? runLabelsOf(lesson, lessonStep).before : undefined;
 }
 
 export function TimelineNotes({ rangeUs }: { rangeUs: number }) {
   const held = useForecast((state) => state.held);
   const nowUs = useLab(({ position }) => (held ? position.us : 0));
-  const staged = useLab(currentLessonStep);
-  const firstRun = useLab(firstRunName);
+  const currentStep = useLab(currentLessonStep);
+  const firstRun = useLab(comparedRunLabel);
   const flag = useTimelineFocus(({ focus }) => focus?.flag);
   const between = (fromUs: number, toUs: number): CSSProperties => ({
     left: cssPercent(fromUs, rangeUs),
@@ -38,8 +42,8 @@ export function TimelineNotes({ rangeUs }: { rangeUs: number }) {
           <span role="status">{held.change}</span>
         </div>
       )}
-      {staged && firstRun !== undefined && (
-        <div className={styles.firstRun} style={between(staged.now.atUs, staged.toldUs)}>
+      {currentStep && firstRun !== undefined && (
+        <div className={styles.firstRun} style={between(currentStep.now.atUs, currentStep.toldUs)}>
           <span>{firstRun}</span>
         </div>
       )}

@@ -21,7 +21,7 @@ import { rowsOf } from '../../charts/slider/range';
 import { Scrubber } from './scrubber';
 import { TimelineNotes } from './timeline-notes';
 import styles from './timeline.module.css';
-import { linesShown, timelineRange } from '../../charts/slider/timeline-range';
+import { branchesShown, timelineRange } from '../../charts/slider/timeline-range';
 import { useTimelineClips } from './use-timeline-clips';
 
 export function Timeline() {
@@ -30,14 +30,14 @@ export function Timeline() {
   const rangeUs = useLab(timelineRange);
   const clips = useTimelineClips();
   const opened = useLab((state) => state.opened);
-  const fault = useLab(faultOfStep);
+  const fault = useLab(currentFaultLabel);
   const bars = rowsOf(clips);
   const lanes = Math.min(LANES, 1 + Math.max(0, ...bars.map(({ row }) => row)));
   const rows = new Map(bars.map(({ clip, row }) => [clip.input.id, row]));
   return (
     <div
       className={styles.timeline}
-      style={{ ['--lanes' as string]: lanes, ['--branches' as string]: linesShown(log) }}
+      style={{ ['--lanes' as string]: lanes, ['--branches' as string]: branchesShown(log) }}
       role="group"
       aria-label="Run over time"
       onKeyDown={(event) => {
@@ -69,9 +69,9 @@ export function Timeline() {
   );
 }
 
-function faultOfStep(state: LabState): string | undefined {
-  const [lesson, staged] = [lessonFor(state), currentLessonStep(state)];
-  return (lesson && staged && faultLabelOfStep(lesson, staged)) || undefined;
+function currentFaultLabel(state: LabState): string | undefined {
+  const [lesson, currentStep] = [lessonFor(state), currentLessonStep(state)];
+  return (lesson && currentStep && faultLabelOfStep(lesson, currentStep)) || undefined;
 }
 
 /** The playhead. It is updated with every frame without a React render. */

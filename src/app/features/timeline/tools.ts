@@ -7,19 +7,19 @@ export type TimeTool = 'branches' | 'bookmarks' | 'until';
 interface TimeTools {
   open: TimeTool | null;
   /** The bookmark whose note the user is about to write. */
-  noting: string | null;
+  editingNoteId: string | null;
   /** The toolbar is expanded. */
-  unfolded: boolean;
+  isExpanded: boolean;
 }
 
 export const useTimeTools = create<TimeTools>(() => ({
   open: null,
-  noting: null,
-  unfolded: usePrefs.getState().timeTools,
+  editingNoteId: null,
+  isExpanded: usePrefs.getState().timeTools,
 }));
 
-export function openTool(open: TimeTool, noting: string | null = null): void {
-  useTimeTools.setState({ open, noting, unfolded: true });
+export function openTool(open: TimeTool, editingNoteId: string | null = null): void {
+  useTimeTools.setState({ open, editingNoteId, isExpanded: true });
 }
 
 export function closeTools(): void {

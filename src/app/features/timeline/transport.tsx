@@ -10,7 +10,7 @@ import { ChartRow } from '../../charts/live/chart-row';
 import { useMedia } from '../../../ui/use-media';
 import { showPanel, WIDE_SCREEN } from '../../state/sheet';
 import { usePrefs } from '../../state/storage/prefs';
-import { speedWords } from './speed';
+import { describeSpeed } from './speed';
 import { SpeedMenu } from './speed-menu';
 import { Timeline } from './timeline';
 import { TimeTools, ToolsButton } from './time-tools';
@@ -92,23 +92,24 @@ function PlayButton({ isMain }: { isMain: boolean }) {
 
 /** Labels the actual playback speed when it is not real time. */
 function Pace() {
-  const real = useLab((state) => (state.life === 'running' ? state.realSpeed : 0));
-  const asked = useLab((state) => state.speed);
+  const actualSpeed = useLab((state) => (state.life === 'running' ? state.realSpeed : 0));
+  const requestedSpeed = useLab((state) => state.speed);
   const adaptive = useLab((state) => state.adaptive);
   const isStepping = useLab((state) => state.step !== null);
-  const isOther = real > 0 && (adaptive || real < asked * 0.8);
+  const differsFromRequested = actualSpeed > 0 && (adaptive || actualSpeed < requestedSpeed * 0.8);
   if (isStepping)
     return (
       <span className={styles.pace}>
         <b>paused</b> step by step
       </span>
     );
-  if (!isOther && asked === 1) return null;
-  const speed = isOther ? real : asked;
-  const name = isOther && !adaptive ? 'your device lags' : speed < 1 ? 'slow motion' : 'fast forward';
+  if (!differsFromRequested && requestedSpeed === 1) return null;
+  const speed = differsFromRequested ? actualSpeed : requestedSpeed;
+  const name =
+    differsFromRequested && !adaptive ? 'your device lags' : speed < 1 ? 'slow motion' : 'fast forward';
   return (
     <span className={styles.pace} title="Speed of the simulation, compared with real time. ">
-      <b>{isOther && adaptive ? 'adaptive pace' : name}</b> {speedWords(speed)}
+      <b>{differsFromRequested && adaptive ? 'adaptive pace' : name}</b> {describeSpeed(speed)}
     </span>
   );
 }

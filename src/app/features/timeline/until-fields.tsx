@@ -3,22 +3,22 @@ import { useEffect, useId, useState } from 'react';
 import type { MachineView } from '../../../protocol/messages';
 import { controller } from '../../state/run/controller';
 import { NONE, useLab } from '../../state/run/store';
-import { AWAITED_WORDS, modeKey, type UntilAnswers, type WatchedLine } from './until-form';
+import { EVENT_LABELS, machineStateKey, type UntilFormValues, type WatchedSeries } from './until-form';
 import styles from './until.module.css';
 
 interface FieldsProps {
-  answers: UntilAnswers;
-  change: (some: Partial<UntilAnswers>) => void;
+  values: UntilFormValues;
+  change: (some: Partial<UntilFormValues>) => void;
 }
 
-export function UntilFields({ answers, lines, change }: FieldsProps & { lines: readonly WatchedLine[] }) {
-  switch (answers.kind) {
+export function UntilFields({ values, lines, change }: FieldsProps & { lines: readonly WatchedSeries[] }) {
+  switch (values.kind) {
     case 'time':
       return (
         <Field
           title="Time"
           help="in seconds from the start"
-          value={answers.seconds}
+          value={values.seconds}
           onChange={(seconds) => {
             change({ seconds });
           }}
@@ -28,35 +28,35 @@ export function UntilFields({ answers, lines, change }: FieldsProps & { lines: r
       return (
         <Choice
           title="Event"
-          value={answers.what}
-          options={Object.entries(AWAITED_WORDS)}
+          value={values.what}
+          options={Object.entries(EVENT_LABELS)}
           onChange={(what) => {
-            change({ what: what as UntilAnswers['what'] });
+            change({ what: what as UntilFormValues['what'] });
           }}
         />
       );
     case 'message':
-      return <NodeChoice answers={answers} change={change} />;
+      return <NodeChoice values={values} change={change} />;
     case 'mode':
       return (
         <>
-          <NodeChoice answers={answers} change={change} />
-          <ModeChoice answers={answers} change={change} />
+          <NodeChoice values={values} change={change} />
+          <StateChoice values={values} change={change} />
         </>
       );
     case 'broken':
-      return <InvariantChoice answers={answers} change={change} />;
+      return <InvariantChoice values={values} change={change} />;
     case 'metric':
-      return <MetricFields answers={answers} change={change} lines={lines} />;
+      return <MetricFields values={values} change={change} lines={lines} />;
   }
 }
 
-function NodeChoice({ answers, change }: FieldsProps) {
+function NodeChoice({ values, change }: FieldsProps) {
   const nodes = useLab((state) => state.opened?.nodes) ?? NONE;
   return (
     <Choice
       title="Node"
-      value={answers.node}
+      value={values.node}
       options={nodes.map(({ id }) => [id, id])}
       onChange={(node) => {
         change({ node, mode: '' });
@@ -66,9 +66,9 @@ function NodeChoice({ answers, change }: FieldsProps) {
 }
 
 /** The states of all machines of the node. A node that is down has none. */
-function ModeChoice({ answers, change }: FieldsProps) {
+function StateChoice({ values, change }: FieldsProps) {
   const [machines, setMachines] = useState<{ node: string; list: readonly MachineView[] } | null>(null);
-  const { node } = answers;
+  const { node } = values;
   useEffect(() => {
     let ended = false;
     void controller.tryRequest('inspect', { node }).then((details) => {
@@ -83,14 +83,14 @@ function ModeChoice({ answers, change }: FieldsProps) {
   if (list.length === 0) return <p className={styles.help}>{node} has no modes now.</p>;
   const options = list.flatMap(({ id, title, chart }) =>
     chart.modes.map((mode): [string, string] => [
-      modeKey(id, mode.id),
+      machineStateKey(id, mode.id),
       list.length > 1 ? `${mode.title} (${title})` : mode.title,
     ]),
   );
   return (
     <Choice
       title="Mode"
-      value={answers.mode}
+      value={values.mode}
       options={[['', 'Choose…'], ...options]}
       onChange={(mode) => {
         change({ mode });
@@ -99,13 +99,13 @@ function ModeChoice({ answers, change }: FieldsProps) {
   );
 }
 
-function InvariantChoice({ answers, change }: FieldsProps) {
+function InvariantChoice({ values, change }: FieldsProps) {
   const invariants = useLab((state) => state.opened?.invariants) ?? NONE;
   if (invariants.length === 0) return <p className={styles.help}>This lab makes no promises.</p>;
   return (
     <Choice
       title="Promise"
-      value={answers.invariant}
+      value={values.invariant}
       options={[['', 'any of them'], ...invariants.map(({ id, title }): [string, string] => [id, title])]}
       onChange={(invariant) => {
         change({ invariant });
@@ -114,8 +114,8 @@ function InvariantChoice({ answers, change }: FieldsProps) {
   );
 }
 
-function MetricFields({ answers, change, lines }: FieldsProps & { lines: readonly WatchedLine[] }) {
-  const line = lines.find(({ key }) => key === answers.line) ?? lines[0];
+function MetricFields({ values, change, lines }: FieldsProps & { lines: readonly WatchedSeries[] }) {
+  const line = lines.find(({ key }) => key === values.line) ?? lines[0];
   if (!line) return <p className={styles.help}>This lab has no charts.</p>;
   return (
     <>
@@ -129,7 +129,7 @@ function MetricFields({ answers, change, lines }: FieldsProps & { lines: readonl
       />
       <Choice
         title="Is"
-        value={answers.above ? 'above' : 'below'}
+        value={values.above ? 'above' : 'below'}
         options={[
           ['above', 'above'],
           ['below', 'below'],
@@ -141,7 +141,7 @@ function MetricFields({ answers, change, lines }: FieldsProps & { lines: readonl
       <Field
         title="Value"
         help={`${line.unit === '' ? '' : `in ${line.unit}, `}checked every half second`}
-        value={answers.value}
+        value={values.value}
         onChange={(value) => {
           change({ value });
         }}

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ChartSpec } from '../../../scenario/types';
-import { modeKey, untilOf, watchedLines, type UntilAnswers } from './until-form';
+import { machineStateKey, toStopCondition, watchedLines, type UntilFormValues } from './until-form';
 
 const charts: ChartSpec[] = [
   {
@@ -24,7 +24,7 @@ const nodes = [
 ];
 const lines = watchedLines(charts, nodes);
 
-const answers: UntilAnswers = {
+const answers: UntilFormValues = {
   kind: 'event',
   seconds: '',
   what: 'loss',
@@ -35,7 +35,7 @@ const answers: UntilAnswers = {
   above: true,
   value: '',
 };
-const until = (some: Partial<UntilAnswers>) => untilOf({ ...answers, ...some }, lines);
+const until = (some: Partial<UntilFormValues>) => toStopCondition({ ...answers, ...some }, lines);
 
 describe('what a run is to go on to', () => {
   it('an event, a message, an invariant', () => {
@@ -59,7 +59,7 @@ describe('what a run is to go on to', () => {
 
   it('a mode of a machine', () => {
     expect(until({ kind: 'mode' })).toBe('Choose a node and one of its modes.');
-    expect(until({ kind: 'mode', mode: modeKey('back/breaker', 'open') })).toEqual({
+    expect(until({ kind: 'mode', mode: machineStateKey('back/breaker', 'open') })).toEqual({
       until: { kind: 'mode', node: 's1', machine: 'back/breaker', mode: 'open' },
       words: 's1 is open',
     });
@@ -76,6 +76,6 @@ describe('what a run is to go on to', () => {
       until: { line: 's2', above: false, value: 0.3, chart: { series: [{ stat: 'share' }] } },
       words: 'Share: s2 below 30 %',
     });
-    expect(untilOf({ ...answers, kind: 'metric' }, [])).toBe('This lab has no charts.');
+    expect(toStopCondition({ ...answers, kind: 'metric' }, [])).toBe('This lab has no charts.');
   });
 });

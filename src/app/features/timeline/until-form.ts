@@ -9,7 +9,7 @@ import { decimalSign } from '../../../ui/decimal-sign';
 import { formatMoment } from '../../../ui/format';
 
 /** Labels for the kinds of events that the run can stop at. */
-export const AWAITED_WORDS: Readonly<Record<AwaitedEvent, string>> = {
+export const EVENT_LABELS: Readonly<Record<AwaitedEvent, string>> = {
   mode: 'the next change of mode',
   loss: 'a message is lost',
   refusal: 'a request is refused',
@@ -21,7 +21,7 @@ export const AWAITED_WORDS: Readonly<Record<AwaitedEvent, string>> = {
 export type UntilKind = Exclude<StopCondition['kind'], 'meaningful' | 'gauge' | 'signal'>;
 
 /** The values of all fields, including hidden ones. */
-export interface UntilAnswers {
+export interface UntilFormValues {
   kind: UntilKind;
   seconds: string;
   what: AwaitedEvent;
@@ -36,7 +36,7 @@ export interface UntilAnswers {
 }
 
 /** A chart series whose value can stop the run. */
-export interface WatchedLine {
+export interface WatchedSeries {
   key: string;
   title: string;
   unit: string;
@@ -45,7 +45,7 @@ export interface WatchedLine {
   factor: number;
 }
 
-export function watchedSignals({ scope, figures }: SignalsView): WatchedLine[] {
+export function watchedSignals({ scope, figures }: SignalsView): WatchedSeries[] {
   return figures.map((figure) => ({
     key: figure.signal,
     title: `${figure.chart}: ${figure.label}`,
@@ -57,9 +57,9 @@ export function watchedSignals({ scope, figures }: SignalsView): WatchedLine[] {
 export function watchedLines(
   charts: readonly ChartSpec[],
   nodes: readonly { id: string; group: string }[],
-): WatchedLine[] {
+): WatchedSeries[] {
   return charts.flatMap((chart) =>
-    linesOf(chart, nodes).map(({ label, series }): WatchedLine => {
+    linesOf(chart, nodes).map(({ label, series }): WatchedSeries => {
       const unit = shownUnit(chart);
       const share = series.stat === 'share' || series.stat === 'ratio';
       return {
@@ -81,44 +81,44 @@ export function watchedLines(
 
 const SEPARATOR = '\u001f';
 
-export function modeKey(machine: string, mode: string): string {
+export function machineStateKey(machine: string, mode: string): string {
   return `${machine}${SEPARATOR}${mode}`;
 }
 
 /** The condition and its description, or a sentence that names the missing value. */
-export function untilOf(
-  answers: UntilAnswers,
-  lines: readonly WatchedLine[],
+export function toStopCondition(
+  values: UntilFormValues,
+  lines: readonly WatchedSeries[],
 ): { until: StopCondition; words: string } | string {
-  const { kind, node } = answers;
+  const { kind, node } = values;
   switch (kind) {
     case 'time': {
       const us = Math.round(
-        typedAmount(answers.seconds, { unit: 's', max: Infinity }, decimalSign()) * 1_000_000,
+        typedAmount(values.seconds, { unit: 's', max: Infinity }, decimalSign()) * 1_000_000,
       );
       return us >= 0 ? { until: { kind, us }, words: formatMoment(us) } : 'Give a time in seconds.';
     }
     case 'event':
-      return { until: { kind, what: answers.what }, words: AWAITED_WORDS[answers.what] };
+      return { until: { kind, what: values.what }, words: EVENT_LABELS[values.what] };
     case 'message':
       return node === '' ? 'Choose a node.' : { until: { kind, node }, words: `${node} gets a message` };
     case 'mode': {
-      const [machine = '', mode = ''] = answers.mode.split(SEPARATOR);
+      const [machine = '', mode = ''] = values.mode.split(SEPARATOR);
       if (node === '' || mode === '') return 'Choose a node and one of its modes.';
       return { until: { kind, node, machine, mode }, words: `${node} is ${mode}` };
     }
     case 'broken': {
-      const invariant = answers.invariant === '' ? null : answers.invariant;
+      const invariant = values.invariant === '' ? null : values.invariant;
       return { until: { kind, invariant }, words: 'a promise is broken' };
     }
     case 'metric':
-      return metricOf(answers, lines);
+      return metricCondition(values, lines);
   }
 }
 
-function metricOf(
-  { line: key, above, value: text }: UntilAnswers,
-  lines: readonly WatchedLine[],
+function metricCondition(
+  { line: key, above, value: text }: UntilFormValues,
+  lines: readonly WatchedSeries[],
 ): { until: StopCondition; words: string } | string {
   const line = lines.find((one) => one.key === key) ?? lines[0];
   if (!line) return 'This lab has no charts.';

@@ -6,7 +6,13 @@ import { LIMITS_MIN, runUntil, DEFAULT_LIMIT_MIN } from '../../state/run/run-unt
 import { NONE, useLab } from '../../state/run/store';
 import { closeTools } from './tools';
 import { Choice, UntilFields } from './until-fields';
-import { untilOf, watchedLines, watchedSignals, type UntilAnswers, type UntilKind } from './until-form';
+import {
+  toStopCondition,
+  watchedLines,
+  watchedSignals,
+  type UntilFormValues,
+  type UntilKind,
+} from './until-form';
 import styles from './until.module.css';
 
 const KINDS: readonly (readonly [UntilKind, string])[] = [
@@ -18,36 +24,36 @@ const KINDS: readonly (readonly [UntilKind, string])[] = [
   ['time', 'a time'],
 ];
 
-export function UntilQuestions() {
-  const [answers, setAnswers] = useState<UntilAnswers>(firstAnswers);
+export function UntilForm() {
+  const [values, setValues] = useState<UntilFormValues>(initialValues);
   const [limitMin, setLimitMin] = useState<number>(DEFAULT_LIMIT_MIN);
   const charts = useLab((state) => state.lab?.charts) ?? NONE;
   const nodes = useLab((state) => state.opened?.nodes) ?? NONE;
   const lines = [...watchedSignals(shownSignals()), ...watchedLines(charts, nodes)];
-  const wanted = untilOf(answers, lines);
-  const change = (some: Partial<UntilAnswers>): void => {
-    setAnswers((before) => ({ ...before, ...some }));
+  const condition = toStopCondition(values, lines);
+  const change = (some: Partial<UntilFormValues>): void => {
+    setValues((before) => ({ ...before, ...some }));
   };
   return (
     <form
       className={styles.form}
       onSubmit={(event) => {
         event.preventDefault();
-        if (typeof wanted === 'string') return;
+        if (typeof condition === 'string') return;
         closeTools();
-        void runUntil(wanted.until, wanted.words, limitMin);
+        void runUntil(condition.until, condition.words, limitMin);
       }}
     >
       <Choice
         title="What"
-        value={answers.kind}
+        value={values.kind}
         options={KINDS}
         onChange={(kind) => {
           change({ kind: kind as UntilKind });
         }}
       />
-      <UntilFields answers={answers} lines={lines} change={change} />
-      {answers.kind !== 'time' && (
+      <UntilFields values={values} lines={lines} change={change} />
+      {values.kind !== 'time' && (
         <Choice
           title="Give up after"
           value={String(limitMin)}
@@ -58,7 +64,7 @@ export function UntilQuestions() {
           }}
         />
       )}
-      <Button type="submit" look="primary" refusal={typeof wanted === 'string' ? wanted : null}>
+      <Button type="submit" look="primary" refusal={typeof condition === 'string' ? condition : null}>
         Run
       </Button>
     </form>
@@ -66,7 +72,7 @@ export function UntilQuestions() {
 }
 
 /** The initial values of the fields. The node defaults to the selected one. */
-function firstAnswers(): UntilAnswers {
+function initialValues(): UntilFormValues {
   const { selection, opened, position } = useLab.getState();
   return {
     kind: 'event',

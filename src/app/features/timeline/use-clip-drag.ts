@@ -5,29 +5,29 @@ import { setSpan } from './clip-actions';
 import { movedSpan, type ClipPart, type Span } from './clip-times';
 
 /** Pointer movement below this many pixels counts as a click. */
-const SLIP = 4;
+const DRAG_THRESHOLD_PX = 4;
 /** The width in pixels of the resize handle at each end of a clip. */
-const GRIP = 7;
+const HANDLE_PX = 7;
 
 interface Drag {
   part: ClipPart;
   fromX: number;
   usPerPixel: number;
-  slipped: boolean;
+  hasMoved: boolean;
 }
 
 /** The part of a clip that a pointer would move. */
-function gripAt(clip: Clip, offsetX: number, width: number): ClipPart {
-  if (!clip.lasts || width < 3 * GRIP) return 'whole';
-  if (offsetX < GRIP) return 'start';
-  return offsetX > width - GRIP ? 'end' : 'whole';
+function clipPartAt(clip: Clip, offsetX: number, width: number): ClipPart {
+  if (!clip.lasts || width < 3 * HANDLE_PX) return 'whole';
+  if (offsetX < HANDLE_PX) return 'start';
+  return offsetX > width - HANDLE_PX ? 'end' : 'whole';
 }
 
 /**
  * Lets the user move a clip, or change its length at its ends.
  * @returns the new times during the drag, and the event handlers of the element
  */
-export function useClipDrag(clip: Clip, headUs: number, rangeUs: number, lasting: boolean) {
+export function useClipDrag(clip: Clip, headUs: number, rangeUs: number, hasDuration: boolean) {
   const [drag, setDrag] = useState<Drag | null>(null);
   const [span, setPreview] = useState<Span | null>(null);
   const end = (): void => {
@@ -43,19 +43,19 @@ export function useClipDrag(clip: Clip, headUs: number, rangeUs: number, lasting
         const element = event.currentTarget;
         const bounds = element.getBoundingClientRect();
         const width = element.parentElement?.getBoundingClientRect().width ?? 1;
-        const part = lasting ? gripAt(clip, event.clientX - bounds.left, bounds.width) : 'whole';
+        const part = hasDuration ? clipPartAt(clip, event.clientX - bounds.left, bounds.width) : 'whole';
         element.setPointerCapture(event.pointerId);
-        setDrag({ part, fromX: event.clientX, usPerPixel: rangeUs / width, slipped: false });
+        setDrag({ part, fromX: event.clientX, usPerPixel: rangeUs / width, hasMoved: false });
       },
       onPointerMove: (event: PointerEvent<HTMLElement>) => {
         if (!drag) return;
         const byX = event.clientX - drag.fromX;
-        if (!drag.slipped && Math.abs(byX) < SLIP) return;
-        if (!drag.slipped) setDrag({ ...drag, slipped: true });
+        if (!drag.hasMoved && Math.abs(byX) < DRAG_THRESHOLD_PX) return;
+        if (!drag.hasMoved) setDrag({ ...drag, hasMoved: true });
         setPreview(movedSpan(clip, drag.part, byX * drag.usPerPixel, headUs, rangeUs));
       },
       onPointerUp: () => {
-        if (drag?.slipped === true && span) setSpan(clip, span);
+        if (drag?.hasMoved === true && span) setSpan(clip, span);
         end();
       },
       onPointerCancel: end,

@@ -11,7 +11,7 @@ import { useLab } from '../../state/run/store';
 import styles from './why.module.css';
 import { closeChain, useWhy } from '../../state/why/store';
 
-const ROOTS = {
+const ROOT_CAUSE_LABELS = {
   input: 'You did this.',
   arrival: 'A request of the workload. It has no cause in the run.',
   start: 'Started with the run.',
@@ -19,7 +19,7 @@ const ROOTS = {
 
 export function WhyChain({ chain }: { chain: CausalChain }) {
   const heading = useRef<HTMLHeadingElement>(null);
-  const waits = useWhy((state) => state.resumesOnClose);
+  const resumesOnClose = useWhy((state) => state.resumesOnClose);
   useEffect(() => {
     heading.current?.focus({ preventScroll: true });
   }, [chain]);
@@ -39,8 +39,8 @@ export function WhyChain({ chain }: { chain: CausalChain }) {
         />
       </header>
       <p className={styles.note}>
-        {waits ? 'The run goes on when you close this.' : 'The run is paused.'} A click on a step goes to its
-        moment.
+        {resumesOnClose ? 'The run goes on when you close this.' : 'The run is paused.'} A click on a step
+        goes to its moment.
       </p>
       <ol className={styles.steps}>
         {chain.steps.map((step, i) => (
@@ -75,10 +75,10 @@ function Step({ step, before }: { step: WhyStep; before: WhyStep | null }) {
       >
         <EntryMark row={step} />
         <span>
-          {before && <span className={styles.link}>{linkWords(step, before)} </span>}
+          {before && <span className={styles.link}>{relationLabel(step, before)} </span>}
           <span className={styles.text}>{text}</span>
           {root && (root !== 'input' || text.startsWith('you')) && (
-            <span className={styles.root}>{ROOTS[root]}</span>
+            <span className={styles.root}>{ROOT_CAUSE_LABELS[root]}</span>
           )}
         </span>
         <span className={styles.time}>{formatMoment(atUs)}</span>
@@ -88,7 +88,7 @@ function Step({ step, before }: { step: WhyStep; before: WhyStep | null }) {
 }
 
 /** The relation between a step and the previous one. */
-function linkWords({ part, atUs }: WhyStep, before: WhyStep): string {
+function relationLabel({ part, atUs }: WhyStep, before: WhyStep): string {
   const spanUs = before.atUs - atUs;
   if (part === 'reason') return 'because';
   if (part === 'next') return spanUs < 0 ? `${formatSpan(-spanUs)} later` : '';

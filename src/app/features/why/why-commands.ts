@@ -7,7 +7,7 @@ import { closeChain, showChain, useWhy } from '../../state/why/store';
 
 export function whyCommands({ selection, position }: Pick<LabState, 'selection' | 'position'>): Command[] {
   const group = 'Why';
-  const lit = useWhy.getState().chain !== null;
+  const hasChain = useWhy.getState().chain !== null;
   const ofEvent: Command = {
     id: 'why event',
     group,
@@ -23,7 +23,7 @@ export function whyCommands({ selection, position }: Pick<LabState, 'selection' 
     shortcut: shortcutOf('why'),
     run: () => void askWhy(null),
   };
-  const commands = lit ? [replay, ofEvent, leave] : [replay, ofEvent];
+  const commands = hasChain ? [replay, ofEvent, leave] : [replay, ofEvent];
   if (selection?.kind === 'node') {
     const { id } = selection;
     const run = (): void => void showChain({ about: 'node', node: id });

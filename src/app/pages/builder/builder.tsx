@@ -8,13 +8,13 @@ import { WIDE_SCREEN } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
 import styles from './builder.module.css';
 import { Canvas } from './canvas';
-import { clearDesk, DeskContext, useDesk, useDoing, type Desk } from './desk';
+import { clearInteraction, BuilderContext, useBuilder, useInteraction, type BuilderApi } from './context';
 import { useBuilderHistory } from '../../state/undo';
 import { useKeys } from './keys';
 import { kinds } from '../../state/kinds';
-import { inLanes } from './layout';
-import { Line, type Outcome } from './line';
-import { Ghost, Palette } from './palette';
+import { arrangeInLanes } from './layout';
+import { StatusLine, type RunOutcome } from './status-line';
+import { DragLabel, Palette } from './palette';
 import { Scroller } from './scroller';
 import { Settings } from './settings';
 import { Summary } from './summary';
@@ -34,7 +34,7 @@ interface BuilderProps extends BarProps {
   empty?: ReactNode;
   /** Shown above the canvas. */
   banner?: ReactNode;
-  outcome?: Outcome;
+  outcome?: RunOutcome;
 }
 
 /** The full builder page. It needs a `TipProvider` around it. */
@@ -49,34 +49,34 @@ export function Builder({
   outcome,
   ...bar
 }: BuilderProps) {
-  const scenario = useMemo(() => inLanes(kinds, given), [given]);
+  const scenario = useMemo(() => arrangeInLanes(kinds, given), [given]);
   const history = useBuilderHistory(id, given, (next) => {
-    useDoing.setState({ told: null, linking: null });
+    useInteraction.setState({ message: null, linking: null });
     onChange(next);
   });
   const isPhone = !useMedia(WIDE_SCREEN);
   const refusalOf = (edit: Edit): string | null =>
     edit.ok ? (limits ? breachOf(kinds, limits, scenario, edit.value) : null) : edit.problem;
   const apply = (edit: Edit): string | null => {
-    const refusal = refusalOf(edit);
-    if (refusal !== null || !edit.ok) return refusal;
+    const rejection = refusalOf(edit);
+    if (rejection !== null || !edit.ok) return rejection;
     if (JSON.stringify(edit.value) !== JSON.stringify(scenario)) history.change(edit.value);
-    if (edit.says) useDoing.setState({ told: { text: edit.says, isRefusal: false } });
+    if (edit.says) useInteraction.setState({ message: { text: edit.says, isRejection: false } });
     return null;
   };
-  const desk: Desk = {
+  const builder: BuilderApi = {
     scenario,
     limits,
     isPhone,
-    isTight: isPhone || panel !== undefined,
-    refusalOf,
+    isCramped: isPhone || panel !== undefined,
+    rejectionOf: refusalOf,
     apply,
     replace: history.change,
   };
-  useKeys(desk, history);
-  useEffect(() => clearDesk, []);
+  useKeys(builder, history);
+  useEffect(() => clearInteraction, []);
   return (
-    <DeskContext value={desk}>
+    <BuilderContext value={builder}>
       <div className={styles.builder}>
         <TopBar {...bar} history={history} />
         <main className={styles.body}>
@@ -90,19 +90,19 @@ export function Builder({
                 <span>A port with a pink ring needs a link.</span>
               </p>
             )}
-            <Line outcome={outcome} />
+            <StatusLine outcome={outcome} />
           </div>
-          <Side panel={panel} />
+          <SidePanel panel={panel} />
         </main>
-        <Ghost />
+        <DragLabel />
       </div>
-    </DeskContext>
+    </BuilderContext>
   );
 }
 
-function Side({ panel }: { panel: ReactNode }) {
-  const { scenario } = useDesk();
-  const cards = useDoing((doing) => doing.cards).flatMap((name) => cardOf(scenario, name) ?? []);
+function SidePanel({ panel }: { panel: ReactNode }) {
+  const { scenario } = useBuilder();
+  const cards = useInteraction((doing) => doing.cards).flatMap((name) => cardOf(scenario, name) ?? []);
   return (
     <div className={styles.side}>
       <div className={styles.whole} data-cramped={cards.length > 0 || undefined}>

@@ -4,24 +4,24 @@ import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { keyOf, usedCards } from '../../../builder/links';
 import { IconButton } from '../../../ui/button';
 import { useSize } from '../../../ui/use-size';
-import { linkIn } from './acts';
+import { findSelectedLink } from './actions';
 import styles from './canvas.module.css';
 import { Card } from './card';
-import { select, useDesk, useDoing, useShown } from './desk';
-import { inPicture, usePointer } from './dragging';
+import { select, useBuilder, useInteraction, useMountedCanvas } from './context';
+import { toDiagramPoint, usePointer } from './dragging';
 import { kinds } from '../../state/kinds';
-import { keptInPlace, layOut, READABLE, type Layout } from './layout';
+import { updateLayoutInPlace, layOut, MIN_READABLE_SCALE, type Layout } from './layout';
 import { LinkBar } from './link-bar';
 import { Handles, Preview, Wires } from './wires';
 
 function useLayout(width: number, height: number): Layout {
-  const { scenario, isPhone } = useDesk();
-  const anew = (): Layout => layOut(kinds, scenario, width, isPhone, height);
-  const [last, setLast] = useState(() => ({ scenario, width, layout: anew() }));
+  const { scenario, isPhone } = useBuilder();
+  const computeLayout = (): Layout => layOut(kinds, scenario, width, isPhone, height);
+  const [last, setLast] = useState(() => ({ scenario, width, layout: computeLayout() }));
   // The height is ignored: it changes with the length of the status line, which must not rearrange the cards.
-  const hasSameRoom = last.width === width && last.layout.isTurned === isPhone;
-  if (hasSameRoom && last.scenario === scenario) return last.layout;
-  const layout = (hasSameRoom ? keptInPlace(kinds, scenario, last.layout) : null) ?? anew();
+  const hasSameWidth = last.width === width && last.layout.isTurned === isPhone;
+  if (hasSameWidth && last.scenario === scenario) return last.layout;
+  const layout = (hasSameWidth ? updateLayoutInPlace(kinds, scenario, last.layout) : null) ?? computeLayout();
   setLast({ scenario, width, layout });
   return layout;
 }
@@ -31,19 +31,21 @@ function useLayout(width: number, height: number): Layout {
  * @param empty shown while it has no components
  */
 export function Canvas({ empty }: { empty: ReactNode }) {
-  const desk = useDesk();
-  const { scenario, isPhone } = desk;
+  const builder = useBuilder();
+  const { scenario, isPhone } = builder;
   const frame = useRef<HTMLDivElement>(null);
   const picture = useRef<HTMLDivElement>(null);
   const { width = 0, height = 0 } = useSize(frame) ?? {};
   const layout = useLayout(width, height);
   const [showsAll, setShowsAll] = useState(false);
-  const chosen = useDoing(({ link }) => linkIn(scenario, link));
+  const chosen = useInteraction(({ link }) => findSelectedLink(scenario, link));
   useEffect(() => {
-    useShown.setState({ picture: picture.current && { desk, layout, element: picture.current } });
-  }, [desk, layout]);
+    useMountedCanvas.setState({
+      picture: picture.current && { desk: builder, layout, element: picture.current },
+    });
+  }, [builder, layout]);
   const fit = Math.min(1, width / layout.width, isPhone && !showsAll ? 1 : height / layout.height);
-  const scale = showsAll ? fit : Math.max(READABLE, fit);
+  const scale = showsAll ? fit : Math.max(MIN_READABLE_SCALE, fit);
   const used = usedCards(kinds, scenario);
   const scaled = layout.links.filter(({ link }) => link.type === 'members').map(({ link }) => link.to);
   return (
@@ -59,8 +61,8 @@ export function Canvas({ empty }: { empty: ReactNode }) {
           if (target instanceof Element && !target.closest('button, g')) select();
         }}
         onPointerMove={({ nativeEvent, buttons }) => {
-          if (buttons === 0 && useDoing.getState().linking)
-            usePointer.setState({ point: inPicture(nativeEvent) });
+          if (buttons === 0 && useInteraction.getState().linking)
+            usePointer.setState({ point: toDiagramPoint(nativeEvent) });
         }}
         onPointerUp={() => {
           usePointer.setState({ point: null });
@@ -108,7 +110,7 @@ export function Canvas({ empty }: { empty: ReactNode }) {
           </div>
         )}
       </section>
-      {width > 0 && (fit < READABLE || showsAll) && (
+      {width > 0 && (fit < MIN_READABLE_SCALE || showsAll) && (
         <IconButton
           className={styles.zoom}
           label={showsAll ? 'Zoom in' : 'Show all'}

@@ -5,17 +5,17 @@ import { isGiven } from '../../../builder/limits';
 import { setCount } from '../../../builder/members';
 import { unitOf } from '../../../builder/palette';
 import { trapOf } from '../../../builder/traps';
-import { cardAt, endLink, fits, joinWords, moveCard, reveal, spotOf } from './acts';
+import { cardAt, completeLink, canLinkTo, mergeWarning, moveCard, scrollToCard, dropSpotAt } from './actions';
 import styles from './canvas.module.css';
-import { attempt, select, turnTo, useDesk, useDoing } from './desk';
-import { drag } from './dragging';
-import { editName } from './keys';
+import { tryEdit, select, resetInteraction, useBuilder, useInteraction } from './context';
+import { startDrag } from './dragging';
+import { focusNameField } from './keys';
 import { kinds } from '../../state/kinds';
 import type { PlacedCard, PlacedPort } from './layout';
 import { PartIcon } from './part-icon';
 
 /** The large number of a card, and its unit. */
-function figureOf(card: DrawnCard): [string, string] {
+function headlineNumberOf(card: DrawnCard): [string, string] {
   const { front, part, count, members } = card;
   if (hasStandby(card)) return [String(count), 'copies'];
   const { ratePerSec, mode, users } = valuesOf(kinds, front);
@@ -35,16 +35,16 @@ export function Card({
   isIdle: boolean;
   isScaled: boolean;
 }) {
-  const desk = useDesk();
+  const builder = useBuilder();
   const { card, x, y, width, height, inlet, ports, remarks } = placed;
   const { name, part, front } = card;
-  const isSelected = useDoing(({ cards }) => cards.includes(name));
-  const fit = useDoing(({ linking }) =>
-    linking && linking.card !== name ? fits(desk.scenario, linking, card) : undefined,
+  const isSelected = useInteraction(({ cards }) => cards.includes(name));
+  const fit = useInteraction(({ linking }) =>
+    linking && linking.card !== name ? canLinkTo(builder.scenario, linking, card) : undefined,
   );
-  const joins = useDoing(({ linking }) => linking && joinWords(desk.scenario, linking, card));
-  const [figure, unit] = figureOf(card);
-  const isCounted = !specOf(kinds, front).isSource && !isGiven(desk.limits, front);
+  const mergeText = useInteraction(({ linking }) => linking && mergeWarning(builder.scenario, linking, card));
+  const [figure, unit] = headlineNumberOf(card);
+  const isCounted = !specOf(kinds, front).isSource && !isGiven(builder.limits, front);
   return (
     <div
       className={styles.card}
@@ -65,21 +65,21 @@ export function Card({
           `${figure} ${unit}`,
           ...remarks,
         ].join(', ')}
-        onDoubleClick={editName}
+        onDoubleClick={focusNameField}
         onClick={({ shiftKey, ctrlKey, metaKey }) => {
-          const { linking, cards } = useDoing.getState();
+          const { linking, cards } = useInteraction.getState();
           getSelection()?.removeAllRanges();
-          if (linking) endLink(desk, name);
+          if (linking) completeLink(builder, name);
           else if (!(shiftKey || ctrlKey || metaKey)) select(name);
           else select(...(isSelected ? cards.filter((one) => one !== name) : [...cards, name]));
-          reveal(name);
+          scrollToCard(name);
         }}
-        onPointerDown={(press) => {
-          drag(press, {
+        onPointerDown={(event) => {
+          startDrag(event, {
             carried: { title: name, part },
-            onEnd: (point, now) => {
-              const spot = spotOf(point);
-              if (spot) moveCard(now, name, spot);
+            onEnd: (point, current) => {
+              const spot = dropSpotAt(point);
+              if (spot) moveCard(current, name, spot);
             },
           });
         }}
@@ -96,7 +96,7 @@ export function Card({
           </small>
         ))}
       </button>
-      {joins && <p className={styles.joins}>{joins}</p>}
+      {mergeText && <p className={styles.joins}>{mergeText}</p>}
       {isCounted && fit === undefined && <Stepper card={card} />}
       {[...(inlet ? [inlet] : []), ...ports].map((port) => (
         <Port key={port.id} card={name} port={port} />
@@ -106,11 +106,11 @@ export function Card({
 }
 
 function Stepper({ card: { name, count } }: { card: DrawnCard }) {
-  const desk = useDesk();
+  const builder = useBuilder();
   const step = (by: number) => (): void => {
-    const edit = setCount(kinds, desk.scenario, name, count + by);
+    const edit = setCount(kinds, builder.scenario, name, count + by);
     // The new count may be a mistake. Selecting the card opens its settings, which explain that and offer fixes.
-    if (attempt(desk, edit) && edit.ok && trapOf(kinds, edit.value, name)) select(name);
+    if (tryEdit(builder, edit) && edit.ok && trapOf(kinds, edit.value, name)) select(name);
   };
   return (
     <span className={styles.stepper}>
@@ -136,11 +136,11 @@ function Port({
   card: string;
   port: PlacedPort;
 }) {
-  const desk = useDesk();
+  const builder = useBuilder();
   const port = id === '' ? null : id;
-  const isBegun = useDoing(({ linking }) => linking?.card === card && linking.port === port);
+  const isBegun = useInteraction(({ linking }) => linking?.card === card && linking.port === port);
   const begin = (): void => {
-    turnTo({ linking: { card, port } });
+    resetInteraction({ linking: { card, port } });
   };
   return (
     <button
@@ -154,15 +154,15 @@ function Port({
       aria-label={port === null ? `Draw a link to ${card}` : `Draw a link from ${card}: ${title}`}
       aria-pressed={isBegun}
       onClick={() => {
-        const { linking } = useDoing.getState();
-        if (linking && (isBegun || linking.card !== card)) endLink(desk, card);
+        const { linking } = useInteraction.getState();
+        if (linking && (isBegun || linking.card !== card)) completeLink(builder, card);
         else begin();
       }}
-      onPointerDown={(press) => {
-        drag(press, {
+      onPointerDown={(event) => {
+        startDrag(event, {
           onStart: begin,
-          onEnd: (point, now) => {
-            endLink(now, cardAt(point)?.name);
+          onEnd: (point, current) => {
+            completeLink(current, cardAt(point)?.name);
           },
         });
       }}

@@ -3,26 +3,28 @@ import type { PointerEvent as PressEvent } from 'react';
 import { create } from 'zustand';
 import type { Part } from '../../../builder/palette';
 import type { Point } from '../../diagram/canvas/geometry';
-import { useShown, type Desk } from './desk';
+import { useMountedCanvas, type BuilderApi } from './context';
 
 /** A pointer that moves fewer pixels than this has tapped, not dragged. */
-const TAP = 6;
+const DRAG_THRESHOLD_PX = 6;
 /** The canvas scrolls while the pointer is within this many pixels of its edge. */
-const EDGE = 28;
+const SCROLL_EDGE_PX = 28;
 
-export interface Carried {
+export interface DraggedItem {
   title: string;
   part: Part | undefined;
 }
 
 /** The pointer in window coordinates (`screen`) and in diagram coordinates (`point`, null outside the canvas). */
-export const usePointer = create<{ screen: Point | null; point: Point | null; carried?: Carried }>(() => ({
-  screen: null,
-  point: null,
-}));
+export const usePointer = create<{ screen: Point | null; point: Point | null; carried?: DraggedItem }>(
+  () => ({
+    screen: null,
+    point: null,
+  }),
+);
 
-export function inPicture({ x, y }: Point): Point | null {
-  const { picture } = useShown.getState();
+export function toDiagramPoint({ x, y }: Point): Point | null {
+  const { picture } = useMountedCanvas.getState();
   const canvas = picture?.element.closest('[data-canvas]')?.getBoundingClientRect();
   if (!picture || !canvas || x < canvas.left || x > canvas.right || y < canvas.top || y > canvas.bottom)
     return null;
@@ -32,11 +34,11 @@ export function inPicture({ x, y }: Point): Point | null {
 }
 
 function scrollAtEdge({ x, y }: Point): void {
-  const canvas = useShown.getState().picture?.element.closest('[data-canvas]');
+  const canvas = useMountedCanvas.getState().picture?.element.closest('[data-canvas]');
   if (!canvas) return;
   const { left, right, top, bottom } = canvas.getBoundingClientRect();
   const push = (at: number, low: number, high: number): number =>
-    at < low + EDGE ? -12 : at > high - EDGE ? 12 : 0;
+    at < low + SCROLL_EDGE_PX ? -12 : at > high - SCROLL_EDGE_PX ? 12 : 0;
   const [dx, dy] = [push(x, left, right), push(y, top, bottom)];
   if (dx !== 0 || dy !== 0) canvas.scrollBy(dx, dy);
 }
@@ -55,31 +57,31 @@ function swallowClick(): void {
   setTimeout(end);
 }
 
-interface Drag {
-  carried?: Carried;
+interface DragOptions {
+  carried?: DraggedItem;
   onStart?: () => void;
   /**
    * `point` is null if the drag was cancelled or ended outside the canvas. `builder` is the current context: starting
    * the drag blurs a text field, which may have changed the scenario.
    */
-  onEnd: (point: Point | null, now: Desk) => void;
+  onEnd: (point: Point | null, builder: BuilderApi) => void;
 }
 
-export function drag(press: PressEvent, { carried, onStart, onEnd }: Drag): void {
-  if (press.button !== 0 || !press.isPrimary) return;
+export function startDrag(downEvent: PressEvent, { carried, onStart, onEnd }: DragOptions): void {
+  if (downEvent.button !== 0 || !downEvent.isPrimary) return;
   // A touch does not move the focus. Blurring the field commits its text, which would otherwise be lost.
   if (document.activeElement instanceof HTMLInputElement) document.activeElement.blur();
   const listening = new AbortController();
   let screen: Point | null = null;
   const follow = (): void => {
     if (listening.signal.aborted || !screen) return;
-    const point = inPicture(screen);
+    const point = toDiagramPoint(screen);
     if (point) scrollAtEdge(screen);
     usePointer.setState({ screen, point, carried });
     requestAnimationFrame(follow);
   };
   const move = ({ x, y }: PointerEvent): void => {
-    if (!screen && Math.hypot(x - press.clientX, y - press.clientY) < TAP) return;
+    if (!screen && Math.hypot(x - downEvent.clientX, y - downEvent.clientY) < DRAG_THRESHOLD_PX) return;
     if (!screen) {
       onStart?.();
       requestAnimationFrame(follow);
@@ -92,8 +94,8 @@ export function drag(press: PressEvent, { carried, onStart, onEnd }: Drag): void
     if (!screen) return;
     usePointer.setState({ screen: null, point: null, carried: undefined });
     swallowClick();
-    const now = useShown.getState().picture?.desk;
-    if (now) onEnd(event.type === 'pointerup' ? inPicture(screen) : null, now);
+    const builder = useMountedCanvas.getState().picture?.desk;
+    if (builder) onEnd(event.type === 'pointerup' ? toDiagramPoint(screen) : null, builder);
   };
   const { signal } = listening;
   window.addEventListener('pointermove', move, { signal });

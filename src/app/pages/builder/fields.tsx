@@ -105,7 +105,7 @@ interface NumberProps extends Pick<TextProps, 'note' | 'placeholder' | 'confirm'
 export function NumberField({ spec: given, value, set, clear, note, placeholder, confirm }: NumberProps) {
   const [reading, setReading] = useState<string | null>(null);
   const spec: NumberSpec = { type: 'number', integer: false, default: 0, ...given };
-  const take = (text: string): string | null => {
+  const parseAndSet = (text: string): string | null => {
     if (text === '' && clear) return clear();
     const typed = typedValue(spec, text, decimalSign());
     setReading(readingOf(text, typed));
@@ -121,7 +121,7 @@ export function NumberField({ spec: given, value, set, clear, note, placeholder,
       placeholder={placeholder}
       confirm={confirm}
       value={text}
-      set={take}
+      set={parseAndSet}
     />
   );
 }

@@ -6,8 +6,8 @@ import { lanesOf } from '../../../builder/lanes';
 import { refused } from '../../../builder/settle';
 import { readJson } from '../../../patterns/reading/json';
 import { checkScenario } from '../../../scenario/schema';
-import { focusCard, moveCard, pasteParts, removeSelected } from './acts';
-import { attempt, select, useDoing, type Desk } from './desk';
+import { focusCard, moveCard, pasteParts, removeSelected } from './actions';
+import { tryEdit, select, useInteraction, type BuilderApi } from './context';
 import type { History } from '../../state/undo';
 import { isMermaid } from '../../../builder/mermaid/sign';
 import { openFlowchart } from '../../features/mermaid/with-mermaid';
@@ -19,25 +19,25 @@ const ARROWS: Readonly<Record<string, readonly [x: number, y: number]>> = {
   ArrowDown: [0, 1],
 };
 
-const isElsewhere = (): boolean =>
+const isFocusInFieldOrPopup = (): boolean =>
   Boolean(document.activeElement?.closest('input, textarea, select, [role="dialog"], [role="menu"]'));
 const focusedCard = (): string | undefined =>
   document.activeElement?.closest<HTMLElement>('[data-card]')?.dataset.card;
 
 /** The cards that a shortcut acts on. If the focused card is not selected, it becomes the selection. */
-function aimed(): readonly string[] {
+function resolveTargetCards(): readonly string[] {
   const name = focusedCard();
-  if (name !== undefined && !useDoing.getState().cards.includes(name)) select(name);
-  return useDoing.getState().cards;
+  if (name !== undefined && !useInteraction.getState().cards.includes(name)) select(name);
+  return useInteraction.getState().cards;
 }
 
 /**
  * An arrow key focuses the neighbouring card. With Shift it moves the card: first out of a shared lane, then into the
  * next lane.
  */
-function onArrow(desk: Desk, name: string, [x, y]: readonly [number, number], moves: boolean): void {
-  const [along, across] = desk.isPhone ? [y, x] : [x, y];
-  const lanes = lanesOf(desk.scenario);
+function onArrow(builder: BuilderApi, name: string, [x, y]: readonly [number, number], moves: boolean): void {
+  const [along, across] = builder.isPhone ? [y, x] : [x, y];
+  const lanes = lanesOf(builder.scenario);
   const lane = lanes.findIndex((names) => names.includes(name));
   const [own = [], next = []] = [lanes[lane], lanes[lane + along]];
   const row = own.indexOf(name);
@@ -49,15 +49,15 @@ function onArrow(desk: Desk, name: string, [x, y]: readonly [number, number], mo
       ?.focus();
     return;
   }
-  if (along === 0) moveCard(desk, name, { lane, row: Math.max(0, row + (across > 0 ? 2 : -1)) });
-  else if (own.length > 1) moveCard(desk, name, { lane: lane + Math.max(0, along) });
-  else if (next.length > 0) moveCard(desk, name, { lane: lane + along, row: next.length });
+  if (along === 0) moveCard(builder, name, { lane, row: Math.max(0, row + (across > 0 ? 2 : -1)) });
+  else if (own.length > 1) moveCard(builder, name, { lane: lane + Math.max(0, along) });
+  else if (next.length > 0) moveCard(builder, name, { lane: lane + along, row: next.length });
   focusCard(name);
 }
 
 /** @returns whether the key is a shortcut of the builder */
 function onKey(
-  desk: Desk,
+  builder: BuilderApi,
   { undo, redo }: History,
   { key, ctrlKey, metaKey, shiftKey, altKey }: KeyboardEvent,
 ): boolean {
@@ -65,63 +65,66 @@ function onKey(
   const chord = ctrlKey || metaKey ? key.toLowerCase() : null;
   if (altKey) return false;
   if (chord === 'z' || chord === 'y') (chord === 'y' || shiftKey ? redo : undo)?.();
-  else if (chord === 'a') select(...cardsOf(desk.scenario).map((card) => card.name));
-  else if (chord === 'd' && aimed().length > 0) pasteParts(desk, copy(desk.scenario, aimed()));
+  else if (chord === 'a') select(...cardsOf(builder.scenario).map((card) => card.name));
+  else if (chord === 'd' && resolveTargetCards().length > 0)
+    pasteParts(builder, copy(builder.scenario, resolveTargetCards()));
   else if (key === 'Delete' || key === 'Backspace') {
-    aimed();
-    removeSelected(desk);
-  } else if (key === 'F2' && aimed().length === 1) editName();
+    resolveTargetCards();
+    removeSelected(builder);
+  } else if (key === 'F2' && resolveTargetCards().length === 1) focusNameField();
   else if (key === 'Escape') {
-    const { cards, link, linking } = useDoing.getState();
+    const { cards, link, linking } = useInteraction.getState();
     focusCard(linking?.card ?? link?.from ?? cards[0]);
     select();
-  } else if (arrow && name !== undefined) onArrow(desk, name, arrow, shiftKey);
+  } else if (arrow && name !== undefined) onArrow(builder, name, arrow, shiftKey);
   else return false;
   return true;
 }
 
-export function editName(): void {
+export function focusNameField(): void {
   requestAnimationFrame(() => document.querySelector<HTMLElement>('[data-settings] input')?.focus());
 }
 
-function onCopy(desk: Desk, event: ClipboardEvent): void {
-  if (isElsewhere() || getSelection()?.isCollapsed === false || aimed().length === 0) return;
+function onCopy(builder: BuilderApi, event: ClipboardEvent): void {
+  if (isFocusInFieldOrPopup() || getSelection()?.isCollapsed === false || resolveTargetCards().length === 0)
+    return;
   event.preventDefault();
-  event.clipboardData?.setData('text/plain', JSON.stringify(copy(desk.scenario, aimed())));
-  if (event.type === 'cut') removeSelected(desk);
+  event.clipboardData?.setData('text/plain', JSON.stringify(copy(builder.scenario, resolveTargetCards())));
+  if (event.type === 'cut') removeSelected(builder);
 }
 
-function onPaste(desk: Desk, event: ClipboardEvent): void {
+function onPaste(builder: BuilderApi, event: ClipboardEvent): void {
   const text = event.clipboardData?.getData('text/plain').trim() ?? '';
-  if (isElsewhere() || !text.startsWith('{')) return;
+  if (isFocusInFieldOrPopup() || !text.startsWith('{')) return;
   event.preventDefault();
   event.stopPropagation();
   const json = readJson(text);
   const copied = json.ok ? checkScenario(json.value.value) : json;
-  if (copied.ok) pasteParts(desk, copied.value);
+  if (copied.ok) pasteParts(builder, copied.value);
   else if (isMermaid(text)) void openFlowchart('The pasted text', text);
   else
-    attempt(
-      desk,
+    tryEdit(
+      builder,
       refused(
         'Nothing was pasted: this text holds no copied parts. To open a whole system, drop its file here.',
       ),
     );
 }
 
-export function useKeys(desk: Desk, history: History): void {
+export function useKeys(builder: BuilderApi, history: History): void {
   useEffect(() => {
     const listening = new AbortController();
     const { signal } = listening;
     const onKeyDown = (event: KeyboardEvent): void => {
-      if (!event.defaultPrevented && !isElsewhere() && onKey(desk, history, event)) event.preventDefault();
+      if (!event.defaultPrevented && !isFocusInFieldOrPopup() && onKey(builder, history, event))
+        event.preventDefault();
     };
     window.addEventListener('keydown', onKeyDown, { signal });
     for (const type of ['copy', 'cut'] as const)
-      document.addEventListener(type, onCopy.bind(null, desk), { signal });
-    document.addEventListener('paste', onPaste.bind(null, desk), { signal });
+      document.addEventListener(type, onCopy.bind(null, builder), { signal });
+    document.addEventListener('paste', onPaste.bind(null, builder), { signal });
     return () => {
       listening.abort();
     };
-  }, [desk, history]);
+  }, [builder, history]);
 }

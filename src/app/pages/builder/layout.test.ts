@@ -12,13 +12,13 @@ import { part, runSystem, systemOf } from '../../../labs/testing/own-system';
 import { kindNames } from '../../../nodes/index';
 import { buildModel } from '../../../scenario/build';
 import { builtIn as kinds } from '../../../scenario/parts';
-import { inLanes, keptInPlace, layOut, spotAt, type Layout } from './layout';
+import { arrangeInLanes, updateLayoutInPlace, layOut, spotAt, type Layout } from './layout';
 
 it.each(testedLabs.map(({ id }) => id))(
   '%s opens in the builder with its hash, and can be edited',
   async (id) => {
     const { scenario } = (await openLab(id)).lab;
-    const opened = inLanes(kinds, scenario);
+    const opened = arrangeInLanes(kinds, scenario);
     for (const isTurned of [false, true]) {
       const { cards, links } = layOut(kinds, opened, 900, isTurned);
       expect(cards.flatMap(({ card }) => card.nodes)).toHaveLength(scenario.nodes.length);
@@ -80,7 +80,7 @@ it.each([
       const edit = connect(kinds, scenario, from.card.name, null, to.card.name);
       if (!edit.ok) continue;
       scenario = edit.value;
-      layout = keptInPlace(kinds, scenario, layout) ?? layOut(kinds, scenario, width, isTurned);
+      layout = updateLayoutInPlace(kinds, scenario, layout) ?? layOut(kinds, scenario, width, isTurned);
       expect(placesIn(first)).toEqual(expect.arrayContaining(placesIn(layout)));
       expect([layout.width, layout.height]).toEqual([first.width, first.height]);
     }
@@ -90,5 +90,5 @@ it.each([
     draw('cache>db', scenario),
     made(remove(kinds, scenario, ['db'])),
   ])
-    expect(keptInPlace(kinds, next, layout)).toBeNull();
+    expect(updateLayoutInPlace(kinds, next, layout)).toBeNull();
 });

@@ -44,21 +44,21 @@ export interface Layout {
   vacated?: readonly (Box & { says: string })[];
 }
 
-const [MARGIN, CARD_GAP, FIRST_PORT, PORT_STEP, REMARK] = [28, 32, 84, 28, 20];
+const [MARGIN, CARD_GAP, FIRST_PORT, PORT_STEP, REMARK_HEIGHT] = [28, 32, 84, 28, 20];
 /** Scaling down to this factor is not noticeable, so it is preferred to slim cards. */
-const NEARLY = 0.92;
+const UNNOTICEABLE_SCALE = 0.92;
 /** The smallest scale. A diagram that still does not fit scrolls. */
-export const READABLE = 0.72;
+export const MIN_READABLE_SCALE = 0.72;
 const LANE_GAP = { least: 44, most: 112, turned: 56 };
-const LEAST = { width: 156, slim: 108, height: 112 };
+const MIN_CARD_SIZE = { width: 156, slim: 108, height: 112 };
 /** The extra height of a slim card, whose − and + buttons have a row of their own. */
-const STEPPER = 14;
+const STEPPER_HEIGHT = 14;
 
 /**
  * Arranges a scenario from a lab or a file in the lanes that it has while it runs, or by request flow if links would
  * point backwards there. Only positions change, and they do not affect the simulation.
  */
-export function inLanes(kinds: Kinds, scenario: Scenario): Scenario {
+export function arrangeInLanes(kinds: Kinds, scenario: Scenario): Scenario {
   if (isArranged(scenario)) return scenario;
   const nodes = cardsOf(scenario).map(({ name, front }) => ({
     id: name,
@@ -80,12 +80,12 @@ export function inLanes(kinds: Kinds, scenario: Scenario): Scenario {
 }
 
 /** Swaps the axes if `isTurned`. It is its own inverse. */
-function turned<T extends Point>(isTurned: boolean, one: T & Partial<Box>): T {
+function transposeIf<T extends Point>(isTurned: boolean, one: T & Partial<Box>): T {
   return isTurned ? { ...one, x: one.y, y: one.x, width: one.height, height: one.width } : one;
 }
 
 /** Computes the size and the ports of a card, placed at the origin. */
-function sized(
+function measureCard(
   kinds: Kinds,
   scenario: Scenario,
   card: DrawnCard,
@@ -109,11 +109,13 @@ function sized(
   const needed = isTurned
     ? (Math.max(0, ...labels) + 4) * own.length
     : Math.max(0, (labels[0] ?? 0) + (takes && !isSlim ? 56 : 0), ...labels) + 40;
-  const width = Math.ceil(Math.max(isSlim ? LEAST.slim : LEAST.width, nameWidth(card.name) + 48, needed));
+  const width = Math.ceil(
+    Math.max(isSlim ? MIN_CARD_SIZE.slim : MIN_CARD_SIZE.width, nameWidth(card.name) + 48, needed),
+  );
   const height =
-    (isTurned ? LEAST.height - 8 : LEAST.height + Math.max(0, own.length - 1) * PORT_STEP) +
-    (isSlim && !isTurned ? STEPPER : 0) +
-    remarks.length * REMARK;
+    (isTurned ? MIN_CARD_SIZE.height - 8 : MIN_CARD_SIZE.height + Math.max(0, own.length - 1) * PORT_STEP) +
+    (isSlim && !isTurned ? STEPPER_HEIGHT : 0) +
+    remarks.length * REMARK_HEIGHT;
   const ports = own.map((port, i) => ({
     ...port,
     ...(isTurned
@@ -142,7 +144,7 @@ export const pointOf = (card: Box, port: Point | null | undefined): Point => ({
 export function pathThrough(points: readonly (Point & { heading?: number })[], isTurned: boolean): string {
   const text = (x: number, y: number): string => (isTurned ? `${y},${x}` : `${x},${y}`);
   return points
-    .map((point) => turned(isTurned, point))
+    .map((point) => transposeIf(isTurned, point))
     .map(({ x, y, heading = 1 }, i, all) => {
       const before = all[i - 1];
       if (!before) return `M${text(x, y)}`;
@@ -160,13 +162,13 @@ const extentOf = (lane: readonly Box[]) => ({
 /**
  * The waypoints of a link, before transposing. It crosses each lane in between through the nearest gap between cards.
  */
-function route(start: Point, end: Point, passed: readonly (readonly Box[])[], heading: number) {
+function routeLink(start: Point, end: Point, passed: readonly (readonly Box[])[], heading: number) {
   const between = passed.flatMap((lane, i) => {
-    const wish = start.y + ((end.y - start.y) * (i + 1)) / (passed.length + 1);
-    const box = lane.find(({ y, height }) => wish > y - CARD_GAP / 2 && wish < y + height + CARD_GAP / 2);
+    const idealY = start.y + ((end.y - start.y) * (i + 1)) / (passed.length + 1);
+    const box = lane.find(({ y, height }) => idealY > y - CARD_GAP / 2 && idealY < y + height + CARD_GAP / 2);
     const y = !box
-      ? wish
-      : wish < box.y + box.height / 2
+      ? idealY
+      : idealY < box.y + box.height / 2
         ? box.y - CARD_GAP / 2
         : box.y + box.height + CARD_GAP / 2;
     const { begin, end: last } = extentOf(lane);
@@ -177,19 +179,19 @@ function route(start: Point, end: Point, passed: readonly (readonly Box[])[], he
 
 function lanesIn({ cards, isTurned }: Pick<Layout, 'cards' | 'isTurned'>): Box[][] {
   const lanes: Box[][] = [];
-  for (const card of cards) (lanes[card.lane] ??= []).push(turned(isTurned, card));
+  for (const card of cards) (lanes[card.lane] ??= []).push(transposeIf(isTurned, card));
   return lanes;
 }
 
 /**
  * Candidate positions for a link's button, as fractions of its curve, so that crossing links can use different ones.
  */
-const ON_CURVE = [
+const HANDLE_POSITIONS = [
   { x: 0.5, y: 0.5 },
   { x: 0.66, y: 0.78 },
   { x: 0.34, y: 0.22 },
 ];
-const HANDLE = 20;
+const HANDLE_SIZE = 20;
 
 function placeLinks(
   links: readonly DrawnLink[],
@@ -212,19 +214,19 @@ function placeLinks(
       from.lane < to.lane
         ? lanes.slice(from.lane + 1, to.lane)
         : lanes.slice(to.lane, from.lane + 1).reverse();
-    const points = route(
-      turned(isTurned, start),
-      turned(isTurned, end),
+    const points = routeLink(
+      transposeIf(isTurned, start),
+      transposeIf(isTurned, end),
       passed,
       from.lane < to.lane ? 1 : -1,
-    ).map((point) => turned(isTurned, point));
+    ).map((point) => transposeIf(isTurned, point));
     const [a = start, b = end] = points.slice(from.lane < to.lane ? -2 : 1);
-    const places = ON_CURVE.map((share) => turned(isTurned, share)).map(({ x, y }) => ({
+    const places = HANDLE_POSITIONS.map((share) => transposeIf(isTurned, share)).map(({ x, y }) => ({
       x: a.x + (b.x - a.x) * x,
       y: a.y + (b.y - a.y) * y,
     }));
     const isFree = ({ x, y }: Point): boolean =>
-      taken.every((other) => Math.abs(other.x - x) > HANDLE || Math.abs(other.y - y) > HANDLE);
+      taken.every((other) => Math.abs(other.x - x) > HANDLE_SIZE || Math.abs(other.y - y) > HANDLE_SIZE);
     const middle = places.find(isFree) ?? places[0] ?? a;
     taken.push(middle);
     return { link, path: pathThrough(points, isTurned), middle };
@@ -240,8 +242,16 @@ export function layOut(
   height = Infinity,
 ): Layout {
   const least = placeCards(kinds, scenario, 0, isTurned, false);
-  const room = isTurned ? width : width / Math.max(READABLE, Math.min(1, height / least.height));
-  const layout = placeCards(kinds, scenario, room, isTurned, least.width * NEARLY > room);
+  const availableWidth = isTurned
+    ? width
+    : width / Math.max(MIN_READABLE_SCALE, Math.min(1, height / least.height));
+  const layout = placeCards(
+    kinds,
+    scenario,
+    availableWidth,
+    isTurned,
+    least.width * UNNOTICEABLE_SCALE > availableWidth,
+  );
   return { ...layout, links: placeLinks(drawnLinks(kinds, scenario), layout.cards, isTurned) };
 }
 
@@ -249,7 +259,7 @@ export function layOut(
  * The layout after an edit, with every card where it was, so that cards do not jump away before the next drag.
  * @returns null if a card was added, deleted, moved or resized
  */
-export function keptInPlace(kinds: Kinds, scenario: Scenario, before: Layout): Layout | null {
+export function updateLayoutInPlace(kinds: Kinds, scenario: Scenario, before: Layout): Layout | null {
   const { isTurned, isSlim } = before;
   const gone = before.cards.filter(({ card }) => cardOf(scenario, card.name)?.name !== card.name);
   const staying = before.cards.filter((one) => !gone.includes(one));
@@ -257,15 +267,15 @@ export function keptInPlace(kinds: Kinds, scenario: Scenario, before: Layout): L
   const names = lanes.map((lane) => staying.filter((one) => one.lane === lane).map(({ card }) => card.name));
   if (names.join(' ') !== lanesOf(scenario).join(' ')) return null;
   const cards = staying.flatMap(({ card, x, y, width, height, lane }) => {
-    const now = sized(kinds, scenario, cardOf(scenario, card.name) ?? card, isTurned, isSlim);
+    const now = measureCard(kinds, scenario, cardOf(scenario, card.name) ?? card, isTurned, isSlim);
     return now.width === width && now.height === height ? { ...now, x, y, lane: lanes.indexOf(lane) } : [];
   });
-  const joined = gone.flatMap(({ card: guest, ...box }) => {
+  const joined = gone.flatMap(({ card: merged, ...box }) => {
     const host = staying.find(
       ({ card }) =>
-        card.part === guest.part && cardOf(scenario, card.name)?.count === card.count + guest.count,
+        card.part === merged.part && cardOf(scenario, card.name)?.count === card.count + merged.count,
     );
-    return host ? { ...box, says: `${guest.name} has joined ${host.card.name}` } : [];
+    return host ? { ...box, says: `${merged.name} has joined ${host.card.name}` } : [];
   });
   if (cards.length + joined.length < before.cards.length) return null;
   const links = placeLinks(drawnLinks(kinds, scenario), cards, isTurned);
@@ -275,17 +285,17 @@ export function keptInPlace(kinds: Kinds, scenario: Scenario, before: Layout): L
 function placeCards(
   kinds: Kinds,
   scenario: Scenario,
-  room: number,
+  availableWidth: number,
   isTurned: boolean,
   isSlim: boolean,
 ): Omit<Layout, 'links'> {
   const lanes = lanesOf(scenario).map((names) =>
     names
       .flatMap((name) => cardOf(scenario, name) ?? [])
-      .map((card) => turned(isTurned, sized(kinds, scenario, card, isTurned, isSlim))),
+      .map((card) => transposeIf(isTurned, measureCard(kinds, scenario, card, isTurned, isSlim))),
   );
   const free =
-    (room - 2 * MARGIN - lanes.reduce((sum, lane) => sum + extentOf(lane).end, 0)) /
+    (availableWidth - 2 * MARGIN - lanes.reduce((sum, lane) => sum + extentOf(lane).end, 0)) /
     Math.max(1, lanes.length - 1);
   const gap = isTurned
     ? LANE_GAP.turned
@@ -293,7 +303,8 @@ function placeCards(
   // The last card of a column counts with the minimum height, so that the ports of single cards line up.
   const spanOf = (lane: readonly Box[]): number =>
     lane.reduce(
-      (sum, { height }, i) => sum + CARD_GAP + (isTurned || i < lane.length - 1 ? height : LEAST.height),
+      (sum, { height }, i) =>
+        sum + CARD_GAP + (isTurned || i < lane.length - 1 ? height : MIN_CARD_SIZE.height),
       0,
     );
   const widest = Math.max(...lanes.map(spanOf));
@@ -302,7 +313,7 @@ function placeCards(
   for (const [index, lane] of lanes.entries()) {
     let y = MARGIN + Math.round((widest - spanOf(lane)) / 2);
     for (const card of lane) {
-      cards.push(turned(isTurned, { ...card, x, y, lane: index }));
+      cards.push(transposeIf(isTurned, { ...card, x, y, lane: index }));
       y += card.height + CARD_GAP;
     }
     x += extentOf(lane).end + gap;
@@ -321,7 +332,7 @@ function placeCards(
  */
 export function spotAt(layout: Layout, point: Point): { spot: Spot; mark: Box | null } {
   const { isTurned } = layout;
-  const [lanes, { x, y }] = [lanesIn(layout), turned(isTurned, point)];
+  const [lanes, { x, y }] = [lanesIn(layout), transposeIf(isTurned, point)];
   const lane = lanes.filter((boxes) => extentOf(boxes).end < x).length;
   const boxes = lanes[lane] ?? lanes.at(-1);
   if (!boxes) return { spot: { lane }, mark: null };
@@ -330,13 +341,13 @@ export function spotAt(layout: Layout, point: Point): { spot: Spot; mark: Box | 
     const height = (isTurned ? layout.width : layout.height) - 2 * MARGIN;
     return {
       spot: { lane },
-      mark: turned(isTurned, { x: x < begin ? begin - 24 : end + 20, y: MARGIN, width: 4, height }),
+      mark: transposeIf(isTurned, { x: x < begin ? begin - 24 : end + 20, y: MARGIN, width: 4, height }),
     };
   }
   const row = boxes.filter((box) => box.y + box.height / 2 < y).length;
   const below = boxes[row]?.y ?? Math.max(...boxes.map((box) => box.y + box.height)) + CARD_GAP;
   return {
     spot: { lane, row },
-    mark: turned(isTurned, { x: begin, y: below - CARD_GAP / 2 - 2, width: end - begin, height: 4 }),
+    mark: transposeIf(isTurned, { x: begin, y: below - CARD_GAP / 2 - 2, width: end - begin, height: 4 }),
   };
 }

@@ -15,8 +15,8 @@ import type { DrawnLink } from '../../../builder/links';
 import { routeOn, setRoute } from '../../../builder/routes';
 import { onOff } from '../../../kernel/params';
 import { Button, IconButton } from '../../../ui/button';
-import { removeSelected } from './acts';
-import { attempt, select, useDesk } from './desk';
+import { removeSelected } from './actions';
+import { tryEdit, select, useBuilder } from './context';
 import { Field, NumberField } from './fields';
 import { kinds } from '../../state/kinds';
 import { RouteFields } from './route-fields';
@@ -54,7 +54,7 @@ const SIDE_BY_SIDE = onOff({
 });
 
 /** Puts the bar below the cards of its link, or above them, and keeps it in the window. */
-function standAtLink(bar: HTMLElement, ends: readonly string[]): void {
+function positionAtLink(bar: HTMLElement, ends: readonly string[]): void {
   const at = document.querySelector('[data-canvas] [aria-expanded="true"]')?.getBoundingClientRect();
   if (!at) return;
   const { offsetWidth: width, offsetHeight: height } = bar;
@@ -75,11 +75,11 @@ function standAtLink(bar: HTMLElement, ends: readonly string[]): void {
 }
 
 export function LinkBar({ link }: { link: DrawnLink }) {
-  const desk = useDesk();
-  const { scenario, limits, apply } = desk;
+  const builder = useBuilder();
+  const { scenario, limits, apply } = builder;
   const bar = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
-    if (bar.current) standAtLink(bar.current, [link.from, link.to]);
+    if (bar.current) positionAtLink(bar.current, [link.from, link.to]);
   }, [link.from, link.to]);
   useEffect(() => bar.current?.focus(), []);
   const facts = callFacts(kinds, scenario, link);
@@ -94,13 +94,13 @@ export function LinkBar({ link }: { link: DrawnLink }) {
         <h2>
           {link.from} → {link.to}
         </h2>
-        <Carries link={link} />
+        <RequestTypeButtons link={link} />
         <IconButton
           look="ghost"
           label="Delete the link"
           icon={<Trash2 size={16} />}
           onClick={() => {
-            removeSelected(desk);
+            removeSelected(builder);
           }}
         />
         <IconButton
@@ -129,9 +129,9 @@ export function LinkBar({ link }: { link: DrawnLink }) {
 
 const ONLY = { all: undefined, reads: ['read'], writes: ['write'] };
 
-function Carries({ link }: { link: DrawnLink }) {
-  const desk = useDesk();
-  const { scenario } = desk;
+function RequestTypeButtons({ link }: { link: DrawnLink }) {
+  const builder = useBuilder();
+  const { scenario } = builder;
   const [route, carries] = [routeOn(scenario, link), callFacts(kinds, scenario, link)?.carries];
   if (!route && !carries) return null;
   return (
@@ -147,7 +147,7 @@ function Carries({ link }: { link: DrawnLink }) {
             size="small"
             look={isChosen ? 'chosen' : 'plain'}
             aria-pressed={isChosen}
-            onClick={() => !isChosen && attempt(desk, edit())}
+            onClick={() => !isChosen && tryEdit(builder, edit())}
           >
             {carried}
           </Button>
@@ -158,11 +158,11 @@ function Carries({ link }: { link: DrawnLink }) {
 }
 
 function CallFields({ link, facts: { settings, optional } }: { link: DrawnLink; facts: CallFacts }) {
-  const { scenario, limits, apply } = useDesk();
+  const { scenario, limits, apply } = useBuilder();
   const set = (some: CallFacts['settings']): string | null => apply(setCall(kinds, scenario, link, some));
   const caller = cardOf(scenario, link.from)?.front;
   const own = caller ? valuesOf(kinds, caller) : {};
-  const usual = {
+  const defaults = {
     timeoutMs: own.downstreamTimeout ? own.downstreamTimeoutMs : 'none',
     attempts: own.retry ? own.retryAttempts : 1,
     connections: 'shared',
@@ -174,7 +174,7 @@ function CallFields({ link, facts: { settings, optional } }: { link: DrawnLink; 
           key={name}
           spec={NUMBERS[name]}
           value={settings[name]}
-          placeholder={String(usual[name])}
+          placeholder={String(defaults[name])}
           set={(value) => set({ [name]: value })}
           clear={() => set({ [name]: undefined })}
         />

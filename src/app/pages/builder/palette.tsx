@@ -1,14 +1,14 @@
 /** The builder's palette of components, and the label that follows the pointer during a drag. */
 import { PALETTE, PART_FAMILIES, type Part } from '../../../builder/palette';
-import { addPart, spotOf } from './acts';
+import { addPart, dropSpotAt } from './actions';
 import styles from './builder.module.css';
-import { useDesk } from './desk';
-import { drag, usePointer } from './dragging';
+import { useBuilder } from './context';
+import { startDrag, usePointer } from './dragging';
 import { PartIcon } from './part-icon';
 
 /** The components that can be added. A challenge may restrict them. */
 export function Palette() {
-  const { limits } = useDesk();
+  const { limits } = useBuilder();
   const offered = PALETTE.filter(({ id }) => limits?.offers.includes(id) ?? true);
   return (
     <section className={styles.palette} aria-label="Parts">
@@ -19,7 +19,7 @@ export function Palette() {
           {offered
             .filter((part) => part.family === family)
             .map((part) => (
-              <Offer key={part.id} part={part} />
+              <PaletteItem key={part.id} part={part} />
             ))}
         </div>
       ))}
@@ -27,22 +27,22 @@ export function Palette() {
   );
 }
 
-function Offer({ part }: { part: Part }) {
-  const desk = useDesk();
-  const price = (desk.limits ? undefined : desk.scenario.prices?.[part.id]) ?? part.price;
+function PaletteItem({ part }: { part: Part }) {
+  const builder = useBuilder();
+  const price = (builder.limits ? undefined : builder.scenario.prices?.[part.id]) ?? part.price;
   return (
     <button
       type="button"
       title={part.help}
       data-part={part.id}
       onClick={() => {
-        addPart(desk, part.id);
+        addPart(builder, part.id);
       }}
-      onPointerDown={(press) => {
-        drag(press, {
+      onPointerDown={(event) => {
+        startDrag(event, {
           carried: { title: part.title, part },
-          onEnd: (point, now) => {
-            if (point) addPart(now, part.id, spotOf(point));
+          onEnd: (point, current) => {
+            if (point) addPart(current, part.id, dropSpotAt(point));
           },
         });
       }}
@@ -61,7 +61,7 @@ function Offer({ part }: { part: Part }) {
 }
 
 /** The label of the component or card that is being dragged. */
-export function Ghost() {
+export function DragLabel() {
   const { screen, carried } = usePointer();
   if (!screen || !carried) return null;
   return (

@@ -9,13 +9,13 @@ import { OF_WHOLE_CARD, partOf, unitOf } from '../../../builder/palette';
 import { adviceOn, conditionsOf, isRelevant, type ParamSpec } from '../../../kernel/params';
 import type { ScenarioNode } from '../../../scenario/types';
 import { Button } from '../../../ui/button';
-import { useDesk } from './desk';
+import { useBuilder } from './context';
 import { Field } from './fields';
 import { kinds } from '../../state/kinds';
 import styles from './settings.module.css';
 
 /** For a kind that is not in the palette, this many of its first parameters count as the main ones. */
-const MAIN = 4;
+const MAIN_PARAM_COUNT = 4;
 
 interface Setting {
   node: ScenarioNode;
@@ -36,7 +36,7 @@ function settingsOf(node: ScenarioNode, limits: Limits | undefined, heading: str
     partOf(node)?.main ??
     all
       .filter(([, { type }]) => type !== 'ref')
-      .slice(0, MAIN)
+      .slice(0, MAIN_PARAM_COUNT)
       .map(([param]) => param);
   return all
     .map(([param, spec]) => {
@@ -59,12 +59,12 @@ function settingsOf(node: ScenarioNode, limits: Limits | undefined, heading: str
 
 /** The main parameters of a card, and the rest behind one button. */
 export function Params({ card }: { card: DrawnCard }) {
-  const { limits } = useDesk();
+  const { limits } = useBuilder();
   const [search, setSearch] = useState<string | null>(null);
-  const firsts = [...card.members, ...card.nodes].filter(
+  const firstOfEachKind = [...card.members, ...card.nodes].filter(
     (node, i, all) => all.findIndex(({ kind }) => kind === node.kind) === i,
   );
-  const each = firsts.map((node, i) =>
+  const settingsByKind = firstOfEachKind.map((node, i) =>
     settingsOf(node, limits, i > 0 ? (partOf(node) ?? specOf(kinds, node)).title : null).filter(
       ({ param }) => i === 0 || !OF_WHOLE_CARD.includes(param),
     ),
@@ -74,14 +74,14 @@ export function Params({ card }: { card: DrawnCard }) {
   const [guessed] = useState(() =>
     card.nodes.flatMap(({ kind, guessed = [] }) => guessed.map((param) => `${kind} ${param}`)),
   );
-  const others = each.flat().filter(({ rank }) => rank < 0);
+  const others = settingsByKind.flat().filter(({ rank }) => rank < 0);
   const rest = others.filter((one) => !guessed.includes(keyOf(one)));
   const main = [
-    ...each.flatMap((some) => some.filter(({ rank }) => rank >= 0).sort((a, b) => a.rank - b.rank)),
+    ...settingsByKind.flatMap((some) => some.filter(({ rank }) => rank >= 0).sort((a, b) => a.rank - b.rank)),
     ...others.filter((one) => !rest.includes(one)),
   ];
   const wanted = search?.trim().toLowerCase() ?? '';
-  const found = (wanted ? each.flat() : rest).filter(({ param, spec, group }) =>
+  const found = (wanted ? settingsByKind.flat() : rest).filter(({ param, spec, group }) =>
     `${param} ${spec.title} ${spec.help} ${group}`.toLowerCase().includes(wanted),
   );
   return (
@@ -133,7 +133,7 @@ export function Params({ card }: { card: DrawnCard }) {
 }
 
 function Param({ node, param, spec, explains }: Setting & { explains?: boolean }) {
-  const { scenario, limits, apply } = useDesk();
+  const { scenario, limits, apply } = useBuilder();
   const values = valuesOf(kinds, node);
   const value = values[param] ?? spec.default;
   if (!isFree(limits, node, param)) {

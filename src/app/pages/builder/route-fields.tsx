@@ -1,7 +1,7 @@
 /** The fields of a routed link: which operations take the route, and what share of them. */
 import type { DrawnLink } from '../../../builder/links';
 import { routeOn, setRoute } from '../../../builder/routes';
-import { useDesk } from './desk';
+import { useBuilder } from './context';
 import { NumberField, TextField } from './fields';
 
 const SHARE = {
@@ -14,7 +14,7 @@ const SHARE = {
 
 /** Renders nothing if the link is not a route. */
 export function RouteFields({ link }: { link: DrawnLink }) {
-  const { scenario, apply } = useDesk();
+  const { scenario, apply } = useBuilder();
   const route = routeOn(scenario, link);
   if (!route) return null;
   const set = (some: typeof route): string | null => apply(setRoute(scenario, link, some));

@@ -14,11 +14,11 @@ import { choice } from '../../../kernel/params';
 import { LIMITS } from '../../../scenario/schema';
 import { COUNT } from '../../../scenario/types';
 import { IconButton } from '../../../ui/button';
-import { pasteParts, removeSelected } from './acts';
-import { select, useDesk } from './desk';
+import { pasteParts, removeSelected } from './actions';
+import { select, useBuilder } from './context';
 import { Field, NumberField, TextField } from './fields';
 import { kinds } from '../../state/kinds';
-import { Fixes, Words } from './line';
+import { FixButtons, TextWithCardLinks } from './status-line';
 import { Params } from './params';
 import { PartIcon } from './part-icon';
 import styles from './settings.module.css';
@@ -34,7 +34,7 @@ const COUNT_SPEC = {
 const ZONES = ['east', 'west', 'north'];
 
 export function Settings({ cards }: { cards: readonly DrawnCard[] }) {
-  const desk = useDesk();
+  const builder = useBuilder();
   const card = cards.length === 1 ? cards[0] : undefined;
   const names = cards.map(({ name }) => name);
   return (
@@ -42,14 +42,14 @@ export function Settings({ cards }: { cards: readonly DrawnCard[] }) {
       <header className={styles.head}>
         {card && <PartIcon part={card.part} kind={card.front.kind} />}
         <h2>{card ? (card.part ?? specOf(kinds, card.front)).title : `${cards.length} parts`}</h2>
-        {!cards.some(({ front }) => isGiven(desk.limits, front)) && (
+        {!cards.some(({ front }) => isGiven(builder.limits, front)) && (
           <>
             <IconButton
               look="ghost"
               label="Duplicate"
               icon={<CopyPlus size={16} />}
               onClick={() => {
-                pasteParts(desk, copy(desk.scenario, names));
+                pasteParts(builder, copy(builder.scenario, names));
               }}
             />
             <IconButton
@@ -57,7 +57,7 @@ export function Settings({ cards }: { cards: readonly DrawnCard[] }) {
               label="Delete"
               icon={<Trash2 size={16} />}
               onClick={() => {
-                removeSelected(desk);
+                removeSelected(builder);
               }}
             />
           </>
@@ -73,7 +73,7 @@ export function Settings({ cards }: { cards: readonly DrawnCard[] }) {
       </header>
       {/* Its place stays when it is renamed, and so does the focus. */}
       {card ? (
-        <OfCard key={desk.scenario.nodes.indexOf(card.front)} card={card} />
+        <CardSettings key={builder.scenario.nodes.indexOf(card.front)} card={card} />
       ) : (
         <p>{names.join(', ')}</p>
       )}
@@ -81,16 +81,16 @@ export function Settings({ cards }: { cards: readonly DrawnCard[] }) {
   );
 }
 
-function OfCard({ card }: { card: DrawnCard }) {
-  const { scenario, limits, apply } = useDesk();
+function CardSettings({ card }: { card: DrawnCard }) {
+  const { scenario, limits, apply } = useBuilder();
   const { name, front, part, count } = card;
   const [, many] = unitOf(part);
   const trap = trapOf(kinds, scenario, name);
   const isCountGuessed = card.nodes.some((node) => isGuessed(node, COUNT));
   const setName = (text: string): string | null => {
-    const wish = text.replace(/\s+/g, '-');
-    const problem = apply(rename(kinds, scenario, name, wish));
-    if (problem === null) select(wish);
+    const newName = text.replace(/\s+/g, '-');
+    const problem = apply(rename(kinds, scenario, name, newName));
+    if (problem === null) select(newName);
     return problem;
   };
   return (
@@ -117,9 +117,9 @@ function OfCard({ card }: { card: DrawnCard }) {
       {trap && (
         <div className={styles.trap}>
           <p>
-            <Words text={`${trap.says} ${trap.hint}`} />
+            <TextWithCardLinks text={`${trap.says} ${trap.hint}`} />
           </p>
-          <Fixes finding={trap} />
+          <FixButtons finding={trap} />
         </div>
       )}
       {front.operations && (
@@ -140,7 +140,7 @@ function OfCard({ card }: { card: DrawnCard }) {
 }
 
 function Zones({ card }: { card: DrawnCard }) {
-  const { scenario, limits, apply } = useDesk();
+  const { scenario, limits, apply } = useBuilder();
   const own = zonesOf(scenario).filter((zone) => !ZONES.includes(zone));
   const zones = limits?.zones ?? (own.length > 1 ? zonesOf(scenario) : [...own, ...ZONES]);
   const value = zonesOf(card).join(', ');

@@ -7,7 +7,7 @@ import { zonesOf } from '../../../builder/members';
 import { PALETTE } from '../../../builder/palette';
 import { counted } from '../../../scenario/wording';
 import { cssPercent, formatPercent } from '../../../ui/format';
-import { select, useDesk } from './desk';
+import { select, useBuilder } from './context';
 import { NumberField } from './fields';
 import { kinds } from '../../state/kinds';
 import styles from './settings.module.css';
@@ -32,7 +32,7 @@ const KEYS = [
 ] as const;
 
 export function Summary() {
-  const { scenario, apply } = useDesk();
+  const { scenario, apply } = useBuilder();
   const { prices, zoneLatencyMs = 0 } = scenario;
   const loads = loadsOf(kinds, scenario).slice(0, SHOWN_LOADS);
   return (

@@ -8,7 +8,7 @@ import { BrandMark } from '../shell/brand-mark';
 import { Notices } from '../shell/notices';
 import bar from '../shell/top-bar.module.css';
 import styles from './builder.module.css';
-import { useDesk } from './desk';
+import { useBuilder } from './context';
 import type { History } from '../../state/undo';
 
 export interface BarProps {
@@ -20,7 +20,7 @@ export interface BarProps {
 }
 
 export function TopBar({ title, actions, onRun, history: { undo, redo } }: BarProps & { history: History }) {
-  const { scenario, isPhone } = useDesk();
+  const { scenario, isPhone } = useBuilder();
   return (
     <header className={classes(bar.bar, styles.top)}>
       <Link href="/" className={bar.brand} aria-label="Faultline: all labs">

@@ -5,13 +5,13 @@ import { routeWords } from '../../../builder/routes';
 import type { Scenario } from '../../../scenario/types';
 import { formatPercent } from '../../../ui/format';
 import styles from './canvas.module.css';
-import { turnTo, useDesk, useDoing } from './desk';
+import { resetInteraction, useBuilder, useInteraction } from './context';
 import { usePointer } from './dragging';
 import { kinds } from '../../state/kinds';
 import { pathThrough, pointOf, spotAt, type Layout } from './layout';
 
 /** Short labels for the link's non-default settings, the most important first. */
-function wordsOf(scenario: Scenario, link: DrawnLink): string[] {
+function labelsOf(scenario: Scenario, link: DrawnLink): string[] {
   const facts = callFacts(kinds, scenario, link);
   const { share, timeoutMs, attempts, connections, optional, sideBySide } = facts?.settings ?? {};
   return [
@@ -27,7 +27,7 @@ function wordsOf(scenario: Scenario, link: DrawnLink): string[] {
 }
 
 const choose = (link: DrawnLink) => (): void => {
-  turnTo({ link });
+  resetInteraction({ link });
 };
 
 interface Props {
@@ -55,22 +55,22 @@ export function Wires({ layout, chosen }: Props) {
 
 /** A button on each link, which opens its bar. */
 export function Handles({ layout, chosen }: Props) {
-  const { scenario } = useDesk();
+  const { scenario } = useBuilder();
   return layout.links.map(({ link, middle }) => {
-    const words = wordsOf(scenario, link);
+    const labels = labelsOf(scenario, link);
     return (
       <button
         key={keyOf(link)}
         type="button"
         className={styles.handle}
         style={{ left: middle.x, top: middle.y }}
-        title={words.join(', ') || 'Settings of this link'}
-        aria-label={[`Link from ${link.from} to ${link.to}`, ...words].join(', ')}
+        title={labels.join(', ') || 'Settings of this link'}
+        aria-label={[`Link from ${link.from} to ${link.to}`, ...labels].join(', ')}
         aria-expanded={link === chosen}
         onClick={choose(link)}
       >
         {/* Two lines fit between two cards. */}
-        <span>{words.at(0)?.replace('timeout ', 'timeout\n')}</span>
+        <span>{labels.at(0)?.replace('timeout ', 'timeout\n')}</span>
       </button>
     );
   });
@@ -79,7 +79,7 @@ export function Handles({ layout, chosen }: Props) {
 /** What follows the pointer: the link that is being drawn, or the place where a card would go. */
 export function Preview({ layout }: { layout: Layout }) {
   const { point, carried } = usePointer();
-  const linking = useDoing((doing) => doing.linking);
+  const linking = useInteraction((doing) => doing.linking);
   const mark = point && carried && spotAt(layout, point).mark;
   if (mark)
     return (

@@ -11,7 +11,7 @@ import type { Challenge } from '../../../challenges/types';
 import type { Checked } from '../../../patterns/reading/checked';
 import { findLinks } from '../../../scenario/result-links';
 
-export interface Asked {
+export interface ChallengeRoute {
   challenge: Challenge;
   /** The URL path of this challenge with the user's own design. */
   home: string;
@@ -19,21 +19,22 @@ export interface Asked {
   guest: DesignResult | 'reference' | null;
 }
 
-export async function askedBy(path: string): Promise<Checked<Asked>> {
-  const refused = (why: string): Checked<never> => ({
+export async function parseChallengeRoute(path: string): Promise<Checked<ChallengeRoute>> {
+  const reject = (why: string): Checked<never> => ({
     ok: false,
     problem: `The link was not opened: ${why}`,
   });
   const { guide, result } = findLinks(`#${path}`).links[0] ?? {};
-  const own = guide && typeof guide === 'object' ? await readChallengeLink(guide) : null;
-  const handed = result ? await readDesignResult(result) : null;
-  if (own?.ok === false) return refused(own.problem);
-  if (handed?.ok === false) return refused(handed.problem);
-  const name = handed?.value.mark ?? /^\/challenges\/([\w-]*)/.exec(path)?.[1] ?? '';
-  const challenge = own?.value ?? CHALLENGES.find(({ id }, i) => id === name || String(i + 1) === name);
+  const linkedChallenge = guide && typeof guide === 'object' ? await readChallengeLink(guide) : null;
+  const submitted = result ? await readDesignResult(result) : null;
+  if (linkedChallenge?.ok === false) return reject(linkedChallenge.problem);
+  if (submitted?.ok === false) return reject(submitted.problem);
+  const name = submitted?.value.mark ?? /^\/challenges\/([\w-]*)/.exec(path)?.[1] ?? '';
+  const challenge =
+    linkedChallenge?.value ?? CHALLENGES.find(({ id }, i) => id === name || String(i + 1) === name);
   if (!challenge)
-    return refused(`there is no challenge called “${name.slice(0, 40)}”. Pick one from the list.`);
-  if (handed && name !== markOf(challenge)) return refused('its design belongs to another challenge.');
-  const guest = handed?.value ?? (path.endsWith('/reference') && challenge.reference ? 'reference' : null);
+    return reject(`there is no challenge called “${name.slice(0, 40)}”. Pick one from the list.`);
+  if (submitted && name !== markOf(challenge)) return reject('its design belongs to another challenge.');
+  const guest = submitted?.value ?? (path.endsWith('/reference') && challenge.reference ? 'reference' : null);
   return { ok: true, value: { challenge, home: await challengePath(challenge), guest } };
 }

@@ -2,7 +2,7 @@
 import { Check } from 'lucide-react';
 import { useEffect, type ReactNode } from 'react';
 import { Link } from 'wouter';
-import { WorkNote } from '../../features/backup/work-note';
+import { StorageNote } from '../../features/backup/work-note';
 import { FileDrop } from '../../features/commands/file-drop';
 import page from '../class/class.module.css';
 import { BrandMark } from '../shell/brand-mark';
@@ -79,7 +79,7 @@ export function CoursePage({ title, lead, problem, entries, drop, children }: Pr
           ))}
         </ol>
         <div className={styles.row}>{children}</div>
-        <WorkNote />
+        <StorageNote />
       </main>
       <FileDrop says={drop} />
       <Notices />

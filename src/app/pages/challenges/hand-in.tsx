@@ -3,7 +3,7 @@ import { useCallback } from 'react';
 import { resultPath } from '../../../challenges/result';
 import type { Challenge } from '../../../challenges/types';
 import type { Scenario } from '../../../scenario/types';
-import { HandInWork } from '../../features/guide/hand-in';
+import { SubmitWork } from '../../features/guide/hand-in';
 import { saveAsFile } from '../../features/share/actions';
 
 export function HandIn({ challenge, design }: { challenge: Challenge; design: Scenario }) {
@@ -14,5 +14,5 @@ export function HandIn({ challenge, design }: { challenge: Challenge; design: Sc
   const save = (): void => {
     saveAsFile(design);
   };
-  return <HandInWork what="design" pathOf={pathOf} onSave={save} />;
+  return <SubmitWork what="design" pathOf={pathOf} onSave={save} />;
 }

@@ -14,10 +14,10 @@ import {
   type StorageFormat,
 } from '../../state/storage/storage';
 
-const FORM: StorageFormat = { subject: 'design', version: 1, migrations: {} };
-const nameOf = (challenge: Challenge): string => `faultline.challenge.${markOf(challenge)}`;
+const STORAGE_FORMAT: StorageFormat = { subject: 'design', version: 1, migrations: {} };
+const storageKeyOf = (challenge: Challenge): string => `faultline.challenge.${markOf(challenge)}`;
 
-interface Kept {
+interface ChallengeProgress {
   design: Scenario | null;
   /** The number of hints that are shown. */
   hints: number;
@@ -25,8 +25,8 @@ interface Kept {
   best: number | null;
 }
 
-export function keptFor(challenge: Challenge): Kept {
-  const { design, hints, best } = loadFields(nameOf(challenge), FORM);
+export function loadChallengeProgress(challenge: Challenge): ChallengeProgress {
+  const { design, hints, best } = loadFields(storageKeyOf(challenge), STORAGE_FORMAT);
   const checked = checkScenario(design);
   return {
     design: checked.ok ? checked.value : null,
@@ -35,9 +35,9 @@ export function keptFor(challenge: Challenge): Kept {
   };
 }
 
-export function keepFor(challenge: Challenge, change: Partial<Kept>): void {
-  const name = nameOf(challenge);
-  saveFields(name, FORM, { ...loadFields(name, FORM), ...change });
+export function saveChallengeProgress(challenge: Challenge, change: Partial<ChallengeProgress>): void {
+  const name = storageKeyOf(challenge);
+  saveFields(name, STORAGE_FORMAT, { ...loadFields(name, STORAGE_FORMAT), ...change });
 }
 
 /**
@@ -45,13 +45,17 @@ export function keepFor(challenge: Challenge, change: Partial<Kept>): void {
  * it.
  * @returns a function that unsubscribes
  */
-export function followKept(challenge: Challenge, field: keyof Kept, take: (kept: Kept) => void): () => void {
-  const name = nameOf(challenge);
+export function watchChallengeProgress(
+  challenge: Challenge,
+  field: keyof ChallengeProgress,
+  onChange: (progress: ChallengeProgress) => void,
+): () => void {
+  const name = storageKeyOf(challenge);
   const fieldIn = (text: string | null): string | undefined => {
-    const read = parseVersioned(text ?? '', FORM);
+    const read = parseVersioned(text ?? '', STORAGE_FORMAT);
     return read.ok ? JSON.stringify(read.value[field]) : undefined;
   };
   return watchStorage(name, ({ key, oldValue, newValue }) => {
-    if (key === name && fieldIn(oldValue) !== fieldIn(newValue)) take(keptFor(challenge));
+    if (key === name && fieldIn(oldValue) !== fieldIn(newValue)) onChange(loadChallengeProgress(challenge));
   });
 }

@@ -6,13 +6,13 @@ import { Button } from '../../../ui/button';
 import { pickScenarioFile } from '../../features/commands/pick-file';
 import { useProgress } from '../../features/progress/store';
 import { CoursePage } from './course-page';
-import { keptFor } from './kept';
+import { loadChallengeProgress } from './kept';
 
 export function ChallengeList({ problem }: { problem?: string }) {
   useProgress();
   const entries = CHALLENGES.map((challenge) => {
     const { id, title, brief, budget } = challenge;
-    const { best, design } = keptFor(challenge);
+    const { best, design } = loadChallengeProgress(challenge);
     const note = best === null ? `Budget ${euros(budget)}` : `Passed for ${euros(best)}`;
     return {
       href: `/challenges/${id}`,

@@ -4,18 +4,18 @@ import { useLocation } from 'wouter';
 import type { Checked } from '../../../patterns/reading/checked';
 import { TipProvider } from '../../../ui/tip-provider';
 import { lazyComponent } from '../../state/loading/lazy-component';
-import { askedBy, type Asked } from './address';
+import { parseChallengeRoute, type ChallengeRoute } from './address';
 import { ChallengeList } from './list';
 
 const Solving = lazyComponent('The challenge', async () => (await import('./solving')).Solving);
 
 export function ChallengesPage() {
   const [path] = useLocation();
-  const [read, setRead] = useState<{ path: string; asked: Checked<Asked> }>();
+  const [read, setRead] = useState<{ path: string; asked: Checked<ChallengeRoute> }>();
   useEffect(() => {
     let isNewest = true;
-    void askedBy(path).then((asked) => {
-      if (isNewest) setRead({ path, asked });
+    void parseChallengeRoute(path).then((route) => {
+      if (isNewest) setRead({ path, asked: route });
     });
     return () => {
       isNewest = false;

@@ -14,9 +14,9 @@ import { kinds } from '../../state/kinds';
 import { Scroller } from '../builder/scroller';
 import styles from './challenges.module.css';
 import { useVerdict, type JudgingState } from '../../state/run/judge-challenge';
-import { followKept, keepFor, keptFor } from './kept';
-import { THE_CHECK, unbroken } from './outcome';
-import { Budget, Rules, Targets, type Watch } from './targets';
+import { watchChallengeProgress, saveChallengeProgress, loadChallengeProgress } from './kept';
+import { CHECK_DESCRIPTION, withNonBreakingUnits } from './outcome';
+import { Budget, Rules, Targets, type WatchRun } from './targets';
 
 interface PanelProps {
   challenge: Challenge;
@@ -27,7 +27,7 @@ interface PanelProps {
   isWhole: boolean;
   /** The main button, unless the status line shows it. */
   button: ReactNode;
-  watch: Watch;
+  watch: WatchRun;
   /** Further buttons. */
   children: ReactNode;
 }
@@ -36,21 +36,21 @@ interface PanelProps {
 export function Panel(props: PanelProps) {
   const { challenge, home, design, judging, watch, children } = props;
   const { title, brief, task, trials, targets, rules, budget, untilSec, hints, reference } = challenge;
-  const [shown, setShown] = useState(() => keptFor(challenge).hints);
+  const [shown, setShown] = useState(() => loadChallengeProgress(challenge).hints);
   useEffect(
     () =>
-      followKept(challenge, 'hints', (kept) => {
+      watchChallengeProgress(challenge, 'hints', (kept) => {
         setShown(kept.hints);
       }),
     [challenge],
   );
-  const tried = judging.verdict?.seeds ? judging.verdict : null;
+  const measuredVerdict = judging.verdict?.seeds ? judging.verdict : null;
   const all = targets.length + rules.length + 1;
   const place = CHALLENGES.indexOf(challenge) + 1;
   const lastHint = useRef<HTMLParagraphElement>(null);
-  const hint = (): void => {
+  const showNextHint = (): void => {
     setShown(shown + 1);
-    keepFor(challenge, { hints: shown + 1 });
+    saveChallengeProgress(challenge, { hints: shown + 1 });
     requestAnimationFrame(() => lastHint.current?.scrollIntoView({ block: 'center' }));
   };
   return (
@@ -59,64 +59,68 @@ export function Panel(props: PanelProps) {
         <header>
           <p className={styles.row}>
             <span>Challenge{place > 0 && ` ${place} of ${CHALLENGES.length}`}</span>
-            {tried && !tried.broken.stored && (
+            {measuredVerdict && !measuredVerdict.broken.stored && (
               <span>
-                {tried.passes ? all : Math.max(0, all - reasonsOf(challenge, tried).length)} of {all} met
+                {measuredVerdict.passes
+                  ? all
+                  : Math.max(0, all - reasonsOf(challenge, measuredVerdict).length)}{' '}
+                of {all} met
               </span>
             )}
           </p>
           <h2>{title}</h2>
           <p>
-            {unbroken(brief)} <b>{task && unbroken(task)}</b>
+            {withNonBreakingUnits(brief)} <b>{task && withNonBreakingUnits(task)}</b>
           </p>
           {trials.map((trial, i) => (
             <p key={i} title={trial.inputs.join(', ')}>
-              <b>Trial of {untilSec} s:</b> {unbroken(trial.title)}.
+              <b>Trial of {untilSec} s:</b> {withNonBreakingUnits(trial.title)}.
             </p>
           ))}
         </header>
-        {tried?.passes && <Afterwards challenge={challenge} verdict={tried} home={home} />}
-        <Targets challenge={challenge} verdict={tried} watch={watch} />
-        <Budget cost={tried?.cost ?? costOf(design)} budget={budget} />
-        {rules.length > 0 && <Rules challenge={challenge} verdict={tried} />}
+        {measuredVerdict?.passes && (
+          <PassedSummary challenge={challenge} verdict={measuredVerdict} home={home} />
+        )}
+        <Targets challenge={challenge} verdict={measuredVerdict} watch={watch} />
+        <Budget cost={measuredVerdict?.cost ?? costOf(design)} budget={budget} />
+        {rules.length > 0 && <Rules challenge={challenge} verdict={measuredVerdict} />}
         <section>
-          {tried?.notes.map((note) => (
+          {measuredVerdict?.notes.map((note) => (
             <p key={note}>{note}</p>
           ))}
           <div aria-live="polite" className={styles.hints}>
             {hints.slice(0, shown).map((text, i) => (
               <p key={i} ref={lastHint}>
-                <b>Hint {i + 1}.</b> {unbroken(text)}
+                <b>Hint {i + 1}.</b> {withNonBreakingUnits(text)}
               </p>
             ))}
           </div>
           <div className={styles.buttons}>
             {children}
             {reference &&
-              !tried?.passes &&
-              ((hints.length > 0 && shown >= hints.length) || keptFor(challenge).best !== null) && (
-                <ToReference home={home} />
-              )}
+              !measuredVerdict?.passes &&
+              ((hints.length > 0 && shown >= hints.length) ||
+                loadChallengeProgress(challenge).best !== null) && <ReferenceButton home={home} />}
           </div>
         </section>
       </Scroller>
-      <Foot {...props}>
-        {shown < hints.length && !tried?.passes && (
-          <Button onClick={hint}>
+      <PanelFooter {...props}>
+        {shown < hints.length && !measuredVerdict?.passes && (
+          <Button onClick={showNextHint}>
             <Lightbulb size={14} aria-hidden="true" /> Hint
           </Button>
         )}
-      </Foot>
+      </PanelFooter>
     </aside>
   );
 }
 
-function Foot({ judging: { verdict, isDone }, isWhole, button, children }: PanelProps) {
+function PanelFooter({ judging: { verdict, isDone }, isWhole, button, children }: PanelProps) {
   const final = isWhole && isDone ? verdict : null;
   return (
     <footer>
       <p role="status" className={final ? (final.passes ? styles.good : styles.bad) : undefined}>
-        {final ? [verdictWords(final), ...final.problems.slice(0, 3)].join(' ') : THE_CHECK}
+        {final ? [verdictWords(final), ...final.problems.slice(0, 3)].join(' ') : CHECK_DESCRIPTION}
       </p>
       {isWhole && !isDone && (
         <progress aria-label="Rounds that were played" max={SEEDS} value={verdict?.seeds ?? 0} />
@@ -138,11 +142,11 @@ export function MainButton({ challenge, judging: { verdict, isDone }, isWhole, c
   const place = CHALLENGES.indexOf(challenge);
   const next = place < 0 ? undefined : CHALLENGES[place + 1];
   const isBusy = isWhole && !isDone;
-  const goOn = (): void => {
+  const goToNext = (): void => {
     navigate(`/challenges/${next?.id ?? ''}`);
   };
   return (
-    <Button look={isBusy ? 'plain' : 'primary'} onClick={verdict?.passes ? goOn : isBusy ? stop : check}>
+    <Button look={isBusy ? 'plain' : 'primary'} onClick={verdict?.passes ? goToNext : isBusy ? stop : check}>
       {verdict?.passes ? (
         <>
           {next ? 'Next challenge' : 'All challenges'} <ArrowRight size={14} aria-hidden="true" />
@@ -156,7 +160,7 @@ export function MainButton({ challenge, judging: { verdict, isDone }, isWhole, c
   );
 }
 
-function ToReference({ home }: { home: string }) {
+function ReferenceButton({ home }: { home: string }) {
   if (location.hash.endsWith('/reference')) return null;
   return (
     <Button
@@ -169,7 +173,7 @@ function ToReference({ home }: { home: string }) {
   );
 }
 
-function Afterwards({
+function PassedSummary({
   challenge,
   verdict,
   home,
@@ -214,7 +218,7 @@ function Afterwards({
           An interviewer would ask next: <b>{next}</b>
         </p>
       )}
-      {reference && <ToReference home={home} />}
+      {reference && <ReferenceButton home={home} />}
     </section>
   );
 }

@@ -12,34 +12,38 @@ import { parseInput } from '../../../scenario/read-input';
 import { Button } from '../../../ui/button';
 import { requestPersistence } from '../../state/storage/persistence';
 import { Builder } from '../builder/builder';
-import { clearDesk } from '../builder/desk';
+import { clearInteraction } from '../builder/context';
 import { recordExternalEdit } from '../../state/undo';
 import { kinds } from '../../state/kinds';
 import { openSystem, type RunOptions } from '../../state/own-system';
 import { WIDE_SCREEN } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
-import type { Asked } from './address';
+import type { ChallengeRoute } from './address';
 import styles from './challenges.module.css';
 import { DesignDrop } from './design-drop';
 import { HandIn } from './hand-in';
 import { useVerdict } from '../../state/run/judge-challenge';
-import { followKept, keepFor, keptFor } from './kept';
+import { watchChallengeProgress, saveChallengeProgress, loadChallengeProgress } from './kept';
 import { ChallengeList } from './list';
-import { outcomeOf, unbroken } from './outcome';
+import { outcomeOf, withNonBreakingUnits } from './outcome';
 import { MainButton, Panel } from './panel';
 import { Cost } from './targets';
 
 /** A challenge in the builder. */
-export function Solving(asked: Asked) {
-  const { challenge, guest } = asked;
+export function Solving(route: ChallengeRoute) {
+  const { challenge, guest } = route;
   const [start] = useState(() =>
     designOf(kinds, challenge, guest === 'reference' ? challenge.reference : {}),
   );
-  return start.ok ? <Drawing {...asked} start={start.value} /> : <ChallengeList problem={start.problem} />;
+  return start.ok ? (
+    <ChallengeBuilder {...route} start={start.value} />
+  ) : (
+    <ChallengeList problem={start.problem} />
+  );
 }
 
 /** Opens a run of the design on the page for user-built systems, with a button that leads back to the challenge. */
-function visit(
+function openDesignRun(
   design: Scenario,
   run: TrialRun | null | undefined,
   atSec: number,
@@ -53,7 +57,13 @@ function visit(
   openSystem(design, { from: { seed: run?.seed, inputs, atUs: atSec * US_PER_S, back, challenge } });
 }
 
-function GuestBanner({ guest, onLeave }: { guest: NonNullable<Asked['guest']>; onLeave: () => void }) {
+function ViewedDesignBanner({
+  guest,
+  onLeave,
+}: {
+  guest: NonNullable<ChallengeRoute['guest']>;
+  onLeave: () => void;
+}) {
   return (
     <>
       <p>
@@ -73,10 +83,10 @@ function GuestBanner({ guest, onLeave }: { guest: NonNullable<Asked['guest']>; o
   );
 }
 
-function Drawing({ challenge, home, guest, start }: Asked & { start: Scenario }) {
+function ChallengeBuilder({ challenge, home, guest, start }: ChallengeRoute & { start: Scenario }) {
   const [path, go] = useLocation();
   const [design, setDesign] = useState(() =>
-    guest === 'reference' ? start : (guest?.design ?? keptFor(challenge).design ?? start),
+    guest === 'reference' ? start : (guest?.design ?? loadChallengeProgress(challenge).design ?? start),
   );
   /** The design for which the full check was requested. Any other design is checked with one seed. */
   const [checked, setChecked] = useState<Scenario | null>(guest && design);
@@ -88,11 +98,13 @@ function Drawing({ challenge, home, guest, start }: Asked & { start: Scenario })
   useEffect(() => {
     document.title = `${challenge.title} · Faultline`;
     if (verdict?.passes && !guest)
-      keepFor(challenge, { best: Math.min(verdict.cost, keptFor(challenge).best ?? Infinity) });
+      saveChallengeProgress(challenge, {
+        best: Math.min(verdict.cost, loadChallengeProgress(challenge).best ?? Infinity),
+      });
   }, [challenge, verdict, guest]);
   useEffect(
     () =>
-      followKept(challenge, 'design', (kept) => {
+      watchChallengeProgress(challenge, 'design', (kept) => {
         if (kept.design && !guest) setDesign(kept.design);
       }),
     [challenge, guest],
@@ -100,11 +112,11 @@ function Drawing({ challenge, home, guest, start }: Asked & { start: Scenario })
   const change = (next: Scenario): void => {
     setDesign(next);
     if (guest) return;
-    keepFor(challenge, { design: next });
+    saveChallengeProgress(challenge, { design: next });
     requestPersistence();
   };
   const check = (): void => {
-    clearDesk();
+    clearInteraction();
     // If the workers failed, a copy of the design makes the check start again.
     const next = judging.failure === null ? design : { ...design };
     setDesign(next);
@@ -116,8 +128,8 @@ function Drawing({ challenge, home, guest, start }: Asked & { start: Scenario })
       change(fixed);
     };
     // A submitted or reference design is not saved, so it accepts no fixes.
-    const isHinted = !guest && keptFor(challenge).hints >= challenge.hints.length;
-    visit(verdict?.scenario ?? design, run, atSec, path, { limits: challenge, isHinted, take });
+    const isHinted = !guest && loadChallengeProgress(challenge).hints >= challenge.hints.length;
+    openDesignRun(verdict?.scenario ?? design, run, atSec, path, { limits: challenge, isHinted, take });
   };
   const stop = (): void => {
     setChecked(null);
@@ -126,7 +138,7 @@ function Drawing({ challenge, home, guest, start }: Asked & { start: Scenario })
   const goHome = (): void => {
     go(home);
   };
-  const banner = guest && <GuestBanner guest={guest} onLeave={goHome} />;
+  const banner = guest && <ViewedDesignBanner guest={guest} onLeave={goHome} />;
   return (
     <>
       <Builder
@@ -138,7 +150,8 @@ function Drawing({ challenge, home, guest, start }: Asked & { start: Scenario })
           banner ??
           (!isWide && (
             <p>
-              <b>{challenge.title}.</b> {unbroken(challenge.task ?? challenge.brief)} The targets are below.
+              <b>{challenge.title}.</b> {withNonBreakingUnits(challenge.task ?? challenge.brief)} The targets
+              are below.
             </p>
           ))
         }

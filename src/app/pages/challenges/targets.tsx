@@ -6,9 +6,9 @@ import { euros, figureWords, numberWords, spanWords } from '../../../challenges/
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import styles from './challenges.module.css';
-import { unbroken } from './outcome';
+import { withNonBreakingUnits } from './outcome';
 
-export type Watch = (run: TrialRun, atSec: number) => void;
+export type WatchRun = (run: TrialRun, atSec: number) => void;
 
 interface Props {
   challenge: Challenge;
@@ -18,26 +18,26 @@ interface Props {
 
 const toneOf = (isMet: boolean | null) => (isMet === null ? undefined : isMet ? styles.good : styles.bad);
 
-function Mark({ isMet }: { isMet: boolean | null }) {
+function StatusIcon({ isMet }: { isMet: boolean | null }) {
   const [Icon, label] = isMet === null ? [Minus, 'Not measured'] : isMet ? [Check, 'Met'] : [X, 'Missed'];
   return <Icon size={14} role="img" aria-label={label} className={toneOf(isMet)} />;
 }
 
-export function Targets({ challenge, verdict, watch }: Props & { watch: Watch }) {
+export function Targets({ challenge, verdict, watch }: Props & { watch: WatchRun }) {
   return challenge.targets.map((target, i) => {
     const measured = verdict?.targets[i];
     // A system that never reaches a data store responds quickly, so meeting the target would prove nothing.
-    const isHollow = verdict?.broken.stored !== undefined && !measured?.worst?.miss;
-    const { worst = null, each = [] } = (isHollow ? undefined : measured) ?? {};
+    const lacksStore = verdict?.broken.stored !== undefined && !measured?.worst?.miss;
+    const { worst = null, each = [] } = (lacksStore ? undefined : measured) ?? {};
     const miss = worst?.miss;
     return (
       <section key={i}>
-        <h3>{unbroken([target.says, spanWords(target)].filter(Boolean).join(', '))}</h3>
+        <h3>{withNonBreakingUnits([target.says, spanWords(target)].filter(Boolean).join(', '))}</h3>
         <p className={classes(styles.figure, toneOf(worst && !miss))}>
           <strong>{worst ? (worst.value === null ? '–' : numberWords(target, worst.value)) : '?'}</strong>{' '}
-          {worst?.value === null ? 'no answers' : unitOf(target)} {worst && <Mark isMet={!miss} />}
+          {worst?.value === null ? 'no answers' : unitOf(target)} {worst && <StatusIcon isMet={!miss} />}
         </p>
-        {isHollow && <p>It counts once reads and writes reach a store.</p>}
+        {lacksStore && <p>It counts once reads and writes reach a store.</p>}
         {each.length > 0 && (
           <div className={styles.chips}>
             <p>Is it met when the trouble hits…</p>
@@ -51,7 +51,7 @@ export function Targets({ challenge, verdict, watch }: Props & { watch: Watch })
                   watch(run, run.miss?.opensAtSec ?? 1);
                 }}
               >
-                <Mark isMet={!run.miss} /> {run.about}: {run.miss ? 'no' : 'yes'}
+                <StatusIcon isMet={!run.miss} /> {run.about}: {run.miss ? 'no' : 'yes'}
               </button>
             ))}
           </div>
@@ -59,9 +59,9 @@ export function Targets({ challenge, verdict, watch }: Props & { watch: Watch })
         {miss && (
           <>
             <p>
-              <b>{verdict?.passes ? 'One round may fail.' : unbroken(miss.cause)}</b>{' '}
+              <b>{verdict?.passes ? 'One round may fail.' : withNonBreakingUnits(miss.cause)}</b>{' '}
               {challenge.trials.length > 1 &&
-                unbroken(`Trial: ${challenge.trials[worst.trial]?.title ?? ''}.`)}
+                withNonBreakingUnits(`Trial: ${challenge.trials[worst.trial]?.title ?? ''}.`)}
             </p>
             <Button
               size="small"
@@ -111,7 +111,7 @@ export function Rules({ challenge, verdict }: Props) {
     <section>
       {challenge.rules.map((rule) => (
         <p key={rule} className={styles.rule}>
-          <Mark isMet={verdict && !verdict.broken[rule]} />{' '}
+          <StatusIcon isMet={verdict && !verdict.broken[rule]} />{' '}
           <span>
             {RULES[rule]}. <b>{verdict?.broken[rule]}</b>
           </span>

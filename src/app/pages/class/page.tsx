@@ -8,7 +8,7 @@ import { OUTAGE_LAB } from '../../../scenario/types';
 import { counted } from '../../../scenario/wording';
 import { Button } from '../../../ui/button';
 import { FileDrop } from '../../features/commands/file-drop';
-import { openAtClass } from '../../features/commands/scenario-file';
+import { openOnClassPage } from '../../features/commands/scenario-file';
 import { CopyButton } from '../../features/guide/copy-button';
 import { loadAndRun } from '../../state/loading/on-demand';
 import { goToLab } from '../../features/share/go-to-lab';
@@ -16,13 +16,13 @@ import { BrandMark } from '../shell/brand-mark';
 import { Notices } from '../shell/notices';
 import { ThemeButton } from '../shell/theme-button';
 import styles from './class.module.css';
-import { useReading } from './read';
+import { useGrading } from './read';
 import { useClass } from '../../state/class';
 import { Table } from './table';
 
 export function ClassPage() {
   const { text, files } = useClass();
-  const { tables, unread, notes, done } = useReading(text, files);
+  const { tables, unread, notes, done } = useGrading(text, files);
   const results = tables.reduce((sum, { rows }) => sum + rows.length, 0);
   useEffect(() => {
     document.title = 'Results of a class · Faultline';
@@ -39,7 +39,7 @@ export function ClassPage() {
         <h1>Teach a class</h1>
         <div className={styles.steps}>
           <SetTask />
-          <Paste />
+          <ResultsInput />
         </div>
         <p role="status" className={styles.status}>
           {done !== null && (
@@ -69,13 +69,13 @@ export function ClassPage() {
           <Table key={i} table={table} />
         ))}
       </main>
-      <FileDrop take={(files) => void openAtClass(files)} says="Drop the files with the results" />
+      <FileDrop take={(files) => void openOnClassPage(files)} says="Drop the files with the results" />
       <Notices />
     </div>
   );
 }
 
-function openMaker(): void {
+function openGuideEditor(): void {
   void loadAndRun(
     'The maker of guides',
     () => import('../../state/dialogs'),
@@ -115,7 +115,7 @@ function SetTask() {
         </select>
         <Button
           onClick={() => {
-            goToLab(lab, openMaker);
+            goToLab(lab, openGuideEditor);
           }}
         >
           <Target size={14} aria-hidden="true" /> Set a task in this lab
@@ -154,7 +154,7 @@ function OutageTask() {
   );
 }
 
-function Paste() {
+function ResultsInput() {
   const { text, files } = useClass();
   const field = useRef<HTMLInputElement>(null);
   return (
@@ -178,7 +178,7 @@ function Paste() {
           multiple
           hidden
           onChange={({ currentTarget }) => {
-            void openAtClass([...(currentTarget.files ?? [])]);
+            void openOnClassPage([...(currentTarget.files ?? [])]);
             currentTarget.value = '';
           }}
         />

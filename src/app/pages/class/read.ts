@@ -13,7 +13,7 @@ import { tableOf, type ClassTable } from '../../../scenario/class-table';
 import { judgeDesign, createJudgingPool } from '../../state/run/judge-challenge';
 import { jobRunnerOf, type WorkerPool } from '../../state/run/worker-pool';
 
-export interface Reading {
+export interface GradingState {
   tables: ClassTable[];
   /** One message for each result that could not be read or graded. */
   unread: string[];
@@ -22,9 +22,9 @@ export interface Reading {
   done: number | null;
 }
 
-const NOTHING: Reading = { tables: [], unread: [], notes: [], done: null };
+const EMPTY_STATE: GradingState = { tables: [], unread: [], notes: [], done: null };
 /** Grading starts this long after the last change of the input. */
-const READ_AFTER_MS = 200;
+const DEBOUNCE_MS = 200;
 
 async function sourceOf(file: File): Promise<ResultSource> {
   const { name } = file;
@@ -36,12 +36,12 @@ async function sourceOf(file: File): Promise<ResultSource> {
   }
 }
 
-async function read(
+async function gradeSources(
   sources: ResultSource[],
   pool: WorkerPool,
-  onWay: (done: number) => void,
+  onProgress: (done: number) => void,
   signal: AbortSignal,
-): Promise<Reading> {
+): Promise<GradingState> {
   const gathered = await collectResults(sources);
   const { piles, unread, notes } = gathered;
   const [client] = pool.clients;
@@ -57,7 +57,7 @@ async function read(
           tryGoal: (index, knobs) => jobRunnerOf(client, 'tryGoal', { lab, guide, index })(knobs),
         },
         (share) => {
-          onWay((i + share) / piles.length);
+          onProgress((i + share) / piles.length);
         },
       );
       tables.push(tableOf(results));
@@ -66,47 +66,53 @@ async function read(
     }
   }
   tables.push(
-    ...(await challengeTables(gathered, (challenge, design) => judgeDesign(pool, challenge, design), onWay)),
+    ...(await challengeTables(
+      gathered,
+      (challenge, design) => judgeDesign(pool, challenge, design),
+      onProgress,
+    )),
   );
   if (gathered.exercises.length > 0)
-    tables.push(...(await (await import('../exercise/class')).codeTables(gathered, onWay, signal)));
+    tables.push(
+      ...(await (await import('../exercise/class')).gradeCodeSubmissions(gathered, onProgress, signal)),
+    );
   return { tables, unread, notes, done: null };
 }
 
-export function useReading(text: string, files: readonly File[]): Reading {
-  const [reading, setReading] = useState(NOTHING);
+export function useGrading(text: string, files: readonly File[]): GradingState {
+  const [grading, setGrading] = useState(EMPTY_STATE);
   const isEmpty = text.trim() === '' && files.length === 0;
   useEffect(() => {
     if (isEmpty) return undefined;
     let pool: WorkerPool | null = null;
-    const ending = new AbortController();
-    const { signal } = ending;
-    const onWay = (done: number): void => {
-      if (!signal.aborted) setReading((now) => ({ ...now, done }));
+    const aborter = new AbortController();
+    const { signal } = aborter;
+    const onProgress = (done: number): void => {
+      if (!signal.aborted) setGrading((now) => ({ ...now, done }));
     };
-    const begin = async (): Promise<Reading> => {
-      onWay(0);
+    const begin = async (): Promise<GradingState> => {
+      onProgress(0);
       const own = (pool = createJudgingPool());
       const sources = [{ name: 'Pasted text', text }, ...(await Promise.all(files.map(sourceOf)))];
-      return read(sources, own, onWay, signal).finally(() => {
+      return gradeSources(sources, own, onProgress, signal).finally(() => {
         own.end();
       });
     };
     const timer = setTimeout(() => {
       void begin()
         .catch(() => ({
-          ...NOTHING,
+          ...EMPTY_STATE,
           unread: ['The lab of these results could not be loaded. Reload the page, and paste them again.'],
         }))
         .then((all) => {
-          if (!signal.aborted) setReading(all);
+          if (!signal.aborted) setGrading(all);
         });
-    }, READ_AFTER_MS);
+    }, DEBOUNCE_MS);
     return () => {
-      ending.abort();
+      aborter.abort();
       clearTimeout(timer);
       pool?.end();
     };
   }, [text, files, isEmpty]);
-  return isEmpty ? NOTHING : reading;
+  return isEmpty ? EMPTY_STATE : grading;
 }

@@ -23,7 +23,7 @@ export function Table({ table }: { table: ClassTable }) {
       : order === 'points'
         ? row.points
         : Number(!row.isReplaced && row.cells[order]?.outcome === 'good');
-  const sorter = (by: typeof order, words: string) => (
+  const sortButton = (by: typeof order, words: string) => (
     <button
       type="button"
       title="Sort by this column"
@@ -62,11 +62,11 @@ export function Table({ table }: { table: ClassTable }) {
         <table>
           <thead>
             <tr>
-              <th scope="col">{sorter(null, 'Student')}</th>
-              <th scope="col">{sorter('points', 'Points')}</th>
+              <th scope="col">{sortButton(null, 'Student')}</th>
+              <th scope="col">{sortButton('points', 'Points')}</th>
               {columns.map(({ label, says, right }, i) => (
                 <th key={i} scope="col" className={styles.asked}>
-                  {sorter(i, label)}
+                  {sortButton(i, label)}
                   <span>{says}</span>
                   {right !== '' && <small>Right answer: {right}</small>}
                 </th>
@@ -89,7 +89,7 @@ export function Table({ table }: { table: ClassTable }) {
             {rows
               .toSorted((a, b) => rank(b) - rank(a))
               .map((row) => (
-                <Student key={rows.indexOf(row)} row={row} />
+                <StudentRow key={rows.indexOf(row)} row={row} />
               ))}
           </tbody>
         </table>
@@ -98,7 +98,7 @@ export function Table({ table }: { table: ClassTable }) {
   );
 }
 
-function Student({ row: { name, atSec, place, path, points, cells, isReplaced } }: { row: Row }) {
+function StudentRow({ row: { name, atSec, place, path, points, cells, isReplaced } }: { row: Row }) {
   const shown = <bdi>{name || 'No name'}</bdi>;
   return (
     <tr className={classes(isReplaced && styles.replaced)}>
@@ -117,14 +117,14 @@ function Student({ row: { name, atSec, place, path, points, cells, isReplaced } 
         {points} of {cells.length}
       </td>
       {cells.map((cell, i) => (
-        <Mark key={i} cell={cell} />
+        <ResultCell key={i} cell={cell} />
       ))}
       <td className={styles.short}>{atSec === null ? '–' : dateWords(atSec)}</td>
     </tr>
   );
 }
 
-function Mark({ cell: { outcome, says, knobs } }: { cell: Cell }) {
+function ResultCell({ cell: { outcome, says, knobs } }: { cell: Cell }) {
   const Icon = ICONS[outcome];
   return (
     <td>

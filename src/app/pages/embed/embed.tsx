@@ -10,7 +10,7 @@ import { formatSince } from '../../../ui/format';
 import { goToStop, nextStop, previousStop } from '../../features/guide/player';
 import { isGuideLeading, useGuide } from '../../state/guide';
 import { BreakButton } from '../../features/narration/break-button';
-import { CureButton } from '../../features/narration/cure-button';
+import { HealButton } from '../../features/narration/heal-button';
 import { overrideTheme } from '../../state/storage/prefs';
 import { controller } from '../../state/run/controller';
 import { whyNothingToHeal } from '../../state/run/active-faults';
@@ -19,12 +19,12 @@ import { withDisplayMode } from '../../state/address';
 import { useShare } from '../../state/share';
 import { LiveRegion } from '../shell/live-region';
 import { Notices } from '../shell/notices';
-import { ReplayPlace } from '../../features/why/replay-places';
+import { ReplaySlot } from '../../features/why/replay-slot';
 import { WhySection } from '../../features/why/why-section';
 import styles from './embed.module.css';
-import { talkToParent } from './messages';
+import { connectToHost } from './messages';
 import { Scene } from './scene';
-import { Words } from './words';
+import { EmbedText } from './text';
 
 export function Embed({ options }: { options: readonly string[] }) {
   useOptions(options);
@@ -34,10 +34,10 @@ export function Embed({ options }: { options: readonly string[] }) {
     <main className={styles.embed}>
       <Scene isLocked={isLocked} />
       <div className={styles.below}>
-        <Words isLocked={isLocked} />
+        <EmbedText isLocked={isLocked} />
         <div className={styles.buttons}>
-          <Time />
-          {!isLocked && <Breaking />}
+          <PlaybackControls />
+          {!isLocked && <FaultControls />}
           <span className={styles.ways}>
             <Button
               look="ghost"
@@ -52,7 +52,7 @@ export function Embed({ options }: { options: readonly string[] }) {
             </a>
           </span>
         </div>
-        {!isGuided && <ReplayPlace />}
+        {!isGuided && <ReplaySlot />}
       </div>
       <div className={styles.over}>
         <Notices />
@@ -75,12 +75,12 @@ function useOptions(options: readonly string[]): void {
     if (!hasArrived) return;
     if (isPaused) controller.pause();
     if (speed > 0) controller.setSpeed(speed);
-    return talkToParent();
+    return connectToHost();
   }, [hasArrived, isPaused, speed]);
 }
 
 /** Play/pause and the clock or, with a guide, buttons for its previous and next stop. */
-function Time() {
+function PlaybackControls() {
   const { guide, index, phase } = useGuide();
   const isPlaying = useLab(({ life }) => life === 'running');
   const clock = useLab(({ position }) => formatSince(position.us));
@@ -121,11 +121,11 @@ function Time() {
 }
 
 /** The buttons that inject or heal a fault, or the actions for the selected node or link. */
-function Breaking() {
+function FaultControls() {
   const hasGuide = useGuide(({ guide }) => guide !== null);
   const { isOffered, staged, isHealthy, isBusy } = useLessonProgress();
   const isHealed = useLab((state) => whyNothingToHeal(state) !== null);
-  const isAtThing = useBarPlace((bar) => bar.isAtThing);
+  const isAtThing = useBarPlace((bar) => bar.isAtSelection);
   const selection = useLab((state) => state.selection);
   if (!isAtThing && selection && selection.kind !== 'message')
     return (
@@ -141,5 +141,5 @@ function Breaking() {
         <LessonButton staysInLab />
       </span>
     );
-  return <span className={styles.break}>{isHealed ? <BreakButton /> : <CureButton />}</span>;
+  return <span className={styles.break}>{isHealed ? <BreakButton /> : <HealButton />}</span>;
 }

@@ -5,14 +5,14 @@
 import { select, useLab } from '../../state/run/store';
 
 /** Keys that no control in the iframe uses, with the key codes that reveal.js expects. */
-const ALWAYS = new Map([
+const ALWAYS_FORWARDED = new Map([
   ['PageUp', 33],
   ['PageDown', 34],
   ['b', 66],
   ['.', 190],
 ]);
 /** Keys that are forwarded unless a menu is open or the visitor has reached a control with Tab. */
-const SHARED = new Map([
+const FORWARDED_IF_UNUSED = new Map([
   ['Escape', 27],
   [' ', 32],
   ['End', 35],
@@ -22,10 +22,10 @@ const SHARED = new Map([
   ['ArrowRight', 39],
   ['ArrowDown', 40],
 ]);
-const KEEPS_ALL = 'input, textarea, select';
+const FORM_FIELDS = 'input, textarea, select';
 
 /** @returns a function that removes the listeners */
-export function handKeysTo(post: (message: unknown) => void): () => void {
+export function forwardKeys(post: (message: unknown) => void): () => void {
   let isByTab = true;
   const onPointerDown = (): void => {
     isByTab = false;
@@ -36,8 +36,8 @@ export function handKeysTo(post: (message: unknown) => void): () => void {
     if (key === 'Tab') isByTab = true;
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     const isUsed = (isByTab && focused !== document.body) || document.querySelector('[role="menu"]') !== null;
-    const isTyped = focused?.matches(KEEPS_ALL) === true && !key.startsWith('Page');
-    const code = ALWAYS.get(key) ?? (isUsed ? undefined : SHARED.get(key));
+    const isTyped = focused?.matches(FORM_FIELDS) === true && !key.startsWith('Page');
+    const code = ALWAYS_FORWARDED.get(key) ?? (isUsed ? undefined : FORWARDED_IF_UNUSED.get(key));
     if (code === undefined || isTyped) return;
     event.stopPropagation();
     // Space would press the button that was clicked last.
@@ -48,7 +48,10 @@ export function handKeysTo(post: (message: unknown) => void): () => void {
     }
     post({ faultline: 'key', key, shiftKey });
     post(
-      JSON.stringify({ method: 'triggerKey', args: [key === ' ' && shiftKey ? ALWAYS.get('PageUp') : code] }),
+      JSON.stringify({
+        method: 'triggerKey',
+        args: [key === ' ' && shiftKey ? ALWAYS_FORWARDED.get('PageUp') : code],
+      }),
     );
   };
   window.addEventListener('pointerdown', onPointerDown, true);

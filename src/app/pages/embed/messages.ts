@@ -10,12 +10,12 @@ import { takeStep } from '../../state/run/steps';
 import { notify, useLab } from '../../state/run/store';
 import { fieldsOf, type Fields } from '../../state/storage/storage';
 import { useEmbedSize } from '../../state/embed-height';
-import { giveInput } from './inputs';
-import { handKeysTo } from './keys';
+import { applyTextInput } from './inputs';
+import { forwardKeys } from './keys';
 
-const MOST_SEC = MOMENT_LIMITS.us / US_PER_S;
+const MAX_SEEK_SEC = MOMENT_LIMITS.us / US_PER_S;
 
-function stateNow(): Fields {
+function stateMessage(): Fields {
   const { labId, life, position, narration } = useLab.getState();
   const { guide, index } = useGuide.getState();
   return {
@@ -31,7 +31,14 @@ function stateNow(): Fields {
 }
 
 /** @returns why the command was rejected, or null if it was executed */
-async function obey({ faultline: command, seconds, back, to, does, play }: Fields): Promise<string | null> {
+async function executeCommand({
+  faultline: command,
+  seconds,
+  back,
+  to,
+  does,
+  play,
+}: Fields): Promise<string | null> {
   if (command === 'play') controller.play();
   else if (command === 'pause') controller.pause();
   else if (command === 'step') await takeStep('event', back === true);
@@ -43,8 +50,8 @@ async function obey({ faultline: command, seconds, back, to, does, play }: Field
 }
 
 async function seek(seconds: unknown): Promise<string | null> {
-  if (typeof seconds !== 'number' || !(seconds >= 0 && seconds <= MOST_SEC))
-    return `“seconds” of seek must be a number from 0 to ${MOST_SEC}.`;
+  if (typeof seconds !== 'number' || !(seconds >= 0 && seconds <= MAX_SEEK_SEC))
+    return `“seconds” of seek must be a number from 0 to ${MAX_SEEK_SEC}.`;
   const us = Math.round(seconds * US_PER_S);
   controller.pause();
   await (us > useLab.getState().headUs ? controller.runUntil(us) : controller.seek(us));
@@ -53,7 +60,9 @@ async function seek(seconds: unknown): Promise<string | null> {
 
 async function input(does: unknown, plays: boolean): Promise<string | null> {
   const says =
-    typeof does === 'string' ? await giveInput(does) : '“does” of input must be a text, such as "crash s1".';
+    typeof does === 'string'
+      ? await applyTextInput(does)
+      : '“does” of input must be a text, such as "crash s1".';
   // The visitor has clicked a link in the host page and is watching the iframe, so the error is shown there too.
   if (says !== null) notify(says, 'warn');
   // A guide plays by itself.
@@ -64,11 +73,11 @@ async function input(does: unknown, plays: boolean): Promise<string | null> {
 /**
  * The stop (1-based) that the guide is at or is playing towards. It does not change while the visitor leaves the guide.
  */
-let heading = 0;
+let targetStop = 0;
 
 /** Follows the host's slide deck: plays to the next stop, and jumps to any other. */
-async function leadTo(to: number): Promise<void> {
-  if (to === heading) return;
+async function followDeckTo(to: number): Promise<void> {
+  if (to === targetStop) return;
   const { index, phase, act } = useGuide.getState();
   if (to === index + 2 && awaitsCause(useGuide.getState())) await nextStop();
   await (to === index + 2 && phase !== 'playing' && act?.outcome !== null ? nextStop() : goToStop(to - 1));
@@ -80,7 +89,7 @@ async function goTo(to: unknown, plays: boolean): Promise<string | null> {
   if (to === 'next') await nextStop();
   else if (to === 'previous') await previousStop();
   else if (typeof to === 'number' && Number.isInteger(to) && to >= 1 && to <= count)
-    await (plays ? leadTo(to) : goToStop(to - 1));
+    await (plays ? followDeckTo(to) : goToStop(to - 1));
   else return `“to” of stop must be next, previous, or a whole number from 1 to ${count}.`;
   return null;
 }
@@ -90,14 +99,14 @@ async function goTo(to: unknown, plays: boolean): Promise<string | null> {
  * embedded lab shows only what its URL contains, and none of the visitor's saved runs.
  * @returns a function that disconnects
  */
-export function talkToParent(): () => void {
+export function connectToHost(): () => void {
   if (window.parent === window) return () => undefined;
   const post = (message: unknown): void => {
     window.parent.postMessage(message, '*');
   };
   let sent = '';
-  const reportNews = (): void => {
-    const state = stateNow();
+  const reportStateChange = (): void => {
+    const state = stateMessage();
     if (JSON.stringify(state) !== sent) post(state);
     sent = JSON.stringify(state);
   };
@@ -105,39 +114,39 @@ export function talkToParent(): () => void {
     const { height } = useEmbedSize.getState();
     if (height > 0) post({ faultline: 'size', height });
   };
-  let obeys = false;
+  let isExecuting = false;
   const reportMove = (): void => {
     const { guide, index, phase } = useGuide.getState();
     const to = index + (phase === 'playing' ? 2 : 1);
-    if (!guide || phase === 'astray' || to === heading) return;
-    if (heading > 0 && !obeys) post({ faultline: 'moved', to });
-    heading = to;
+    if (!guide || phase === 'astray' || to === targetStop) return;
+    if (targetStop > 0 && !isExecuting) post({ faultline: 'moved', to });
+    targetStop = to;
   };
-  let last = Promise.resolve();
+  let queue = Promise.resolve();
   const onMessage = ({ source, data }: MessageEvent): void => {
     const message = fieldsOf(data);
     if (source !== window.parent || !('faultline' in message)) return;
-    last = last.then(async () => {
-      obeys = true;
-      const says = await obey(message);
-      obeys = false;
-      post({ ...(says === null ? stateNow() : { faultline: 'error', says }), id: message.id });
+    queue = queue.then(async () => {
+      isExecuting = true;
+      const says = await executeCommand(message);
+      isExecuting = false;
+      post({ ...(says === null ? stateMessage() : { faultline: 'error', says }), id: message.id });
     });
   };
   window.addEventListener('message', onMessage);
-  const ends = [
-    useLab.subscribe(reportNews),
-    useGuide.subscribe(reportNews),
+  const unsubscribes = [
+    useLab.subscribe(reportStateChange),
+    useGuide.subscribe(reportStateChange),
     useGuide.subscribe(reportMove),
     useEmbedSize.subscribe(reportSize),
-    handKeysTo(post),
+    forwardKeys(post),
   ];
-  reportNews();
+  reportStateChange();
   reportMove();
   post({ faultline: 'ready', stops: useGuide.getState().guide?.stops.length ?? 0 });
   reportSize();
   return () => {
     window.removeEventListener('message', onMessage);
-    for (const end of ends) end();
+    for (const end of unsubscribes) end();
   };
 }

@@ -8,7 +8,7 @@ import { USABLE_HEIGHT } from '../../state/embed-height';
 import { isGuideLeading, guideFocusOf, useGuide } from '../../state/guide';
 import { useShare } from '../../state/share';
 import styles from './embed.module.css';
-import { Room } from './room';
+import { EmbedDiagram } from './diagram';
 
 /**
  * An iframe of at least this width shows the whole row of charts. A narrower one shows only the first, like a phone.
@@ -30,7 +30,7 @@ export function Scene({ isLocked }: { isLocked: boolean }) {
   const height = isOfOutage || awaitsGuide ? 0 : CHARTS_HEIGHT[isWide ? 'wide' : 'narrow'];
   return (
     <div ref={scene} className={styles.scene}>
-      <Room isLocked={isLocked} chartsHeight={height} />
+      <EmbedDiagram isLocked={isLocked} chartsHeight={height} />
       {size && height > 0 && size.height - height >= USABLE_HEIGHT && (
         <div className={styles.charts} style={{ height }} inert={isLocked}>
           {chart === undefined ? <ChartRow leastWidth={isWide ? 0 : Infinity} /> : <SingleChart id={chart} />}

@@ -7,7 +7,7 @@ import type { Exercise } from '../../../exercises/list';
 import { programAsMade } from '../../../exercises/moment';
 import { UNTIL_US } from '../../../nodes/own-code/rules';
 import { CODE_LAB, type Program } from '../../../scenario/types';
-import type { SetFrame } from '../../features/film/shot';
+import type { RenderIframe } from '../../features/film/shot';
 import { closeTool, openTool, usePrefs } from '../../state/storage/prefs';
 import { controller } from '../../state/run/controller';
 import { notify, useLab } from '../../state/run/store';
@@ -17,27 +17,27 @@ import { useShare } from '../../state/share';
 import { WIDE_SCREEN } from '../../state/sheet';
 import { useTimelineFocus } from '../../charts/slider/timeline-range';
 import { useWhy } from '../../state/why/store';
-import { keptCode, starterFor } from './drafts';
-import { guardDraft } from './editing';
+import { loadCode, starterFor } from './drafts';
+import { syncDraft } from './editing';
 import { stopCheck } from './run-check';
 import { BASELINE, useExercise } from '../../state/exercise';
-import { followFindings, leaveRun, watch } from './watching';
+import { watchForFailure, leaveRun, openRun } from './watching';
 
 /** The code to open when the URL contains none. An embed never shows the visitor's draft. */
-function ownCode(exercise: Exercise): Program {
-  if (displayModeOf(location.hash)[0] !== 'embed') return keptCode(exercise.id) ?? starterFor(exercise);
-  const film = window.frameElement?.hasAttribute('data-film') ? (window.frameElement as SetFrame) : null;
+function initialCode(exercise: Exercise): Program {
+  if (displayModeOf(location.hash)[0] !== 'embed') return loadCode(exercise.id) ?? starterFor(exercise);
+  const film = window.frameElement?.hasAttribute('data-film') ? (window.frameElement as RenderIframe) : null;
   return film?.shot.lab.scenario.programs?.main ?? { language: 'js', source: exercise.starter };
 }
 
-async function arrive(exercise: Exercise): Promise<void> {
+async function openFromUrl(exercise: Exercise): Promise<void> {
   const { hash } = location;
   const read = await linkedCode(hash, exercise.id);
   if (hash !== location.hash || !pathOf(hash).startsWith(`/${CODE_LAB}${exercise.id}`)) return;
   const linked = read?.ok ? read.value : null;
   const program = linked
     ? programAsMade(exercise, linked.program, linked.moment?.revision ?? '')
-    : ownCode(exercise);
+    : initialCode(exercise);
   stopCheck();
   useExercise.setState(({ visit }) => ({
     exercise,
@@ -49,7 +49,7 @@ async function arrive(exercise: Exercise): Promise<void> {
   }));
   const { seed, log } = linked?.moment ?? { ...BASELINE, log: null };
   const inputs = log?.branches.find(({ id }) => id === log.current)?.inputs ?? [];
-  await watch({ program, trial: { seed, inputs }, failure: null }, log ? 'linked' : 'paused');
+  await openRun({ program, trial: { seed, inputs }, failure: null }, log ? 'linked' : 'paused');
   // The editor pane and the verdict already describe the link, so its banner is kept only for a warning.
   useShare.setState(({ arrival }) => ({ arrival: arrival?.warning ? arrival : null }));
   if (read?.ok === false) notify(read.problem, 'bad');
@@ -75,7 +75,7 @@ function followSelection(): () => void {
 }
 
 /** The causal chain is shown in the *More* tool. Closing the tool with the chain gives the editor its space back. */
-function followWhy(): () => void {
+function closeToolWithCauses(): () => void {
   return useWhy.subscribe(({ chain }, before) => {
     if (before.chain && !chain) closeTool('more');
   });
@@ -98,8 +98,14 @@ function fitTimeline(): () => void {
 
 /** @returns a function that leaves the exercise */
 export function enterExercise(exercise: Exercise): () => void {
-  const follow = (): void => void arrive(exercise);
-  const ends = [guardDraft(exercise.id), followFindings(), followSelection(), followWhy(), fitTimeline()];
+  const follow = (): void => void openFromUrl(exercise);
+  const unsubscribes = [
+    syncDraft(exercise.id),
+    watchForFailure(),
+    followSelection(),
+    closeToolWithCauses(),
+    fitTimeline(),
+  ];
   // A tool that a lab has left open would hide the task.
   if (displayModeOf(location.hash)[0] !== 'embed') usePrefs.getState().tools.forEach(closeTool);
   controller.prepare();
@@ -109,7 +115,7 @@ export function enterExercise(exercise: Exercise): () => void {
     window.removeEventListener('hashchange', follow);
     stopCheck();
     leaveRun();
-    for (const end of ends) end();
+    for (const end of unsubscribes) end();
     useShare.setState({ hasArrived: false });
     useExercise.setState({ exercise: null, check: null, watched: null });
   };

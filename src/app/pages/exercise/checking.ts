@@ -6,7 +6,7 @@ import type { Checking, CheckOptions, CheckPlan, CheckThread, Failure } from '..
 import { fittingWorkers } from '../../state/programs/pool-limit';
 import { poolSize, WorkerPool } from '../../state/run/worker-pool';
 
-const MOST_WORKERS = 8;
+const MAX_WORKERS = 8;
 
 interface Options extends CheckOptions {
   /** Terminates the workers immediately, even in the middle of a run. */
@@ -22,14 +22,14 @@ export async function checkInWorkers(plan: CheckPlan, options: Options = {}): Pr
   const fitting = fittingWorkers(exercise && scenarioOf(exercise, plan.program));
   const problems: string[] = [];
   // The run on screen is paused, so its core is free too.
-  const pool = new WorkerPool(Math.min(MOST_WORKERS, fitting, poolSize() + 1), (problem) =>
+  const pool = new WorkerPool(Math.min(MAX_WORKERS, fitting, poolSize() + 1), (problem) =>
     problems.push(problem),
   );
   const end = (): void => {
     pool.end();
   };
   signal?.addEventListener('abort', end);
-  const watched =
+  const reportingFailures =
     (thread: CheckThread): CheckThread =>
     async (job) => {
       const answer = await thread(job);
@@ -37,7 +37,7 @@ export async function checkInWorkers(plan: CheckPlan, options: Options = {}): Pr
       return answer;
     };
   try {
-    return await check(plan, (await pool.open('check', plan)).map(watched), options);
+    return await check(plan, (await pool.open('check', plan)).map(reportingFailures), options);
   } catch (cause) {
     throw problems.length > 0 ? new Error(problems[0], { cause }) : cause;
   } finally {

@@ -5,9 +5,9 @@ import type { ClassTable } from '../../../scenario/class-table';
 import { checkInWorkers } from './checking';
 
 /** Checks every submitted program, unless `signal` aborts first, and returns the tables of results. */
-export function codeTables(
+export function gradeCodeSubmissions(
   gathered: CollectedResults,
-  onWay: (share: number) => void,
+  onProgress: (share: number) => void,
   signal: AbortSignal,
 ): Promise<ClassTable[]> {
   return exerciseTables(
@@ -16,6 +16,6 @@ export function codeTables(
       signal.throwIfAborted();
       return checkInWorkers(plan, { ...options, signal });
     },
-    onWay,
+    onProgress,
   );
 }

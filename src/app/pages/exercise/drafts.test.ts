@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { Trial } from '../../../exercises/types';
-import { keepFailure, keptCode, keptFailures } from './drafts';
+import { saveFailure, loadCode, loadFailures } from './drafts';
 
 const stored = new Map<string, string>();
 
@@ -23,14 +23,14 @@ const trial = (seed: number): Trial => ({
 });
 
 it('keeps the newest five failures to the microsecond, one for a seed', () => {
-  for (const seed of [1, 2, 3, 4, 5, 6, 4]) keepFailure('ids', trial(seed));
-  expect(keptFailures('ids')).toEqual([4, 6, 5, 3, 2].map(trial));
+  for (const seed of [1, 2, 3, 4, 5, 6, 4]) saveFailure('ids', trial(seed));
+  expect(loadFailures('ids')).toEqual([4, 6, 5, 3, 2].map(trial));
 });
 
 it.each(['{', '[]', '{"$version":1,"source":7,"runs":[null,{"seed":1,"faults":["?"]}]}'])(
   'takes the damaged %s as nothing',
   (text) => {
     for (const slot of ['draft', 'failures']) stored.set(`faultline.code.ids.${slot}`, text);
-    expect([keptCode('ids'), keptFailures('ids')]).toEqual([null, []]);
+    expect([loadCode('ids'), loadFailures('ids')]).toEqual([null, []]);
   },
 );

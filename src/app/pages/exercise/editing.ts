@@ -4,19 +4,19 @@ import { CODE_LAB, type Program } from '../../../scenario/types';
 import { requestPersistence } from '../../state/storage/persistence';
 import { loadAndRun } from '../../state/loading/on-demand';
 import { notify } from '../../state/run/store';
-import { isDraftUnstored, isSameCode, keepCode, keptCode } from './drafts';
+import { isDraftUnstored, isSameCode, saveCode, loadCode } from './drafts';
 import { useExercise } from '../../state/exercise';
 
-const ABOUT = 'code';
+const NOTICE_TOPIC = 'code';
 /** Larger files are not read: in any encoding, they exceed the size limit for a node's code. */
-const READ_BYTES = 1 << 21;
+const MAX_FILE_BYTES = 1 << 21;
 
-export function edit(change: Partial<Program>): void {
+export function editProgram(change: Partial<Program>): void {
   const { exercise, linked, program: before } = useExercise.getState();
   const { language, source } = { ...before, ...change };
   const program = isSameCode(before, { language, source }) ? before : { language, source };
   if (exercise && !linked) {
-    keepCode(exercise.id, program);
+    saveCode(exercise.id, program);
     requestPersistence();
   }
   useExercise.setState({ program });
@@ -25,25 +25,25 @@ export function edit(change: Partial<Program>): void {
 /** Replaces all of the code. The old one can be brought back, also after a reload. */
 export function replaceCode(program: Program, says: string, before = useExercise.getState().program): void {
   const { exercise, linked, visit } = useExercise.getState();
-  if (exercise && !linked && !isSameCode(before, program)) keepCode(exercise.id, before, 'replaced');
-  edit(program);
+  if (exercise && !linked && !isSameCode(before, program)) saveCode(exercise.id, before, 'replaced');
+  editProgram(program);
   const run = (): void => {
     if (useExercise.getState().visit === visit) replaceCode(before, 'The earlier code is back.');
   };
-  notify(says, 'calm', { title: 'Undo', run }, ABOUT);
+  notify(says, 'calm', { title: 'Undo', run }, NOTICE_TOPIC);
 }
 
-export function takeLinkedCode(): void {
+export function adoptLinkedCode(): void {
   const { exercise, program } = useExercise.getState();
   if (!exercise) return;
   history.replaceState(null, '', `#/${CODE_LAB}${exercise.id}`);
   useExercise.setState({ linked: null });
-  replaceCode(program, 'This code is now your draft.', keptCode(exercise.id) ?? program);
+  replaceCode(program, 'This code is now your draft.', loadCode(exercise.id) ?? program);
 }
 
 async function openCodeFile(file: File, more: string): Promise<void> {
   const bytes =
-    file.size > READ_BYTES
+    file.size > MAX_FILE_BYTES
       ? 'is too large: a node may have 1 MB'
       : await file.arrayBuffer().catch(() => 'cannot be read');
   const read =
@@ -51,11 +51,11 @@ async function openCodeFile(file: File, more: string): Promise<void> {
       ? { ok: false as const, problem: `${file.name} ${bytes}.` }
       : readCodeFile(file.name, new Uint8Array(bytes));
   if (read.ok) replaceCode(read.value, `Opened ${file.name}.${more}`);
-  else notify(read.problem, 'bad', undefined, ABOUT);
+  else notify(read.problem, 'bad', undefined, NOTICE_TOPIC);
 }
 
 /** Recordings, scenarios and results open as on every page. Any other file is taken as code. */
-export function takeFiles(files: readonly File[]): void {
+export function openExerciseFiles(files: readonly File[]): void {
   const file = files.find(({ name }) => !/(?<!\.[jt]s)\.(json|mmd|mermaid|md|txt|eml)$/i.test(name));
   if (file)
     void openCodeFile(file, files.length > 1 ? ' A node is one file, so the others were left out.' : '');
@@ -73,16 +73,16 @@ export function takeFiles(files: readonly File[]): void {
  * draft.
  * @returns a function that removes the listeners
  */
-export function guardDraft(id: string): () => void {
+export function syncDraft(id: string): () => void {
   const listening = new AbortController();
   const { signal } = listening;
   const follow = (event: Event): void => {
     const { exercise, linked, program } = useExercise.getState();
-    const kept = keptCode(id);
+    const kept = loadCode(id);
     if (exercise?.id !== id || linked || !kept || isSameCode(kept, program)) return;
     useExercise.setState({ program: kept });
     // Restoring a backup dispatches a synthetic event from this page, and shows its own notice.
-    if (event.isTrusted) notify('Another tab has changed this code.', 'calm', undefined, ABOUT);
+    if (event.isTrusted) notify('Another tab has changed this code.', 'calm', undefined, NOTICE_TOPIC);
   };
   for (const type of ['storage', 'focus', 'pageshow']) window.addEventListener(type, follow, { signal });
   const warn = (event: Event): void => {

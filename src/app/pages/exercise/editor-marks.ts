@@ -7,7 +7,7 @@ interface Mark {
   says: string;
 }
 
-class Sentence extends WidgetType {
+class MessageWidget extends WidgetType {
   private readonly says: string;
 
   constructor(says: string) {
@@ -37,12 +37,12 @@ export const markedLines = StateField.define<DecorationSet>({
 });
 
 /** The effects that show these marks and scroll the first into view. */
-export function marking(doc: Text, marks: readonly Mark[]): StateEffect<unknown>[] {
+export function markEffects(doc: Text, marks: readonly Mark[]): StateEffect<unknown>[] {
   const ranges = marks
     .filter(({ line }) => Number.isInteger(line) && line >= 1 && line <= doc.lines)
     .flatMap(({ line, says }) => [
       Decoration.line({ class: 'code-marked' }).range(doc.line(line).from),
-      Decoration.widget({ widget: new Sentence(says), block: true, side: 1 }).range(doc.line(line).to),
+      Decoration.widget({ widget: new MessageWidget(says), block: true, side: 1 }).range(doc.line(line).to),
     ]);
   const scroll = ranges.slice(0, 1).map(({ from }) => EditorView.scrollIntoView(from, { y: 'center' }));
   return [setMarks.of(Decoration.set(ranges, true)), ...scroll];

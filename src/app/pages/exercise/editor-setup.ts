@@ -48,7 +48,7 @@ const completeApi: CompletionSource = (context) => {
 const DAY_MS = 86_400_000;
 
 /** Tab moves the focus past the editor, until another key or a click shows that the user wants to type. */
-const passingTab = EditorView.domEventHandlers({
+const tabPassThrough = EditorView.domEventHandlers({
   focus: (_event, view) => {
     view.setTabFocusMode(DAY_MS);
   },
@@ -59,7 +59,7 @@ const passingTab = EditorView.domEventHandlers({
   drop: ({ dataTransfer }) => (dataTransfer?.files.length ?? 0) > 0,
 });
 
-const leavingByEscape = EditorView.domEventObservers({
+const escapeReleasesTab = EditorView.domEventObservers({
   keyup: ({ key }, view) => {
     if (key === 'Escape') view.setTabFocusMode(DAY_MS);
   },
@@ -87,8 +87,8 @@ export const SETUP: Extension = [
     ...historyKeymap,
     indentWithTab,
   ]),
-  passingTab,
-  leavingByEscape,
+  tabPassThrough,
+  escapeReleasesTab,
   wrapping,
   EditorView.contentAttributes.of({
     'aria-label': 'Code of your node',

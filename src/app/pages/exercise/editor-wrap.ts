@@ -2,15 +2,15 @@
 import { Decoration, EditorView } from '@codemirror/view';
 import { countColumn, type Extension } from '@codemirror/state';
 
-const HANGS_BY = 4;
-const DEEPEST = 16;
+const HANGING_INDENT = 4;
+const MAX_INDENT = 16;
 
 const hanging = EditorView.decorations.compute(['doc'], ({ doc, tabSize }) =>
   Decoration.set(
     Array.from({ length: doc.lines }, (_, index) => {
       const { from, text } = doc.line(index + 1);
       const indent = countColumn(text, tabSize, text.length - text.trimStart().length);
-      const style = `--hang: ${Math.min(DEEPEST, indent + HANGS_BY)}ch`;
+      const style = `--hang: ${Math.min(MAX_INDENT, indent + HANGING_INDENT)}ch`;
       return Decoration.line({ attributes: { style } }).range(from);
     }),
   ),

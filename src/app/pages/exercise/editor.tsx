@@ -5,12 +5,12 @@ import { Compartment, EditorState, Transaction } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { useLab } from '../../state/run/store';
 import { WIDE_SCREEN } from '../../state/sheet';
-import { edit } from './editing';
-import { markedLines, marking } from './editor-marks';
+import { editProgram } from './editing';
+import { markedLines, markEffects } from './editor-marks';
 import { SETUP } from './editor-setup';
 import { useExercise } from '../../state/exercise';
-import { findingIn } from './watching';
-import { withoutAside } from './words';
+import { failureAtPlayhead } from './watching';
+import { withoutAside } from './check-text';
 
 const GRAMMARS = { js: javascriptLanguage, ts: typescriptLanguage };
 const grammar = new Compartment();
@@ -19,12 +19,12 @@ const grammar = new Compartment();
  * Preserves the undo history and the cursor while the editor is unmounted: on a phone's other tab, or in presentation
  * mode.
  */
-let left: { visit: number; state: EditorState } | null = null;
+let savedEditor: { visit: number; state: EditorState } | null = null;
 
-function tell(transactions: readonly Transaction[], view: EditorView): void {
+function applyTransactions(transactions: readonly Transaction[], view: EditorView): void {
   view.update(transactions);
   if (transactions.some((one) => one.docChanged && !one.annotation(Transaction.remote)))
-    edit({ source: view.state.doc.toString() });
+    editProgram({ source: view.state.doc.toString() });
 }
 
 function showCode(view: EditorView): void {
@@ -42,18 +42,18 @@ function showCode(view: EditorView): void {
 function showMarks(view: EditorView): void {
   const { watched, program } = useExercise.getState();
   const failure =
-    watched?.program.source === program.source && (findingIn(useLab.getState()) ?? watched.failure);
+    watched?.program.source === program.source && (failureAtPlayhead(useLab.getState()) ?? watched.failure);
   const cause = failure && failure.cause ? { ...failure.cause, says: withoutAside(failure.cause) } : [];
-  view.dispatch({ effects: marking(view.state.doc, failure ? [failure, cause].flat() : []) });
+  view.dispatch({ effects: markEffects(view.state.doc, failure ? [failure, cause].flat() : []) });
 }
 
 function mount(parent: HTMLDivElement): () => void {
   const { visit, program } = useExercise.getState();
   const state =
-    left?.visit === visit
-      ? left.state
+    savedEditor?.visit === visit
+      ? savedEditor.state
       : EditorState.create({ doc: program.source, extensions: [SETUP, markedLines, grammar.of([])] });
-  const view = new EditorView({ parent, state, dispatchTransactions: tell });
+  const view = new EditorView({ parent, state, dispatchTransactions: applyTransactions });
   showCode(view);
   showMarks(view);
   // Opening a tool or a hint shrinks the editor. Keep the marked line visible.
@@ -62,7 +62,7 @@ function mount(parent: HTMLDivElement): () => void {
     if (value && !view.hasFocus) view.dispatch({ effects: EditorView.scrollIntoView(from, { y: 'center' }) });
   });
   if (matchMedia(WIDE_SCREEN).matches) resized.observe(parent);
-  const ends = [
+  const unsubscribes = [
     useExercise.subscribe((now, before) => {
       if (now.program !== before.program) showCode(view);
       if (now.watched !== before.watched) showMarks(view);
@@ -72,9 +72,9 @@ function mount(parent: HTMLDivElement): () => void {
     }),
   ];
   return () => {
-    for (const end of ends) end();
+    for (const end of unsubscribes) end();
     resized.disconnect();
-    left = { visit, state: view.state };
+    savedEditor = { visit, state: view.state };
     view.destroy();
   };
 }

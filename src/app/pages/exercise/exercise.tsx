@@ -17,12 +17,12 @@ import { RunColumn } from '../shell/workbench';
 import { enterExercise } from './arrival';
 // Imported as a string, because all CSS modules are bundled into one file that every lab loads.
 import css from './styles/index.css?inline';
-import { Desk } from './desk';
-import { takeFiles } from './editing';
+import { EditorPane } from './editor-pane';
+import { openExerciseFiles } from './editing';
 import { runCheck } from './run-check';
 import { CourseMenu, Steps } from './steps';
 import { useExercise } from '../../state/exercise';
-import { Verdict } from './verdict';
+import { CheckVerdict } from './verdict';
 
 export function ExercisePage({ exercise }: { exercise: Exercise }) {
   const { id, title } = exercise;
@@ -38,15 +38,15 @@ export function ExercisePage({ exercise }: { exercise: Exercise }) {
       <RunPage
         labId={CODE_LAB + id}
         own={{ name: <CourseMenu current={id} />, steps: <Steps current={id} /> }}
-        drop={<FileDrop take={takeFiles} says="Drop a file of code or a recording to open it" />}
+        drop={<FileDrop take={openExerciseFiles} says="Drop a file of code or a recording to open it" />}
       >
-        <Halves exercise={exercise} />
+        <CodeAndRun exercise={exercise} />
       </RunPage>
     </>
   );
 }
 
-function checkByKey(event: KeyboardEvent): void {
+function onCheckShortcut(event: KeyboardEvent): void {
   if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
   if (document.querySelector('[role="dialog"]:not([data-sheet])')) return;
   event.preventDefault();
@@ -59,31 +59,31 @@ function showTab(tab: string): void {
 }
 
 /** Code and run: side by side, or as two tabs. */
-function Halves({ exercise }: { exercise: Exercise }) {
+function CodeAndRun({ exercise }: { exercise: Exercise }) {
   const isWide = useMedia(WIDE_SCREEN);
   const tab = useExercise((code) => code.tab);
   const sheet = useSheet(({ open }) => open);
   const failure = useLab((state) => state.failure);
   const sizes = usePanelSizes('faultline.code', ['desk', 'run']);
   useEffect(() => {
-    window.addEventListener('keydown', checkByKey, true);
+    window.addEventListener('keydown', onCheckShortcut, true);
     return () => {
-      window.removeEventListener('keydown', checkByKey, true);
+      window.removeEventListener('keydown', onCheckShortcut, true);
     };
   }, []);
   useEffect(() => {
     if (sheet !== null) showTab('run');
   }, [sheet]);
-  const line = <Verdict exercise={exercise} />;
+  const verdict = <CheckVerdict exercise={exercise} />;
   const Run = isWide ? RunColumn : Phone;
   const run = (
     <ErrorGuard what="The run">
       {failure === null ? (
-        <Run line={line} />
+        <Run line={verdict} />
       ) : (
         <div className="code-failed">
           <Failure text={failure} />
-          {line}
+          {verdict}
         </div>
       )}
     </ErrorGuard>
@@ -92,7 +92,7 @@ function Halves({ exercise }: { exercise: Exercise }) {
     return (
       <Group className="code-halves" orientation="horizontal" {...sizes}>
         <Panel id="desk" defaultSize="40%" minSize="340px">
-          <Desk exercise={exercise} />
+          <EditorPane exercise={exercise} />
         </Panel>
         <Separator aria-label="Resize the editor" />
         <Panel id="run" minSize="520px">
@@ -108,7 +108,7 @@ function Halves({ exercise }: { exercise: Exercise }) {
       </Tabs.List>
       <Tabs.Content value="code" tabIndex={-1}>
         <main>
-          <Desk exercise={exercise} />
+          <EditorPane exercise={exercise} />
         </main>
       </Tabs.Content>
       <Tabs.Content value="run" tabIndex={-1}>

@@ -3,7 +3,7 @@ import { useCallback } from 'react';
 import { codeResultPath } from '../../../exercises/result';
 import type { CheckPlan } from '../../../exercises/types';
 import { saveBlob } from '../../../ui/save-file';
-import { HandInWork } from '../../features/guide/hand-in';
+import { SubmitWork } from '../../features/guide/hand-in';
 
 export function HandIn({ exercise, program: { language, source } }: CheckPlan) {
   const pathOf = useCallback(
@@ -13,5 +13,5 @@ export function HandIn({ exercise, program: { language, source } }: CheckPlan) {
   const save = (): void => {
     saveBlob(new Blob([source]), `${exercise}.${language}`);
   };
-  return <HandInWork what="code" pathOf={pathOf} onSave={save} />;
+  return <SubmitWork what="code" pathOf={pathOf} onSave={save} />;
 }

@@ -3,7 +3,7 @@ import { Link } from 'wouter';
 import { exercises } from '../../../exercises/list';
 import { counted } from '../../../scenario/wording';
 import { CoursePage } from '../challenges/course-page';
-import { keptCode } from './drafts';
+import { loadCode } from './drafts';
 import { usePassed } from './use-passed';
 
 export function ExerciseList({ problem }: { problem: string }) {
@@ -13,7 +13,7 @@ export function ExerciseList({ problem }: { problem: string }) {
     title,
     summary,
     note: passed.has(id) ? 'Passed' : counted(nodes, 'node'),
-    isBegun: keptCode(id) !== null,
+    isBegun: loadCode(id) !== null,
     isPassed: passed.has(id),
   }));
   return (

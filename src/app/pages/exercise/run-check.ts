@@ -4,24 +4,24 @@ import { labOf } from '../../../exercises/lab';
 import { termsOf, withTerms } from '../../../exercises/terms';
 import type { Checking, CheckOptions, Failure } from '../../../exercises/types';
 import { forgetHung, noteHung } from '../../state/programs/hung';
-import { exerciseTick, tick } from '../../features/progress/store';
+import { exerciseProgressId, markCompleted } from '../../features/progress/store';
 import { controller } from '../../state/run/controller';
 import { select, useLab } from '../../state/run/store';
 import { checkInWorkers } from './checking';
-import { isSameCode, keepFailure, keptFailures } from './drafts';
-import { edit } from './editing';
+import { isSameCode, saveFailure, loadFailures } from './drafts';
+import { editProgram } from './editing';
 import { BASELINE, isBaseline, useExercise, type Check } from '../../state/exercise';
-import { isUntouched, watch } from './watching';
+import { isUntouched, openRun } from './watching';
 
 let running: AbortController | null = null;
 
-function change(part: Partial<Check>): void {
+function updateCheck(part: Partial<Check>): void {
   useExercise.setState(({ check }) => ({ check: check && { ...check, ...part } }));
 }
 
 export function stopCheck(): void {
   running?.abort();
-  change({ isRunning: false });
+  updateCheck({ isRunning: false });
 }
 
 /** @param more further seeds, after a pass */
@@ -30,7 +30,7 @@ export async function runCheck(more?: Pick<CheckOptions, 'firstSeed' | 'seeds'>)
   if (!exercise) return;
   const { id } = exercise;
   const { scenario } = labOf(exercise, program);
-  edit({});
+  editProgram({});
   stopCheck();
   forgetHung(scenario);
   void controller.leaveReplay?.();
@@ -43,20 +43,20 @@ export async function runCheck(more?: Pick<CheckOptions, 'firstSeed' | 'seeds'>)
     check: { program, isRunning: true, now: null, problem: null, failures },
     tab: 'run',
   });
-  let told: Failure | null = null;
+  let shownFailure: Failure | null = null;
   const onChange = (now: Checking): void => {
     if (signal.aborted) return;
-    change({ now });
+    updateCheck({ now });
     const { failure, phase } = now;
     // A failing run opens immediately, and again when shrinking has finished.
-    if (!failure || failure === told || (told && phase === 'shrinking')) return;
-    if (!linked && !isBaseline(failure)) keepFailure(id, failure);
-    if (!told || isUntouched(told)) void watch({ program, trial: failure, failure });
-    told = failure;
+    if (!failure || failure === shownFailure || (shownFailure && phase === 'shrinking')) return;
+    if (!linked && !isBaseline(failure)) saveFailure(id, failure);
+    if (!shownFailure || isUntouched(shownFailure)) void openRun({ program, trial: failure, failure });
+    shownFailure = failure;
   };
   const onFailure = (failure: Failure): void => void failures.set(failure.seed, failure);
   try {
-    const kept = more ? [] : linked ? linkedFailures() : keptFailures(id);
+    const kept = more ? [] : linked ? linkedFailures() : loadFailures(id);
     const { verdict } = await checkInWorkers(
       {
         exercise: id,
@@ -66,17 +66,17 @@ export async function runCheck(more?: Pick<CheckOptions, 'firstSeed' | 'seeds'>)
       { ...more, kept, runsAll: !more, signal, onChange, onFailure },
     );
     if (signal.aborted) return;
-    change({ isRunning: false });
+    updateCheck({ isRunning: false });
     if (verdict === 'passed' && !linked && isSameCode(program, withTerms(program, {})))
-      tick([exerciseTick(id)]);
-    const isLooking = useExercise.getState().watched !== watched;
-    if (verdict !== 'failed' && !more && !isLooking)
-      await watch({ program, trial: BASELINE, failure: null }, 'ended');
+      markCompleted([exerciseProgressId(id)]);
+    const hasOpenedOtherRun = useExercise.getState().watched !== watched;
+    if (verdict !== 'failed' && !more && !hasOpenedOtherRun)
+      await openRun({ program, trial: BASELINE, failure: null }, 'ended');
   } catch (error) {
     if (signal.aborted) return;
     const problem = error instanceof Error ? error.message : String(error);
     noteHung(scenario, problem);
-    change({ isRunning: false, problem });
+    updateCheck({ isRunning: false, problem });
   }
 }
 
@@ -93,16 +93,16 @@ export function watchSeed(seed: number): void {
   if (!drawn) return;
   const own = check.failures.get(seed) ?? null;
   const failure = own && check.now?.failure?.seed === seed ? check.now.failure : own;
-  void watch({ program: check.program, trial: failure ?? drawn, failure }, failure ? 'paused' : 'playing');
+  void openRun({ program: check.program, trial: failure ?? drawn, failure }, failure ? 'paused' : 'playing');
 }
 
 /** Plays the code of the editor without faults, and without a check. */
-export function runCalmly(): void {
+export function runWithoutFaults(): void {
   const { exercise, program } = useExercise.getState();
   if (!exercise) return;
-  edit({});
+  editProgram({});
   stopCheck();
   forgetHung(labOf(exercise, program).scenario);
   useExercise.setState({ tab: 'run', check: null });
-  void watch({ program, trial: BASELINE, failure: null }, 'playing');
+  void openRun({ program, trial: BASELINE, failure: null }, 'playing');
 }

@@ -4,9 +4,9 @@ import type { Checking } from '../../../exercises/types';
 import { useSize } from '../../../ui/use-size';
 import { watchSeed } from './run-check';
 
-const WORDS = { waits: 'not run', held: 'no failure', failed: 'fails', unsure: 'no verdict' };
+const STATUS_LABELS = { waits: 'not run', held: 'no failure', failed: 'fails', unsure: 'no verdict' };
 /** Up to this many failures are emphasized. More would distract from the verdict. */
-const FEW = 15;
+const MAX_EMPHASIZED_FAILURES = 15;
 
 /** The grid is a single tab stop, and arrow keys move within it. */
 export function SeedStrip({ now: { seeds, firstSeed }, shown }: { now: Checking; shown: number | null }) {
@@ -38,7 +38,7 @@ export function SeedStrip({ now: { seeds, firstSeed }, shown }: { now: Checking;
     <div
       ref={box}
       className="code-seeds"
-      data-few={seeds.filter((is) => is === 'failed').length <= FEW}
+      data-few={seeds.filter((is) => is === 'failed').length <= MAX_EMPHASIZED_FAILURES}
       role="toolbar"
       aria-label="Seeds"
       style={{ gridTemplateColumns: `auto repeat(${columns}, 1fr)` }}
@@ -51,7 +51,7 @@ export function SeedStrip({ now: { seeds, firstSeed }, shown }: { now: Checking;
           seed={firstSeed + index}
           isFirst={index % columns === 0}
           isShown={firstSeed + index === shown}
-          isStop={index === focused}
+          isTabStop={index === focused}
         />
       ))}
     </div>
@@ -59,17 +59,25 @@ export function SeedStrip({ now: { seeds, firstSeed }, shown }: { now: Checking;
 }
 
 interface CellProps {
-  is: keyof typeof WORDS;
+  is: keyof typeof STATUS_LABELS;
   index: number;
   seed: number;
   isFirst: boolean;
   isShown: boolean;
-  isStop: boolean;
+  isTabStop: boolean;
   setFocused: (index: number) => void;
 }
 
-const Cell = memo(function Cell({ is, index, seed, isFirst, isShown, isStop, setFocused }: CellProps) {
-  const name = `Seed ${seed}: ${WORDS[is]}`;
+const Cell = memo(function Cell({
+  is,
+  index,
+  seed,
+  isFirst,
+  isShown,
+  isTabStop: isStop,
+  setFocused,
+}: CellProps) {
+  const name = `Seed ${seed}: ${STATUS_LABELS[is]}`;
   return (
     <>
       {isFirst && <span aria-hidden="true">{seed}</span>}

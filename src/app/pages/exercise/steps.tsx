@@ -9,7 +9,7 @@ import { usePassed } from './use-passed';
 export function CourseMenu({ current }: { current: string }) {
   const [, go] = useLocation();
   const passed = usePassed();
-  const way = (id: string, title: string) => ({
+  const linkItem = (id: string, title: string) => ({
     id,
     title,
     run: () => {
@@ -17,7 +17,7 @@ export function CourseMenu({ current }: { current: string }) {
     },
   });
   const items = exercises.map(({ id, number, title }) => ({
-    ...way(`/code/${id}`, `${number} · ${title}${passed.has(id) ? ' (passed)' : ''}`),
+    ...linkItem(`/code/${id}`, `${number} · ${title}${passed.has(id) ? ' (passed)' : ''}`),
     chosen: { of: 'one' as const, is: id === current },
   }));
   return (
@@ -29,7 +29,7 @@ export function CourseMenu({ current }: { current: string }) {
       }
       groups={() => [
         { title: 'Exercises', items },
-        { title: 'Go to', items: [way('/code', 'All exercises'), way('/', 'All labs')] },
+        { title: 'Go to', items: [linkItem('/code', 'All exercises'), linkItem('/', 'All labs')] },
       ]}
     />
   );

@@ -5,11 +5,13 @@ import type { Exercise } from '../../../exercises/list';
 import { Button } from '../../../ui/button';
 import { labTitle } from '../../features/share/title';
 import { API } from './api';
-import { unbroken } from './words';
+import { withNonBreakingSpaces } from './check-text';
 
 /** Renders text between backticks as code. */
 function Prose({ text }: { text: string }) {
-  return text.split('`').map((piece, i) => (i % 2 === 0 ? unbroken(piece) : <code key={i}>{piece}</code>));
+  return text
+    .split('`')
+    .map((piece, i) => (i % 2 === 0 ? withNonBreakingSpaces(piece) : <code key={i}>{piece}</code>));
 }
 
 export function Task({ exercise: { task, lab, paper } }: { exercise: Exercise }) {

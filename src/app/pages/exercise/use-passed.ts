@@ -1,10 +1,10 @@
 /** Reads the user's progress in the exercises. */
 import { exercises } from '../../../exercises/list';
-import { doneLabs, exerciseTick, useProgress } from '../../features/progress/store';
+import { doneLabs, exerciseProgressId, useProgress } from '../../features/progress/store';
 
 /** The ids of the exercises that were passed in this browser. */
 export function usePassed(): ReadonlySet<string> {
   useProgress();
   const done = doneLabs();
-  return new Set(exercises.map(({ id }) => id).filter((id) => done.includes(exerciseTick(id))));
+  return new Set(exercises.map(({ id }) => id).filter((id) => done.includes(exerciseProgressId(id))));
 }

@@ -11,8 +11,8 @@ import { counted } from '../../../scenario/wording';
 import { Button } from '../../../ui/button';
 import { useBarPlace } from '../../diagram/canvas/bar-place';
 import { formatWithUnit } from '../../../ui/format';
-import { SpeakingLine } from '../../features/narration/narration-bar';
-import { Words } from '../../features/narration/words';
+import { NarrationBar } from '../../features/narration/narration-bar';
+import { NarrationText } from '../../features/narration/words';
 import { useHistory } from '../../state/run/history';
 import { takeStep } from '../../state/run/steps';
 import { useLab } from '../../state/run/store';
@@ -22,8 +22,17 @@ import { HandIn } from './hand-in';
 import { runCheck, stopCheck, watchSeed } from './run-check';
 import { SeedStrip } from './seed-strip';
 import { isBaseline, useExercise, type Check, type Finding } from '../../state/exercise';
-import { explain, goToCause, goToFailure, watch } from './watching';
-import { captionOf, faultsOf, leadOf, partsOf, runsMade, standingOf, unbroken, withoutAside } from './words';
+import { explainFailure, goToCause, goToFailure, openRun } from './watching';
+import {
+  captionOf,
+  faultCountText,
+  failureHeadline,
+  failureParts,
+  countFinishedRuns,
+  checkStatusText,
+  withNonBreakingSpaces,
+  withoutAside,
+} from './check-text';
 
 const MORE_SEEDS = 1_000;
 
@@ -37,20 +46,20 @@ function takeFocus(verdict: HTMLElement | null): void {
     verdict?.focus({ preventScroll: true });
 }
 
-export function Verdict({ exercise }: { exercise: Exercise }) {
+export function CheckVerdict({ exercise }: { exercise: Exercise }) {
   const { check, watched, program } = useExercise();
-  const isAtThing = useBarPlace((bar) => bar.isAtThing);
-  const isLooking = useLab(
+  const isAtThing = useBarPlace((bar) => bar.isAtSelection);
+  const isInspecting = useLab(
     ({ step, selection }) =>
       step !== null || (!isAtThing && selection !== null && selection.kind !== 'message'),
   );
   const hasActed = useHistory(({ past }) => past.length > 0);
   const isOpening = useLab(({ opened, failure }) => !opened && failure === null) && !check?.problem;
   const now = check?.now;
-  const own = watched && (!check || isSameCode(check.program, watched.program)) ? watched : null;
-  const failure = check?.problem ? null : (own?.failure ?? now?.failure);
+  const checkedRun = watched && (!check || isSameCode(check.program, watched.program)) ? watched : null;
+  const failure = check?.problem ? null : (checkedRun?.failure ?? now?.failure);
   const cause = useLab(({ position }) => (failure?.cause?.events === position.events ? failure.cause : null));
-  const standing = standingOf(check, exercise);
+  const statusText = checkStatusText(check, exercise);
   const isOlder = !isSameCode(program, (check ?? watched)?.program ?? program);
   const older = watched && !isSameCode(program, watched.program) && (
     <span className="code-older">The picture shows older code</span>
@@ -60,24 +69,29 @@ export function Verdict({ exercise }: { exercise: Exercise }) {
       <Square size={14} aria-hidden="true" /> Stop the check
     </Button>
   );
-  if (isLooking || hasActed)
+  if (isInspecting || hasActed)
     return (
       <section ref={takeFocus} tabIndex={-1} className="code-verdict" aria-label="Verdict">
         {older}
         <div className="code-brief">
-          <p>{unbroken((cause && (withoutAside(cause) || cause.says)) ?? failure?.says ?? standing)}</p>
+          <p>
+            {withNonBreakingSpaces(
+              (cause && (withoutAside(cause) || cause.says)) ?? failure?.says ?? statusText,
+            )}
+          </p>
           {stop}
           <StepBackButton />
           {(failure ?? check) && (
             <Button onClick={() => void goToFailure()}>
-              Back to the {own?.failure ? 'failure' : 'result'}
+              Back to the {checkedRun?.failure ? 'failure' : 'result'}
             </Button>
           )}
         </div>
-        <SpeakingLine />
+        <NarrationBar />
       </section>
     );
-  const hasStrip = now && (runsMade(now) > 0 || (check.isRunning && !(failure && isBaseline(failure))));
+  const hasStrip =
+    now && (countFinishedRuns(now) > 0 || (check.isRunning && !(failure && isBaseline(failure))));
   return (
     <section ref={takeFocus} tabIndex={-1} className="code-verdict" aria-label="Verdict">
       {older}
@@ -92,23 +106,29 @@ export function Verdict({ exercise }: { exercise: Exercise }) {
         >
           {failure ? (
             <>
-              <b>{leadOf(failure)}</b> <Words parts={partsOf(failure)} /> <CauseWords failure={failure} />
+              <b>{failureHeadline(failure)}</b> <NarrationText parts={failureParts(failure)} />{' '}
+              <CauseText failure={failure} />
             </>
           ) : (
-            standing
+            statusText
           )}
         </p>
-        {now && !failure && <Figures now={now} />}
+        {now && !failure && <BaselineMetrics now={now} />}
       </div>
       <div className="code-buttons">
-        {failure && failure === own?.failure && <Ways failure={failure} isOlder={isOlder} />}
-        {check && <OtherRun check={check} />}
-        {now?.verdict === 'passed' && <Passed exercise={exercise} now={now} isOlder={isOlder} />}
+        {failure && failure === checkedRun?.failure && <FailureButtons failure={failure} isOlder={isOlder} />}
+        {check && <OtherRunButton check={check} />}
+        {now?.verdict === 'passed' && <PassedButtons exercise={exercise} now={now} isOlder={isOlder} />}
         {stop}
-        {hasStrip && <Tally now={now} caption={captionOf(check, own)} />}
+        {hasStrip && <Tally now={now} caption={captionOf(check, checkedRun)} />}
       </div>
-      {now?.failure?.kind === 'limit' && <Figures now={now} />}
-      {hasStrip && <SeedStrip now={now} shown={own && !isBaseline(own.trial) ? own.trial.seed : null} />}
+      {now?.failure?.kind === 'limit' && <BaselineMetrics now={now} />}
+      {hasStrip && (
+        <SeedStrip
+          now={now}
+          shown={checkedRun && !isBaseline(checkedRun.trial) ? checkedRun.trial.seed : null}
+        />
+      )}
       {now?.verdict === 'passed' && !failure && triedText(now.tried) && <small>{triedText(now.tried)}</small>}
       {now?.warnings.map(({ line, topic, text }) => (
         <small key={`${line} ${topic}`} className="code-warning">
@@ -127,12 +147,12 @@ export function Verdict({ exercise }: { exercise: Exercise }) {
 }
 
 /** The list of faults can be long, so it is set apart in smaller letters. */
-function CauseWords({ failure: { cause, nodes } }: { failure: Finding }) {
+function CauseText({ failure: { cause, nodes } }: { failure: Finding }) {
   if (!cause) return null;
   return (
     <>
-      <Words parts={partsOf({ nodes, says: withoutAside(cause) })} />{' '}
-      {cause.aside && <small className="code-aside">{unbroken(cause.aside)}</small>}
+      <NarrationText parts={failureParts({ nodes, says: withoutAside(cause) })} />{' '}
+      {cause.aside && <small className="code-aside">{withNonBreakingSpaces(cause.aside)}</small>}
     </>
   );
 }
@@ -143,7 +163,7 @@ function Tally({ now, caption }: { now: Checking; caption: string }) {
     <p className="code-tally">
       {failed > 0 && (
         <strong>
-          <b>{failed}</b> of {counted(runsMade(now), 'seed')} {failed === 1 ? 'breaks' : 'break'} it
+          <b>{failed}</b> of {counted(countFinishedRuns(now), 'seed')} {failed === 1 ? 'breaks' : 'break'} it
         </strong>
       )}{' '}
       {caption}
@@ -152,7 +172,7 @@ function Tally({ now, caption }: { now: Checking; caption: string }) {
 }
 
 /** The metrics of the fault-free run, next to their limits. */
-function Figures({ now }: { now: Checking }) {
+function BaselineMetrics({ now }: { now: Checking }) {
   if (now.figures.length === 0) return null;
   return (
     <ul className="code-numbers" aria-label="Figures without faults">
@@ -178,8 +198,8 @@ function StepBackButton({ refusal }: { refusal?: string | null }) {
 }
 
 /** Buttons that lead from a failure to its cause. */
-function Ways({ failure, isOlder }: { failure: Finding; isOlder: boolean }) {
-  const isThere = useLab(({ opened, position }) => !opened || position.events === failure.events);
+function FailureButtons({ failure, isOlder }: { failure: Finding; isOlder: boolean }) {
+  const isAtFailure = useLab(({ opened, position }) => !opened || position.events === failure.events);
   const refusal = useLab(({ opened }) => (opened ? null : 'The run is being opened.'));
   const { cause, atUs, line } = failure;
   return (
@@ -203,19 +223,19 @@ function Ways({ failure, isOlder }: { failure: Finding; isOlder: boolean }) {
           Go to line {line}
         </Button>
       )}
-      {atUs > 0 && isThere && <StepBackButton refusal={refusal} />}
+      {atUs > 0 && isAtFailure && <StepBackButton refusal={refusal} />}
       {atUs > 0 && failure.kind !== 'limit' && (
-        <Button refusal={refusal} onClick={() => void explain(failure)}>
+        <Button refusal={refusal} onClick={() => void explainFailure(failure)}>
           Why?
         </Button>
       )}
-      {!isThere && <Button onClick={() => void goToFailure()}>Back to the failure</Button>}
+      {!isAtFailure && <Button onClick={() => void goToFailure()}>Back to the failure</Button>}
     </>
   );
 }
 
 /** A button that opens the run that the verdict is about, while another run is on screen. */
-function OtherRun({ check: { now, program, isRunning } }: { check: Check }) {
+function OtherRunButton({ check: { now, program, isRunning } }: { check: Check }) {
   const shown = useExercise(({ watched }) => watched?.failure);
   const unsure = now?.verdict === 'unsure' ? now.seeds.indexOf('unsure') : -1;
   if (now && unsure >= 0)
@@ -231,13 +251,13 @@ function OtherRun({ check: { now, program, isRunning } }: { check: Check }) {
   const failure = now?.failure;
   if (!failure || failure === shown || (isRunning && now.phase === 'shrinking')) return null;
   return (
-    <Button onClick={() => void watch({ program, trial: failure, failure })}>
-      {shown?.seed === failure.seed ? 'Simpler run' : `Seed ${failure.seed}`}, with {faultsOf(failure)}
+    <Button onClick={() => void openRun({ program, trial: failure, failure })}>
+      {shown?.seed === failure.seed ? 'Simpler run' : `Seed ${failure.seed}`}, with {faultCountText(failure)}
     </Button>
   );
 }
 
-function Passed({ exercise, now, isOlder }: { exercise: Exercise; now: Checking; isOlder: boolean }) {
+function PassedButtons({ exercise, now, isOlder }: { exercise: Exercise; now: Checking; isOlder: boolean }) {
   const [, go] = useLocation();
   const { program, linked } = useExercise();
   const next = exercises.at(exercise.number);

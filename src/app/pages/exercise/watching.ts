@@ -29,7 +29,7 @@ export function leaveRun(): void {
 }
 
 /** Opens a run: paused at its failure or its start, playing from its start, at its end, or at the time in the URL. */
-export async function watch(
+export async function openRun(
   watched: WatchedRun,
   how: 'paused' | 'playing' | 'ended' | 'linked' = 'paused',
 ): Promise<void> {
@@ -37,7 +37,7 @@ export async function watch(
   if (!exercise) return;
   leaveRun();
   const opening = openings;
-  const alive = (): boolean => opening === openings;
+  const isCurrent = (): boolean => opening === openings;
   useExercise.setState({ watched });
   const { program, trial, failure } = watched;
   const lab = labOf(exercise, program);
@@ -46,8 +46,8 @@ export async function watch(
   const stop = how === 'ended' ? { atUs: endUsOf(program), events: Number.MAX_SAFE_INTEGER } : failure;
   const at = stop && { branch: log.current, us: stop.atUs, events: stop.events };
   const start = how === 'linked' ? undefined : { spec, at, playing: how === 'playing' };
-  await enterLab(CODE_LAB + exercise.id, lab, alive, null, { start });
-  if (!alive()) return;
+  await enterLab(CODE_LAB + exercise.id, lab, isCurrent, null, { start });
+  if (!isCurrent()) return;
   useShare.setState({ hasArrived: true });
   if (how === 'playing')
     controller.callAt(endUsOf(program), () => {
@@ -69,7 +69,7 @@ export function isUntouched(failure: Finding): boolean {
 }
 
 /** The failure that the run has had up to its playhead. */
-export function findingIn({
+export function failureAtPlayhead({
   invariants: [invariant],
   spec,
   log,
@@ -94,11 +94,11 @@ export function findingIn({
  * Picks up the failure of a run that did not come from a check, such as one from a link.
  * @returns a function that unsubscribes
  */
-export function followFindings(): () => void {
+export function watchForFailure(): () => void {
   return useLab.subscribe((state) => {
     const { watched } = useExercise.getState();
     if (!watched || watched.failure || isChangedByHand()) return;
-    const failure = findingIn(state);
+    const failure = failureAtPlayhead(state);
     if (!failure) return;
     useExercise.setState({ watched: { ...watched, trial: failure, failure } });
     if (state.life === 'running') void goToFailure();
@@ -110,7 +110,7 @@ export async function goToFailure(): Promise<void> {
   const { watched } = useExercise.getState();
   await controller.leaveReplay?.();
   select(null);
-  if (watched && isChangedByHand()) await watch(watched);
+  if (watched && isChangedByHand()) await openRun(watched);
   else if (watched?.failure) await controller.seek(watched.failure.atUs, watched.failure.events);
   useLab.setState({ step: null });
 }
@@ -120,7 +120,7 @@ export async function goToCause({ atUs, events }: NonNullable<Finding['cause']>)
   await showStep('event', null);
 }
 
-export async function explain({ events }: Finding): Promise<void> {
+export async function explainFailure({ events }: Finding): Promise<void> {
   await goToFailure();
   await askWhy({ about: 'event', event: events });
 }

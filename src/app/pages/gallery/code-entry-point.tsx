@@ -1,7 +1,7 @@
 /** The front page's links to the coding exercises, with a tick for each one that is passed. */
 import { Check, Code } from 'lucide-react';
 import { TITLES } from '../../../exercises/titles';
-import { doneLabs, exerciseTick, useProgress } from '../../features/progress/store';
+import { doneLabs, exerciseProgressId, useProgress } from '../../features/progress/store';
 import styles from './entry-points.module.css';
 
 export function CodeEntryPoint() {
@@ -17,7 +17,7 @@ export function CodeEntryPoint() {
       </a>
       <ol>
         {TITLES.map(({ id, title }, index) => {
-          const isDone = done.includes(exerciseTick(id));
+          const isDone = done.includes(exerciseProgressId(id));
           return (
             <li key={id} data-passed={isDone}>
               <a

@@ -11,7 +11,7 @@ import {
 import { Link } from 'wouter';
 import { CodeEntryPoint } from './code-entry-point';
 import styles from './entry-points.module.css';
-import { FIRST_LAB } from './still';
+import { FIRST_LAB } from './placeholder';
 
 const ENTRY_POINTS = [
   { Icon: Blocks, title: 'Build your own', says: 'Draw a system, then break it', to: '/build' },

@@ -13,7 +13,7 @@ import { Head } from './head';
 import { Drop, ProgressBar } from './later';
 import { LabMap } from './map';
 import { OutageRow } from './outage-row';
-import { FIRST_LAB, Still } from './still';
+import { FIRST_LAB, PreviewPlaceholder } from './placeholder';
 
 async function loadPlaying() {
   const { Playing } = await import('../running');
@@ -22,17 +22,17 @@ async function loadPlaying() {
 }
 
 const Playing = lazyComponent('The running system', loadPlaying, {
-  waiting: <Still />,
-  frame: (trouble) => <Still>{trouble}</Still>,
+  waiting: <PreviewPlaceholder />,
+  frame: (error) => <PreviewPlaceholder>{error}</PreviewPlaceholder>,
 });
 
 /**
  * Hovering over a lab previews it only in windows this wide. In narrower ones the diagram's height depends on the lab,
  * so switching labs would move the map under the pointer.
  */
-const BESIDE = '(min-width: 1000px)';
+const SIDE_BY_SIDE_QUERY = '(min-width: 1000px)';
 /** The preview switches labs only while more than this many pixels of it are visible. */
-const IN_SIGHT_PX = 200;
+const MIN_VISIBLE_PX = 200;
 
 const loadSearch = async (wanted: string) => (wanted === '' ? null : import('./searching'));
 
@@ -40,7 +40,7 @@ export function Gallery({ notice }: { notice?: string }) {
   const [typed, setTyped] = useState('');
   const [wanted, setWanted] = useState('');
   const [labId, setLabId] = useState(FIRST_LAB);
-  const isBeside = useMedia(BESIDE);
+  const isBeside = useMedia(SIDE_BY_SIDE_QUERY);
   const page = useRef<HTMLDivElement>(null);
   const front = useRef<HTMLDivElement>(null);
   const loaded = useLoaded(wanted, loadSearch);
@@ -100,13 +100,14 @@ export function Gallery({ notice }: { notice?: string }) {
           <div className={styles.found}>
             <h1 className="visually-hidden">Search</h1>
             {loaded.state === 'failed' && <LoadError what="The search" {...loaded} />}
-            {search && hits && <search.Found text={text} hits={hits} />}
+            {search && hits && <search.SearchResults text={text} hits={hits} />}
           </div>
         )}
         <LabMap
           matches={hits?.map(({ lab }) => lab.id) ?? null}
           onRest={(id) => {
-            if (isBeside && (front.current?.getBoundingClientRect().bottom ?? 0) > IN_SIGHT_PX) setLabId(id);
+            if (isBeside && (front.current?.getBoundingClientRect().bottom ?? 0) > MIN_VISIBLE_PX)
+              setLabId(id);
           }}
         />
         <OutageRow />

@@ -4,15 +4,15 @@ import { useRef, useState, type ReactNode } from 'react';
 import { Link } from 'wouter';
 import { entriesOf } from '../../../labs/index';
 import { labToGoOn, ROUTES } from '../../../labs/routes';
-import { doneLabs, lastPlace, useProgress } from '../../features/progress/store';
+import { doneLabs, lastVisit, useProgress } from '../../features/progress/store';
 import { LabLink } from './lab-link';
 import styles from './map.module.css';
 
 /** A lab is previewed after the pointer has rested on it this long, so that labs it merely crosses are not. */
-const REST_MS = 180;
+const HOVER_DELAY_MS = 180;
 /** The number of labs that a folded route shows. */
-const FOLDED = 5;
-const [START, ...FURTHER] = ROUTES;
+const COLLAPSED_LAB_COUNT = 5;
+const [START, ...OTHER_ROUTES] = ROUTES;
 
 interface MapProps {
   /** Ids of the labs that match a search; null without a search. */
@@ -25,7 +25,7 @@ interface MapProps {
 export function LabMap({ matches, onRest }: MapProps) {
   useProgress();
   const done = doneLabs();
-  const place = lastPlace();
+  const place = lastVisit();
   const next = entriesOf([labToGoOn(done, place?.lab) ?? '']).at(0);
   const timer = useRef<number>(undefined);
   const leave = (): void => {
@@ -35,7 +35,7 @@ export function LabMap({ matches, onRest }: MapProps) {
     entriesOf(ids).map((lab, index) => {
       const rest = (): void => {
         leave();
-        timer.current = window.setTimeout(onRest, REST_MS, lab.id);
+        timer.current = window.setTimeout(onRest, HOVER_DELAY_MS, lab.id);
       };
       const [isDone, isMatch] = [done.includes(lab.id), matches?.includes(lab.id)];
       return (
@@ -79,13 +79,13 @@ export function LabMap({ matches, onRest }: MapProps) {
         </header>
         <ol>{stops(START.labs)}</ol>
       </section>
-      {FURTHER.map((route) => (
+      {OTHER_ROUTES.map((route) => (
         <Route
           key={route.id}
           {...route}
           done={doneOf(route.labs)}
           wanted={route.labs
-            .slice(FOLDED)
+            .slice(COLLAPSED_LAB_COUNT)
             .filter((id) => (matches ?? [next?.id]).includes(id))
             .join()}
           stops={stops}
@@ -119,7 +119,7 @@ function Route({ title, labs, done, wanted, stops }: RouteProps) {
           <span className="visually-hidden"> done</span>
         </p>
       </header>
-      <ol>{stops(isOpen ? labs : labs.slice(0, FOLDED))}</ol>
+      <ol>{stops(isOpen ? labs : labs.slice(0, COLLAPSED_LAB_COUNT))}</ol>
       <button
         type="button"
         aria-expanded={isOpen}
@@ -127,7 +127,7 @@ function Route({ title, labs, done, wanted, stops }: RouteProps) {
           setChoice({ isOpen: !isOpen, wanted });
         }}
       >
-        {isOpen ? 'Fewer' : `${labs.length - FOLDED} more`}
+        {isOpen ? 'Fewer' : `${labs.length - COLLAPSED_LAB_COUNT} more`}
         <span className="visually-hidden"> in {title}</span>
         <ChevronDown size={16} aria-hidden="true" />
       </button>

@@ -9,7 +9,7 @@ import { loadWithRetry } from '../../state/run/load-with-retry';
  * Runs a lab without leaving a trace: no draft is saved, and the undo history is restored afterwards.
  * @returns a function that stops the run
  */
-export function play(labId: string): () => void {
+export function startPreview(labId: string): () => void {
   let ended = false;
   const history = useHistory.getState();
   // A selection would bring the action bar, which cannot be used here.

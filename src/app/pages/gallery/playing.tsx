@@ -8,7 +8,7 @@ import type { Opening } from '../../../scenario/types';
 import { Button, IconButton } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { BreakButton } from '../../features/narration/break-button';
-import { followLine, useHeldLine } from '../../features/narration/held-narration';
+import { followNarration, useHeldNarration } from '../../features/narration/held-narration';
 import { LoadError } from '../../state/loading/missing';
 import { ErrorPanel } from '../../state/loading/error-panel';
 import { controller } from '../../state/run/controller';
@@ -17,36 +17,36 @@ import { LiveRegion } from '../shell/live-region';
 import { WIDE_SCREEN } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
 import { TOPOLOGY } from '../../state/view-choice';
-import { Picture } from '../../views/picture';
+import { ViewLayout } from '../../views/picture';
 import styles from './gallery.module.css';
-import { play } from './play';
-import { Still } from './still';
+import { startPreview } from './play';
+import { PreviewPlaceholder } from './placeholder';
 
 export function Playing({ labId }: { labId: string }) {
   const [round, setRound] = useState(0);
-  useEffect(() => play(labId), [labId, round]);
-  useEffect(followLine, []);
+  useEffect(() => startPreview(labId), [labId, round]);
+  useEffect(followNarration, []);
   const lab = useLab((state) => (state.opened && state.labId === labId ? state.lab : null));
   const missing = useLab((state) => state.missing);
   const failure = useLab((state) => state.failure);
-  const narration = useHeldLine(({ held }) => held?.narration);
+  const narration = useHeldNarration(({ held }) => held?.narration);
   const [hasRun, setHasRun] = useState(false);
   if (lab && !hasRun) setHasRun(true);
   const entry = labEntries.find(({ id }) => id === labId);
   const again = (): void => {
     setRound(round + 1);
   };
-  const trouble = missing ? (
+  const errorPanel = missing ? (
     <LoadError {...missing} />
   ) : (
     failure !== null && <ErrorPanel says={failure} again={again} />
   );
-  if (trouble) return <Still>{trouble}</Still>;
-  if (!hasRun) return <Still />;
+  if (errorPanel) return <PreviewPlaceholder>{errorPanel}</PreviewPlaceholder>;
+  if (!hasRun) return <PreviewPlaceholder />;
   return (
     <>
       <section className={styles.says} aria-label="What happens">
-        {lab && narration && <Telling narration={narration} labId={labId} again={again} />}
+        {lab && narration && <PreviewNarration narration={narration} labId={labId} again={again} />}
         {lab && !narration && (
           <>
             <p>{lab.invitation ? `${lab.invitation.is} ${lab.invitation.try}` : entry?.summary}</p>
@@ -60,7 +60,7 @@ export function Playing({ labId }: { labId: string }) {
       <div className={styles.picture}>
         {/* Only to look at: the wheel and the finger scroll the page, and a click opens the lab. */}
         <Link href={`/${labId}`} className={styles.canvas} tabIndex={-1} aria-hidden="true">
-          <div inert>{lab && <LargerPart opening={lab.opening} />}</div>
+          <div inert>{lab && <PreviewDiagram opening={lab.opening} />}</div>
         </Link>
         <Caption title={entry?.title} isOpen={lab !== null} />
       </div>
@@ -71,14 +71,14 @@ export function Playing({ labId }: { labId: string }) {
 /**
  * The larger half of the lab's overview. A view needs a wide window; otherwise the topology is shown with all cards.
  */
-function LargerPart({ opening: { view, cards, beside } = {} }: { opening?: Opening }) {
+function PreviewDiagram({ opening: { view, cards, beside } = {} }: { opening?: Opening }) {
   const isWide = useMedia(WIDE_SCREEN);
   const id = view && (view.share >= 0.5 || beside) ? view.id : null;
   const shown = {
     open: [id !== null && isWide ? id : TOPOLOGY],
     cards: id === null ? (cards ?? null) : null,
   };
-  return <Picture {...shown} opening={null} canvas={{ opens: undefined }} />;
+  return <ViewLayout {...shown} opening={null} canvas={{ opens: undefined }} />;
 }
 
 function Caption({ title, isOpen }: { title?: string; isOpen: boolean }) {
@@ -104,7 +104,15 @@ function takeFocus(link: HTMLAnchorElement | null): void {
   if (document.activeElement === document.body) link?.focus({ preventScroll: true });
 }
 
-function Telling({ narration, labId, again }: { narration: Narration; labId: string; again: () => void }) {
+function PreviewNarration({
+  narration,
+  labId,
+  again,
+}: {
+  narration: Narration;
+  labId: string;
+  again: () => void;
+}) {
   return (
     <>
       <p className={styles.told}>

@@ -4,7 +4,7 @@ import { bestExercise } from '../../features/search/exercises';
 import { bestOutage } from '../../features/search/outages';
 import { searchLabs } from '../../features/search/search';
 
-export { Found } from './found';
+export { SearchResults } from './search-results';
 export { searchLabs };
 
 /** The page that Enter opens. */

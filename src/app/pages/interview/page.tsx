@@ -13,11 +13,11 @@ import { closeTool, usePrefs } from '../../state/storage/prefs';
 import { roundOf, ROUTE_ROUND } from '../../features/progress/answers';
 import { ProgressBar } from '../../features/progress/progress-bar';
 import { useProgress } from '../../features/progress/store';
-import { Asking } from '../../features/interview/asking';
-import { turnTo } from '../../features/interview/turn';
+import { QuestionScreen } from '../../features/interview/asking';
+import { showRound } from '../../features/interview/turn';
 import styles from '../../features/interview/interview.module.css';
 import { Setup } from './setup';
-import { Summary } from '../../features/interview/summary';
+import { RoundSummary } from '../../features/interview/summary';
 
 export function InterviewPage() {
   useProgress();
@@ -42,17 +42,17 @@ export function InterviewPage() {
             </footer>
           </>
         ) : round.at < round.steps.length ? (
-          <Asking key={round.at} id={ROUTE_ROUND} round={round} isInLab={false} />
+          <QuestionScreen key={round.at} id={ROUTE_ROUND} round={round} isInLab={false} />
         ) : (
-          <Summary id={ROUTE_ROUND} round={round} isInLab={false}>
+          <RoundSummary id={ROUTE_ROUND} round={round} isInLab={false}>
             <Button
               onClick={() => {
-                turnTo(ROUTE_ROUND, { ...round, isClosed: true });
+                showRound(ROUTE_ROUND, { ...round, isClosed: true });
               }}
             >
               Choose a new round
             </Button>
-          </Summary>
+          </RoundSummary>
         )}
       </main>
     </div>

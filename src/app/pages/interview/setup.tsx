@@ -8,15 +8,15 @@ import { LoadError } from '../../state/loading/missing';
 import { useLoaded } from '../../features/panels/use-loaded';
 import { marksOf, ROUTE_ROUND } from '../../features/progress/answers';
 import { Heading } from '../../features/interview/heading';
-import { turnTo } from '../../features/interview/turn';
+import { showRound } from '../../features/interview/turn';
 import styles from '../../features/interview/interview.module.css';
 import { loadTopic, titleOf, TOPICS } from '../../features/interview/questions';
-import { choose, roundWith } from '../../features/interview/round';
+import { chooseQuestions, createRound } from '../../features/interview/round';
 
 const LENGTHS = [5, 10, 20, Infinity];
 const MINUTES_EACH = 2;
 /** The number of labs that are listed by name under a topic. */
-const NAMED = 3;
+const NAMED_LAB_COUNT = 3;
 
 /**
  * Lets the user choose a route and a number of questions.
@@ -32,8 +32,8 @@ export function Setup({ last }: { last?: string }) {
   const start = async (): Promise<void> => {
     // If the questions fail to load, the form shows the error.
     const all = questions ?? (await loadTopic(topic).catch(() => null));
-    const chosen = all && choose(all, wanted, ({ lab, words }) => marksOf(lab).get(words));
-    if (chosen) turnTo(ROUTE_ROUND, roundWith(topic, chosen));
+    const chosen = all && chooseQuestions(all, wanted, ({ lab, words }) => marksOf(lab).get(words));
+    if (chosen) showRound(ROUTE_ROUND, createRound(topic, chosen));
   };
   return (
     <>
@@ -58,8 +58,8 @@ export function Setup({ last }: { last?: string }) {
               <b>{title}</b>{' '}
               {id === 'all'
                 ? `${labs.length} labs`
-                : `${labs.slice(0, NAMED).map(titleOf).join(', ')} and ${labs.length - NAMED} more`}
-              <Marked labs={labs} />
+                : `${labs.slice(0, NAMED_LAB_COUNT).map(titleOf).join(', ')} and ${labs.length - NAMED_LAB_COUNT} more`}
+              <AnswerCounts labs={labs} />
             </span>
             {id !== 'all' && <Thumb labId={labs[0] ?? ''} />}
           </label>
@@ -97,7 +97,7 @@ export function Setup({ last }: { last?: string }) {
   );
 }
 
-function Marked({ labs }: { labs: readonly string[] }) {
+function AnswerCounts({ labs }: { labs: readonly string[] }) {
   const marks = labs.flatMap((lab) => [...marksOf(lab).values()]);
   const known = marks.filter(({ is }) => is === 'knew').length;
   if (marks.length === 0) return null;

@@ -4,7 +4,7 @@ import { outages } from '../../../labs/outages/index';
 import { OUTAGE_LAB } from '../../../scenario/types';
 // Imported as a string, because all CSS modules are bundled into one file that every lab loads.
 import css from '../../features/outage/outage.css?inline';
-import { WayBack } from '../../features/outage/way-back';
+import { OutageBanner } from '../../features/outage/banner';
 import { Gallery } from '../gallery/gallery';
 import { LabPage } from '../running';
 
@@ -16,7 +16,12 @@ export function OutagePage() {
     return (
       <>
         <style>{css}</style>
-        <LabPage key={id} labId={OUTAGE_LAB + id} title={outage.title} line={<WayBack outage={outage} />} />
+        <LabPage
+          key={id}
+          labId={OUTAGE_LAB + id}
+          title={outage.title}
+          line={<OutageBanner outage={outage} />}
+        />
       </>
     );
   return (

@@ -1,8 +1,8 @@
 /** Decides which user-built system to open: the one in the URL, the one that this tab had open, or the newest. */
 import { OWN_LAB } from '../../../scenario/types';
-import type { SetFrame } from '../../features/film/shot';
+import type { RenderIframe } from '../../features/film/shot';
 import { displayModeOf, pathOf } from '../../state/address';
-import { codeOf } from '../../features/share/link';
+import { encodedMomentIn } from '../../features/share/link';
 import { readLink } from '../../features/share/read-link';
 import { readSystemLink, SYSTEM_PATH } from '../../features/share/system-link';
 import { openOwnMoment } from '../../features/open-system/open';
@@ -13,12 +13,12 @@ import { openSavedSystem, openNewest, openSystem, useOwnSystem } from '../../sta
  * The value of the `opened` counter when this page was last left. If it is higher now, another page has opened a
  * system.
  */
-let leftAt = 0;
+let openedCountAtLeave = 0;
 
 /** @returns why a link was not opened, or null */
-export async function followOwnAddress(): Promise<string | null> {
+export async function openSystemFromUrl(): Promise<string | null> {
   const path = pathOf(location.hash);
-  const code = codeOf(location.hash, OWN_LAB);
+  const code = encodedMomentIn(location.hash, OWN_LAB);
   if (code !== null) {
     const read = await readLink(OWN_LAB, code);
     if (!read.ok) return read.problem;
@@ -28,14 +28,14 @@ export async function followOwnAddress(): Promise<string | null> {
     if (!read.ok) return read.problem;
     openSystem(read.value, { isLinked: true });
   } else if (window.frameElement?.hasAttribute('data-film')) {
-    openSystem((window.frameElement as SetFrame).shot.lab.scenario, { isLinked: true });
+    openSystem((window.frameElement as RenderIframe).shot.lab.scenario, { isLinked: true });
   }
   return null;
 }
 
 /** Unless a system was just opened, opens the one that the browser's history entry names, or else the newest. */
 export function openUnlessOpen(): void {
-  if (useOwnSystem.getState().opened > leftAt) return;
+  if (useOwnSystem.getState().opened > openedCountAtLeave) return;
   const { system, isEditing } = { ...(history.state as Partial<Record<string, unknown>> | null) };
   const kept = typeof system === 'string' ? loadSystem(system) : null;
   const opening = {
@@ -50,7 +50,7 @@ export function openUnlessOpen(): void {
  * Records the open system in the browser's history entry, so that a reload and *Back* return to it.
  * @returns a function that unsubscribes
  */
-export function noteInHistory(): () => void {
+export function recordInHistory(): () => void {
   const note = (): void => {
     const { system, isEditing } = useOwnSystem.getState();
     const state = { system: system.id, isEditing };
@@ -60,6 +60,6 @@ export function noteInHistory(): () => void {
   const end = useOwnSystem.subscribe(note);
   return () => {
     end();
-    leftAt = useOwnSystem.getState().opened;
+    openedCountAtLeave = useOwnSystem.getState().opened;
   };
 }

@@ -6,7 +6,7 @@ import { ReportButton } from '../../features/resilience/report-button';
 import { openResilienceDialog } from '../../state/dialogs';
 import { useAppliedFix } from '../../state/resilience/applied';
 import { Builder } from '../builder/builder';
-import { goingOn } from './going-on';
+import { planResume } from './resume';
 import { ShareButton } from './share-button';
 import { Starts } from './starts';
 import { changeScenario, runSystem, useOwnSystem } from '../../state/own-system';
@@ -18,7 +18,7 @@ export function Editor() {
     left,
   } = useOwnSystem();
   const [before] = useState(scenario);
-  const next = useMemo(() => left && goingOn(left, before, scenario), [left, before, scenario]);
+  const next = useMemo(() => left && planResume(left, before, scenario), [left, before, scenario]);
   const banner = next && scenario.nodes.length > 0 && (
     <>
       <p role="status">{next.says}</p>

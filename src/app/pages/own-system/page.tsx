@@ -7,7 +7,7 @@ import { lazyComponent } from '../../state/loading/lazy-component';
 import { notify } from '../../state/run/store';
 import { displayModeOf } from '../../state/address';
 import shell from '../shell/shell.module.css';
-import { followOwnAddress, noteInHistory, openUnlessOpen } from './arrival';
+import { openSystemFromUrl, recordInHistory, openUnlessOpen } from './arrival';
 import styles from './own.module.css';
 import { Running } from './running';
 import { useOwnSystem } from '../../state/own-system';
@@ -21,10 +21,10 @@ export function OwnPage() {
     let end: (() => void) | undefined;
     let isOpen = true;
     const follow = (): void =>
-      void followOwnAddress().then((problem) => {
+      void openSystemFromUrl().then((problem) => {
         if (!isOpen) return;
         openUnlessOpen();
-        end ??= noteInHistory();
+        end ??= recordInHistory();
         if (problem !== null) notify(problem, 'bad');
         setArrival({ problem });
       });

@@ -10,8 +10,8 @@ import styles from './own.module.css';
 import { changeScenario, editSystem, useOwnSystem } from '../../state/own-system';
 
 /** Returns to the builder. Knob changes belong to the run, so a notice offers to copy them into the scenario. */
-function edit(): void {
-  const turned = Object.entries(currentKnobs(useLab.getState()))
+function returnToBuilder(): void {
+  const changedKnobs = Object.entries(currentKnobs(useLab.getState()))
     .map(([target, value]) => [...splitTarget(target), value] as const)
     .filter(([name, param]) => name !== 'links' && param !== 'present')
     // Edits that were applied to the live run are in the scenario already.
@@ -24,12 +24,12 @@ function edit(): void {
     );
   editSystem();
   const { opened } = useOwnSystem.getState();
-  if (turned.length === 0) return;
+  if (changedKnobs.length === 0) return;
   const run = (): void => {
     if (useOwnSystem.getState().opened !== opened) return;
     const { scenario } = useOwnSystem.getState().system;
     const nodes = scenario.nodes.map((node) => {
-      const own = turned.filter(([name]) => name === node.id || name === node.group);
+      const own = changedKnobs.filter(([name]) => name === node.id || name === node.group);
       const params = Object.fromEntries(own.map(([, param, value]) => [param, value]));
       const known = Object.keys(params).reduce(withoutGuess, node);
       return own.length > 0 ? { ...known, params: { ...node.params, ...params } } : node;
@@ -53,7 +53,7 @@ export function RunTools() {
           <ArrowLeft size={16} aria-hidden="true" /> {back.title}
         </Button>
       ) : (
-        <Button onClick={edit}>
+        <Button onClick={returnToBuilder}>
           <Pencil size={16} aria-hidden="true" /> Edit
         </Button>
       )}

@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import { createLog } from '../../../run/history/log';
 import { labForOwnSystem } from '../../../run/history/saved-moment';
 import { OWN_LAB } from '../../../scenario/types';
-import { useOwnPlaces } from '../../diagram/canvas/layout';
+import { useCustomPositions } from '../../diagram/canvas/stored-positions';
 import { useSweep } from '../../views/sweep/sweeps';
 import { useHistory } from '../../state/run/history';
 import { defaultStartOf } from '../../state/run/place';
@@ -11,26 +11,26 @@ import { useLab } from '../../state/run/store';
 import { useFailureSearch } from '../../state/run/find-failure';
 import { LabPage } from '../running';
 import { displayModeOf } from '../../state/address';
-import type { Entry } from '../../features/share/open';
+import type { LabToOpen } from '../../features/share/open';
 import { RunTools } from './run-tools';
 import { changeScenario, useOwnSystem } from '../../state/own-system';
 import { TitleMenu } from './title-menu';
 
-async function load(): Promise<Entry> {
+async function load(): Promise<LabToOpen> {
   const { system, from } = useOwnSystem.getState();
   const { scenario = system.scenario, seed = scenario.seed, knobs = {}, inputs, atUs, playing } = from;
   const lab = await labForOwnSystem(scenario);
-  const usual = defaultStartOf(lab, knobs);
+  const defaults = defaultStartOf(lab, knobs);
   const log = createLog(inputs);
   const at =
-    atUs === undefined ? usual.at : { branch: log.current, us: atUs, events: Number.MAX_SAFE_INTEGER };
-  const start = { spec: { ...usual.spec, seed, log }, at, playing: playing ?? true };
+    atUs === undefined ? defaults.at : { branch: log.current, us: atUs, events: Number.MAX_SAFE_INTEGER };
+  const start = { spec: { ...defaults.spec, seed, log }, at, playing: playing ?? true };
   return { lab, start, brought: from.brought, onOpen: from.onOpen };
 }
 
 /** Copies the position of a card that is moved during the run into the scenario. */
-function followPlaces(): () => void {
-  return useOwnPlaces.subscribe((places) => {
+function syncCardPositions(): () => void {
+  return useCustomPositions.subscribe((places) => {
     if (displayModeOf(location.hash)[0] === 'embed') return;
     const { scenario } = useOwnSystem.getState().system;
     const nodes = scenario.nodes.map((node) => {
@@ -45,7 +45,7 @@ function followPlaces(): () => void {
  * Clears the state of the run. All user-built systems share one lab id, so it would otherwise leak into the next one.
  */
 function forgetRun(): void {
-  useOwnPlaces.setState({}, true);
+  useCustomPositions.setState({}, true);
   useHistory.setState({ past: [], future: [] });
   useFailureSearch.setState({ says: null });
   useSweep.setState({ sweep: null });
@@ -54,7 +54,7 @@ function forgetRun(): void {
 
 export function Running() {
   useEffect(() => {
-    const end = followPlaces();
+    const end = syncCardPositions();
     return () => {
       end();
       forgetRun();

@@ -3,13 +3,13 @@ import { Share2 } from 'lucide-react';
 import { useState } from 'react';
 import type { Scenario } from '../../../scenario/types';
 import { Button } from '../../../ui/button';
-import { linkIfItFits, withLinkCopied, type Linked } from '../../features/share/actions';
+import { linkIfItFits, withLinkCopied, type LinkResult } from '../../features/share/actions';
 import { systemLink } from '../../features/share/system-link';
 import styles from './own.module.css';
 import { ShareSystem } from './share-system';
 
 export function ShareButton({ scenario }: { scenario: Scenario }) {
-  const [shared, setShared] = useState<Linked | null>(null);
+  const [shared, setShared] = useState<LinkResult | null>(null);
   return (
     <>
       <Button

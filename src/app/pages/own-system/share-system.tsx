@@ -4,11 +4,11 @@ import type { Scenario } from '../../../scenario/types';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
 import { frameCode } from '../../features/share/embed-code';
-import { saveAsFile, type Linked } from '../../features/share/actions';
+import { saveAsFile, type LinkResult } from '../../features/share/actions';
 import { CopyField } from '../../features/share/copy-field';
 import styles from '../../features/share/share-dialog.module.css';
 
-export function ShareSystem(props: Linked & { scenario: Scenario; onClose: () => void }) {
+export function ShareSystem(props: LinkResult & { scenario: Scenario; onClose: () => void }) {
   const { scenario, link, reason, copied, onClose } = props;
   return (
     <Dialog title="Share this system" onClose={onClose}>

@@ -8,7 +8,7 @@ import { emptyScenario } from '../../../scenario/types';
 import { counted } from '../../../scenario/wording';
 import { Dialog } from '../../../ui/dialog';
 import type { MenuGroup, MenuItem } from '../../../ui/menu';
-import { saveItem } from '../../features/backup/actions';
+import { backupMenuItem } from '../../features/backup/actions';
 import { usePersistence } from '../../state/storage/persistence';
 import { pickScenarioFile } from '../../features/commands/pick-file';
 import { saveBlob } from '../../../ui/save-file';
@@ -29,20 +29,22 @@ import { saveFlowchart } from '../../features/mermaid/with-mermaid';
 const Starts = lazyComponent('The examples', async () => (await import('./starts')).Starts);
 const FromMermaid = lazyComponent('The dialog', async () => (await import('./mermaid')).FromMermaid);
 
-type Asked = 'name' | 'mermaid' | 'example' | null;
+type DialogId = 'name' | 'mermaid' | 'example' | null;
 
 export function TitleMenu() {
   const title = useOwnSystem(({ system }) => system.scenario.title);
-  const [asked, ask] = useState<Asked>(null);
-  const isPromised = usePersistence();
+  const [dialog, setDialog] = useState<DialogId>(null);
+  const isPersistent = usePersistence();
   const close = (): void => {
-    ask(null);
+    setDialog(null);
   };
   return (
     <>
       <MenuButton
         groups={() =>
-          [thisSystem(ask), newSystem(ask), yourSystems(isPromised)].filter(({ items }) => items.length > 0)
+          [currentSystemGroup(setDialog), newSystemGroup(setDialog), savedSystemsGroup(isPersistent)].filter(
+            ({ items }) => items.length > 0,
+          )
         }
         button={
           <button type="button" className={bar.labs}>
@@ -51,9 +53,9 @@ export function TitleMenu() {
           </button>
         }
       />
-      {asked === 'name' && <Rename onClose={close} />}
-      {asked === 'mermaid' && <FromMermaid onClose={close} />}
-      {asked === 'example' && (
+      {dialog === 'name' && <Rename onClose={close} />}
+      {dialog === 'mermaid' && <FromMermaid onClose={close} />}
+      {dialog === 'example' && (
         <Dialog title="New system" onClose={close}>
           <Starts />
         </Dialog>
@@ -69,14 +71,14 @@ const item = (title: string, run: () => void, disabled = false): MenuItem => ({
   disabled,
 });
 
-function thisSystem(ask: (asked: Asked) => void): MenuGroup {
+function currentSystemGroup(setDialog: (dialog: DialogId) => void): MenuGroup {
   const { scenario, stamp } = useOwnSystem.getState().system;
   const isEmpty = scenario.nodes.length === 0;
   const rename = (): void => {
-    ask('name');
+    setDialog('name');
   };
   const copy = (): void => {
-    openSystem({ ...scenario, title: freeTitle(copyTitle(scenario.title)) }, { isEditing: true });
+    openSystem({ ...scenario, title: uniqueTitle(copyTitle(scenario.title)) }, { isEditing: true });
   };
   const save = (): void => {
     saveAsFile(scenario);
@@ -98,18 +100,18 @@ function thisSystem(ask: (asked: Asked) => void): MenuGroup {
   };
 }
 
-function newSystem(ask: (asked: Asked) => void): MenuGroup {
+function newSystemGroup(setDialog: (dialog: DialogId) => void): MenuGroup {
   return {
     title: 'Start another',
     items: [
       item('New system', () => {
-        openSystem(emptyScenario(freeTitle(emptyScenario().title)));
+        openSystem(emptyScenario(uniqueTitle(emptyScenario().title)));
       }),
       item('Start from an example…', () => {
-        ask('example');
+        setDialog('example');
       }),
       item('Start from Mermaid…', () => {
-        ask('mermaid');
+        setDialog('mermaid');
       }),
       item('Open a file…', pickScenarioFile),
     ],
@@ -117,14 +119,14 @@ function newSystem(ask: (asked: Asked) => void): MenuGroup {
 }
 
 /** The title, with a number appended if a saved system already has it. */
-function freeTitle(wanted: string): string {
+function uniqueTitle(wanted: string): string {
   const taken = new Set(savedSystems().map(({ scenario }) => scenario.title));
   let title = wanted;
   for (let n = 2; taken.has(title); n++) title = `${wanted.slice(0, 110)} ${n}`;
   return title;
 }
 
-function yourSystems(isPromised: boolean): MenuGroup {
+function savedSystemsGroup(isPersistent: boolean): MenuGroup {
   const { system: open, isEditing } = useOwnSystem.getState();
   const kept = savedSystems().map((system): MenuItem => {
     const { id, scenario, savedAtMs = 0 } = system;
@@ -148,5 +150,8 @@ function yourSystems(isPromised: boolean): MenuGroup {
     },
   }));
   const items = [...kept, ...unread];
-  return { title: 'Stored in this browser', items: items.length > 0 ? [saveItem(isPromised), ...items] : [] };
+  return {
+    title: 'Stored in this browser',
+    items: items.length > 0 ? [backupMenuItem(isPersistent), ...items] : [],
+  };
 }

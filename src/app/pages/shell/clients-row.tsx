@@ -1,6 +1,6 @@
 /** One row with the total throughput and errors of all clients in the diagram. */
 import { formatRate } from '../../../scenario/signal-format';
-import { errorWords, signalsOfAll, windowWords } from '../../diagram/canvas/client-words';
+import { errorRateLabel, combineSignals, windowLabel } from '../../diagram/canvas/client-words';
 import { NONE, useLab } from '../../state/run/store';
 import { useShownCards } from '../../state/open-views';
 import styles from './shell.module.css';
@@ -10,7 +10,7 @@ export function ClientsRow() {
   const cards = useShownCards((shown) => shown.cards);
   const nodes = useLab((state) => state.opened?.nodes) ?? NONE;
   const summaries = useLab((state) => state.summaries);
-  const signals = signalsOfAll(
+  const signals = combineSignals(
     nodes
       .filter(({ id, group }) => !cards || cards.includes(id) || cards.includes(group))
       .flatMap(({ id }) => summaries[id] ?? []),
@@ -21,8 +21,8 @@ export function ClientsRow() {
       <span>
         <b>{formatRate(signals.throughput)}</b> req/s
       </span>
-      <span className={signals.errors > 0 ? styles.failed : undefined}>{errorWords(signals)}</span>
-      <small>all clients, {windowWords(signals)}</small>
+      <span className={signals.errors > 0 ? styles.failed : undefined}>{errorRateLabel(signals)}</span>
+      <small>all clients, {windowLabel(signals)}</small>
     </div>
   );
 }

@@ -1,7 +1,7 @@
 /** The error screen for a run that cannot continue: the reason, and a button that opens the lab again. */
 import { Button } from '../../../ui/button';
 import { useLab } from '../../state/run/store';
-import { openHome } from './open-home';
+import { restartOriginalLab } from './open-home';
 import styles from './shell.module.css';
 
 export function Failure({ text }: { text: string }) {
@@ -11,7 +11,7 @@ export function Failure({ text }: { text: string }) {
       <h1>This run cannot go on</h1>
       <p>{text}</p>
       {lab && (
-        <Button look="primary" onClick={openHome}>
+        <Button look="primary" onClick={restartOriginalLab}>
           {lab.scenario.programs ? 'Run it again' : 'Open the lab'}
         </Button>
       )}

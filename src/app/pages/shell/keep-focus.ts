@@ -9,10 +9,10 @@ const MAIN_BUTTON = '[data-main-button]';
 /** A container that takes the focus itself, because its controls fade out. */
 const TAKES_FOCUS = '[data-takes-focus]';
 /** Skip links. They appear when focused and would cover the top bar, so the focus is never moved to them. */
-const SKIPS = '[data-skips]';
+const SKIP_LINKS = '[data-skips]';
 
 /** The focused element and its position, recorded while it is still in the document. */
-interface Held {
+interface FocusRecord {
   element: Element;
   /** From the nearest to the farthest. */
   ancestors: readonly Element[];
@@ -30,7 +30,7 @@ function isUsable(element: Element): boolean {
   return element.getClientRects().length > 0 && !element.matches(':disabled, [inert] *');
 }
 
-function hold(element: Element, root: Element): Held {
+function recordFocus(element: Element, root: Element): FocusRecord {
   const ancestors: Element[] = [];
   for (let one = element.parentElement; one; one = one.parentElement) ancestors.push(one);
   const all = [...root.querySelectorAll(FOCUSABLE)];
@@ -39,12 +39,12 @@ function hold(element: Element, root: Element): Held {
 }
 
 /** The nearest remaining control: the one in the element's place or after it, or else the one before it. */
-function heirOf({ ancestors, earlier }: Held): HTMLElement | undefined {
+function findReplacement({ ancestors, earlier }: FocusRecord): HTMLElement | undefined {
   for (const ancestor of ancestors) {
     const whole = ancestor.querySelector<HTMLElement>(TAKES_FOCUS);
     if (whole) return whole;
     const all = [...ancestor.querySelectorAll<HTMLElement>(FOCUSABLE)].filter(
-      (one) => isUsable(one) && !one.matches(SKIPS),
+      (one) => isUsable(one) && !one.matches(SKIP_LINKS),
     );
     if (all.length > 0) return all.find((one) => !earlier.has(one)) ?? all.at(-1);
   }
@@ -53,33 +53,33 @@ function heirOf({ ancestors, earlier }: Held): HTMLElement | undefined {
 
 /** Watches the focus from now on. Dialogs and menus lie outside of `root`, and give the focus back themselves. */
 export function keepFocus(root: Element): void {
-  let held: Held | null = null;
+  let record: FocusRecord | null = null;
   /** The main button is gone for a moment, such as while the next lab loads. */
   let awaitsMain = false;
-  const rescue = (): void => {
-    if (!held || !document.hasFocus()) return;
+  const restoreFocus = (): void => {
+    if (!record || !document.hasFocus()) return;
     if (awaitsMain && focusMainButton()) return;
-    if (document.activeElement !== document.body || isUsable(held.element)) return;
-    const isMain = awaitsMain || held.element.matches(MAIN_BUTTON);
+    if (document.activeElement !== document.body || isUsable(record.element)) return;
+    const isMain = awaitsMain || record.element.matches(MAIN_BUTTON);
     if (isMain && focusMainButton()) return;
-    heirOf(held)?.focus({ preventScroll: true });
+    findReplacement(record)?.focus({ preventScroll: true });
     awaitsMain = isMain;
     if (isMain || document.activeElement === document.body)
       changes.observe(root, { childList: true, subtree: true });
   };
   // Deferred, so that components that move the focus themselves go first.
-  const soon = (): void => void requestAnimationFrame(() => setTimeout(rescue));
-  const changes = new MutationObserver(soon);
+  const scheduleRestore = (): void => void requestAnimationFrame(() => setTimeout(restoreFocus));
+  const changes = new MutationObserver(scheduleRestore);
   const follow = (element: Element | null): void => {
     changes.disconnect();
     awaitsMain = false;
-    held = element && element !== root && root.contains(element) ? hold(element, root) : null;
-    for (const ancestor of held?.ancestors ?? []) changes.observe(ancestor, { childList: true });
+    record = element && element !== root && root.contains(element) ? recordFocus(element, root) : null;
+    for (const ancestor of record?.ancestors ?? []) changes.observe(ancestor, { childList: true });
   };
   let isByKeys = false;
   const onKey = ({ target }: KeyboardEvent): void => {
     isByKeys = true;
-    if (target instanceof Element && root.contains(target) && (awaitsMain || target !== held?.element))
+    if (target instanceof Element && root.contains(target) && (awaitsMain || target !== record?.element))
       follow(target);
   };
   const onPointer = (): void => {
@@ -91,5 +91,5 @@ export function keepFocus(root: Element): void {
   root.addEventListener('focusin', ({ target }) => {
     if (isByKeys && target instanceof Element) follow(target);
   });
-  root.addEventListener('focusout', soon);
+  root.addEventListener('focusout', scheduleRestore);
 }

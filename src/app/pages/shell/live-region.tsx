@@ -1,10 +1,10 @@
 /** An ARIA live region through which screen readers announce the narration. */
 import { useEffect, useState } from 'react';
-import { useHeldLine } from '../../features/narration/held-narration';
-import { aloud } from '../../features/narration/hold';
+import { useHeldNarration } from '../../features/narration/held-narration';
+import { announcementOf } from '../../features/narration/hold';
 import { useWhy } from '../../state/why/store';
 
-const EVERY_MS = 500;
+const POLL_MS = 500;
 
 /** Announces a sentence once its wording is stable, and not again if only its numbers change. */
 export function LiveRegion() {
@@ -12,12 +12,12 @@ export function LiveRegion() {
   useEffect(() => {
     let text = '';
     const timer = setInterval(() => {
-      const { held } = useHeldLine.getState();
-      const news = held && aloud(held, performance.now());
-      if (!news || useWhy.getState().replay || news.words === text) return;
-      text = news.words;
-      setText(news.text);
-    }, EVERY_MS);
+      const { held } = useHeldNarration.getState();
+      const announcement = held && announcementOf(held, performance.now());
+      if (!announcement || useWhy.getState().replay || announcement.words === text) return;
+      text = announcement.words;
+      setText(announcement.text);
+    }, POLL_MS);
     return () => {
       clearInterval(timer);
     };

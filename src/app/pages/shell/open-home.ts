@@ -6,7 +6,7 @@ import { useLab } from '../../state/run/store';
 import { useShare } from '../../state/share';
 
 /** Restarts the lab with its original scenario, for example when a file that was loaded into it cannot run. */
-export function openHome(): void {
+export function restartOriginalLab(): void {
   const { labId, lab } = useLab.getState();
   const own = useShare.getState().home?.lab ?? lab;
   if (!own) return;

@@ -5,13 +5,13 @@ import { useLessonProgress } from '../../state/lesson/store';
 import { useSize } from '../../../ui/use-size';
 import { GuideCard } from '../../features/guide/lazy-card';
 import { isGuideLeading, useGuide } from '../../state/guide';
-import { SpeakingLine } from '../../features/narration/narration-bar';
+import { NarrationBar } from '../../features/narration/narration-bar';
 import { ErrorGuard } from '../../state/loading/guard';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { Transport } from '../../features/timeline/transport';
 import { ExportMenu } from '../../features/export/export-menu';
 import { ViewArea } from '../../views/view-area';
-import { ReplayPlace } from '../../features/why/replay-places';
+import { ReplaySlot } from '../../features/why/replay-slot';
 import { ClientsRow } from './clients-row';
 import { useSheet } from '../../state/sheet';
 import styles from './shell.module.css';
@@ -23,8 +23,8 @@ const Sheet = lazyComponent('This panel', async () => (await import('./phone-she
 });
 
 /** The usual height of the narration with its buttons. */
-const LINE_PX = 180;
-const ROOM_FOR_CHART_PX = 680;
+const NARRATION_HEIGHT_PX = 180;
+const MIN_HEIGHT_FOR_CHART_PX = 680;
 
 /**
  * Stacks the diagram, the narration and the timeline. The narration stays visible, and tools open in a bottom sheet.
@@ -35,20 +35,20 @@ export function Phone({ line }: { line?: ReactNode }) {
   const isGuided = useGuide(isGuideLeading);
   const open = useSheet((state) => state.open);
   const scroller = useRef<HTMLDivElement>(null);
-  const picture = useRef<HTMLDivElement>(null);
-  const effect = useRef<HTMLDivElement>(null);
-  const roomPx = useSize(scroller)?.height ?? Infinity;
-  const picturePx = useSize(picture)?.height ?? 0;
-  const effectPx = useSize(effect)?.height ?? 0;
+  const diagram = useRef<HTMLDivElement>(null);
+  const narration = useRef<HTMLDivElement>(null);
+  const availablePx = useSize(scroller)?.height ?? Infinity;
+  const diagramPx = useSize(diagram)?.height ?? 0;
+  const narrationPx = useSize(narration)?.height ?? 0;
   const time = useRef<HTMLDivElement>(null);
   const timePx = useSize(time)?.height ?? 0;
   // While a lesson is offered, its chart and the timeline stay visible too.
   const { isOffered } = useLessonProgress();
-  const chartPx = isOffered && !isGuided && roomPx >= ROOM_FOR_CHART_PX ? timePx : 0;
+  const chartPx = isOffered && !isGuided && availablePx >= MIN_HEIGHT_FOR_CHART_PX ? timePx : 0;
   useEffect(() => {
     // The action bar pushes the narration up, which must not hide what was tapped.
-    picture.current?.querySelector(':focus')?.scrollIntoView({ block: 'nearest' });
-  }, [roomPx]);
+    diagram.current?.querySelector(':focus')?.scrollIntoView({ block: 'nearest' });
+  }, [availablePx]);
   useEffect(() => {
     const preload = (): void => void Sheet.preload();
     window.addEventListener('pointerdown', preload, { once: true, capture: true });
@@ -61,21 +61,23 @@ export function Phone({ line }: { line?: ReactNode }) {
       <div
         ref={scroller}
         className={classes(styles.scroller, line !== undefined && styles.withVerdict)}
-        style={{ ['--effect' as string]: `${effectPx + chartPx}px` }}
+        style={{ ['--effect' as string]: `${narrationPx + chartPx}px` }}
       >
-        <div ref={picture} className={styles.picture}>
+        <div ref={diagram} className={styles.picture}>
           <ViewArea tools={<ExportMenu />} />
         </div>
         <div
           className={styles.below}
           style={{ bottom: line ? 'var(--verdict-bottom, 0)' : chartPx - timePx }}
         >
-          <div ref={effect} className={styles.effect}>
+          <div ref={narration} className={styles.effect}>
             <ErrorGuard what="The line below the picture">
               {hasGuide && <GuideCard />}
-              {!isGuided && !line && chartPx === 0 && picturePx + LINE_PX > roomPx && <ClientsRow />}
-              {line ? <VerdictSheet>{line}</VerdictSheet> : !isGuided && <SpeakingLine />}
-              {!isGuided && !line && <ReplayPlace />}
+              {!isGuided && !line && chartPx === 0 && diagramPx + NARRATION_HEIGHT_PX > availablePx && (
+                <ClientsRow />
+              )}
+              {line ? <VerdictSheet>{line}</VerdictSheet> : !isGuided && <NarrationBar />}
+              {!isGuided && !line && <ReplaySlot />}
             </ErrorGuard>
           </div>
           <div ref={time} className={styles.time}>

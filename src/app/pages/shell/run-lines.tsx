@@ -4,47 +4,47 @@ import { DismissButton } from '../../../ui/dismiss-button';
 import { useReportRun } from '../../state/resilience/opened';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { useLab } from '../../state/run/store';
-import { isInLab } from '../../features/share/title';
+import { isRegularLab } from '../../features/share/title';
 import { returnToPreviousRun, useFailureSearch } from '../../state/run/find-failure';
-import { Line } from '../../features/share/line';
-import { openHome } from './open-home';
+import { Banner } from '../../features/share/banner';
+import { restartOriginalLab } from './open-home';
 
 const OpenedLine = lazyComponent(
   'The line about this run',
-  async () => (await import('../../features/resilience/opened-line')).OpenedLine,
+  async () => (await import('../../features/resilience/opened-line')).ReportRunBanner,
   { waiting: null },
 );
 
-export function RunLines() {
+export function RunBanners() {
   const stopped = useLab((state) => state.stopped);
-  const isLab = useLab(isInLab);
+  const isLab = useLab(isRegularLab);
   const loading = useLab((state) => state.loading);
   const isOpened = useReportRun(({ opened }) => opened !== null);
   return (
     <>
-      {loading && <Line text="The simulator is still loading. The lab continues when loading is done." />}
-      <Found />
+      {loading && <Banner text="The simulator is still loading. The lab continues when loading is done." />}
+      <FailureSearchBanner />
       {isOpened && <OpenedLine />}
       {stopped !== null && (
-        <Line text={stopped}>
+        <Banner text={stopped}>
           {isLab && (
-            <Button size="small" onClick={openHome}>
+            <Button size="small" onClick={restartOriginalLab}>
               Open the lab
             </Button>
           )}
-        </Line>
+        </Banner>
       )}
     </>
   );
 }
 
 /** The result of the last failure search in this lab, with a button that returns to the previous run. */
-function Found() {
+function FailureSearchBanner() {
   const labId = useLab((state) => state.labId);
   const says = useFailureSearch((state) => state.says);
   if (says?.labId !== labId) return null;
   return (
-    <Line text={says.text}>
+    <Banner text={says.text}>
       {says.before && (
         <Button size="small" onClick={() => void returnToPreviousRun()}>
           Back to my run
@@ -55,6 +55,6 @@ function Found() {
           useFailureSearch.setState({ says: null });
         }}
       />
-    </Line>
+    </Banner>
   );
 }

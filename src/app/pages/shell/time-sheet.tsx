@@ -4,9 +4,9 @@ import { useSize } from '../../../ui/use-size';
 import { GuideCard } from '../../features/guide/lazy-card';
 import { isGuideLeading, useGuide } from '../../state/guide';
 import { ErrorGuard } from '../../state/loading/guard';
-import { SpeakingLine } from '../../features/narration/narration-bar';
+import { NarrationBar } from '../../features/narration/narration-bar';
 import { Transport } from '../../features/timeline/transport';
-import { ReplayPlace } from '../../features/why/replay-places';
+import { ReplaySlot } from '../../features/why/replay-slot';
 import styles from './shell.module.css';
 
 /** The narration and the timeline, or the card of a guide. */
@@ -18,11 +18,11 @@ export function TimeSheet() {
   return (
     <div className={styles.timeSheet} style={{ ['--timeline' as string]: `${timePx}px` }}>
       {hasGuide && <GuideCard />}
-      <ErrorGuard what="The line below the picture">{!isGuided && <SpeakingLine />}</ErrorGuard>
+      <ErrorGuard what="The line below the picture">{!isGuided && <NarrationBar />}</ErrorGuard>
       <div ref={time}>
         <ErrorGuard what="The timeline">{!isGuided && <Transport />}</ErrorGuard>
       </div>
-      {!isGuided && <ReplayPlace />}
+      {!isGuided && <ReplaySlot />}
     </div>
   );
 }
@@ -37,7 +37,7 @@ export function VerdictSheet({ children }: { children: ReactNode }) {
         </ErrorGuard>
       </div>
       <ErrorGuard what="The line below the picture">{children}</ErrorGuard>
-      <ReplayPlace />
+      <ReplaySlot />
     </>
   );
 }

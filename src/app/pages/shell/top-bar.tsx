@@ -5,22 +5,22 @@ import { Link } from 'wouter';
 import { Button, IconButton } from '../../../ui/button';
 import { closeTool, openTool, usePrefs } from '../../state/storage/prefs';
 import { shareMoment } from '../../features/share/actions';
-import { isInLab } from '../../features/share/title';
+import { isRegularLab } from '../../features/share/title';
 import { enterStage } from '../../state/stage';
 import type { ToolId } from '../../state/tools';
-import { ArrivalLine } from '../../features/share/moment-bar';
+import { OpenedMomentBanner } from '../../features/share/moment-bar';
 import { InvariantBadge } from '../../views/invariant-badge';
 import { BrandMark } from './brand-mark';
 import { focusMainButton } from './keep-focus';
 import { LabsMenu } from './labs-menu';
-import { Lacks } from './lacks';
+import { SystemWarnings } from './system-warnings';
 import { Notices } from './notices';
 import { showCanvas, useSheet, WIDE_SCREEN } from '../../state/sheet';
 import styles from './top-bar.module.css';
 import { useMedia } from '../../../ui/use-media';
 
 /** Custom content for the top bar, from a user-built system or an exercise. */
-export interface OwnBar {
+export interface CustomBar {
   name: ReactNode;
   tools?: ReactNode;
   /** Links to the exercises. They replace the invariant badge and all tool buttons except *More*. */
@@ -28,7 +28,7 @@ export interface OwnBar {
 }
 
 /** The lab's name, which is the menu of labs, the tools, and sharing. */
-export function TopBar({ labId, title, own }: { labId: string; title: string; own?: OwnBar }) {
+export function TopBar({ labId, title, own }: { labId: string; title: string; own?: CustomBar }) {
   const wide = useMedia(WIDE_SCREEN);
   const share = (): void => void shareMoment();
   return (
@@ -51,13 +51,13 @@ export function TopBar({ labId, title, own }: { labId: string; title: string; ow
       <h1 className={styles.name}>{own?.name ?? <LabsMenu title={title} wide={wide} />}</h1>
       {own?.steps}
       <Notices>
-        {!own && <ArrivalLine />}
-        <Lacks />
+        {!own && <OpenedMomentBanner />}
+        <SystemWarnings />
         {!own?.steps && <InvariantBadge />}
       </Notices>
       {wide ? (
         <>
-          <ToolButtons own={own} hasStory={isInLab({ labId })} />
+          <ToolButtons own={own} hasStory={isRegularLab({ labId })} />
           <span className={styles.rule} />
           <Button look="ghost" onClick={share}>
             <Share2 size={16} aria-hidden="true" /> Share
@@ -114,7 +114,7 @@ const BUTTONS: readonly { id: ToolId; title: string; leadsTo?: readonly ToolId[]
 ];
 
 /** A button for each tool: it opens the tool, and closes it again. */
-function ToolButtons({ own, hasStory }: { own?: OwnBar; hasStory: boolean }) {
+function ToolButtons({ own, hasStory }: { own?: CustomBar; hasStory: boolean }) {
   const tools = usePrefs((prefs) => prefs.tools);
   return (
     <nav className={styles.tools} aria-label="Tools">

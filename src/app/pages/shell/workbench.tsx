@@ -7,7 +7,7 @@ import { lazyComponent } from '../../state/loading/lazy-component';
 import { ToolPanel } from '../../features/panels/tool-panel';
 import { usePrefs } from '../../state/storage/prefs';
 import { useLab } from '../../state/run/store';
-import { isInLab } from '../../features/share/title';
+import { isRegularLab } from '../../features/share/title';
 import { ExportMenu } from '../../features/export/export-menu';
 import { ViewArea } from '../../views/view-area';
 import { usePanelSizes } from './panel-sizes';
@@ -21,7 +21,7 @@ const MainSettings = lazyComponent(
 );
 
 /** Tools that only labs have, and user-built systems do not. */
-const OF_LABS = ['story', 'code', 'interview'];
+const LAB_ONLY_TOOLS = ['story', 'code', 'interview'];
 
 /**
  * The diagram with the timeline below it.
@@ -48,8 +48,8 @@ export function RunColumn({ line }: { line?: ReactNode }) {
 
 /** The diagram and the timeline, with the open tools to their right. Panel sizes are remembered. */
 export function Workbench() {
-  const isLab = useLab(isInLab);
-  const tools = usePrefs((prefs) => prefs.tools).filter((id) => isLab || !OF_LABS.includes(id));
+  const isLab = useLab(isRegularLab);
+  const tools = usePrefs((prefs) => prefs.tools).filter((id) => isLab || !LAB_ONLY_TOOLS.includes(id));
   const columns = usePanelSizes('faultline.tools', ['middle', ...tools]);
   return (
     <Group className={styles.workbench} orientation="horizontal" {...columns}>

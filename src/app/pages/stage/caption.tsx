@@ -9,11 +9,11 @@ import { stepTitles } from '../../state/lesson/narration';
 import { useInvitation } from '../../state/lesson/store';
 import { awaitsPrediction, useGuide } from '../../state/guide';
 import { codeFailure } from '../../features/narration/code-failure';
-import { useHeldLine } from '../../features/narration/held-narration';
+import { useHeldNarration } from '../../features/narration/held-narration';
 import { textOf } from '../../features/narration/hold';
 import { withKeyNames } from '../../features/narration/key-names';
 import { useLab } from '../../state/run/store';
-import { newPartOf, secondPartOf } from './script';
+import { secondPartHeading, secondPartTitle } from './script';
 import styles from './stage.module.css';
 import { beginSecondPart } from './talk';
 import { useTalk } from './talk-store';
@@ -29,23 +29,24 @@ interface CaptionText {
 export function Caption() {
   const { guide, index, phase, right } = useGuide();
   const isMoving = useTalk((talk) => talk.isMoving);
-  const newPart = useTalk(newPartOf);
+  const newPart = useTalk(secondPartHeading);
   const part = newPart !== '' && <b className={styles.part}>{newPart}</b>;
-  const narration = useHeldLine(({ held }) => held?.narration);
+  const narration = useHeldNarration(({ held }) => held?.narration);
   const isSecret = useGuide(awaitsPrediction) && narration?.rule === 'invariant';
   const title = useLab(({ lab }) => lab?.scenario.title);
   const invitation = useInvitation()?.is ?? title;
   const failure = useLab(codeFailure);
   const step = useLab((state) => state.step);
   const stop = phase === 'astray' ? undefined : guide?.stops[index];
-  const said = (): CaptionText => {
-    if (stop && phase === 'playing') return onTheWay(stop, narration && !isSecret ? textOf(narration) : '');
+  const chooseText = (): CaptionText => {
+    if (stop && phase === 'playing')
+      return captionWhilePlaying(stop, narration && !isSecret ? textOf(narration) : '');
     // A stop keeps its caption until the speaker single-steps away from it.
     if (step && (!stop || step.at.us !== stopUs(stop))) return plain(textOf(step));
     if (!stop && failure && (!narration || narration.rule === 'invariant')) return plain(failure);
     if (!stop)
       return narration
-        ? { ...plain(textOf(narration)), main: <Marked {...narration} /> }
+        ? { ...plain(textOf(narration)), main: <ColouredNarration {...narration} /> }
         : plain(invitation ?? '', part);
     const asked = stop.run ? undefined : guide?.stops[index - 1]?.question;
     const answers = (right[index - 1] ?? []).map((i) => asked?.answers[i]?.text);
@@ -54,16 +55,16 @@ export function Caption() {
         {asked.asks} <b>{answers.join(' · ')}</b>
       </>
     );
-    return plain(stop.caption, asking(stop) ?? (part || verdict));
+    return plain(stop.caption, questionLine(stop) ?? (part || verdict));
   };
-  return <Words {...said()} isMoving={isMoving} />;
+  return <Words {...chooseText()} isMoving={isMoving} />;
 }
 
 function plain(main: string, below?: ReactNode): CaptionText {
   return { main, letters: main.length, below };
 }
 
-function asking({ question }: Stop): ReactNode {
+function questionLine({ question }: Stop): ReactNode {
   return (
     question && (
       <>
@@ -74,8 +75,8 @@ function asking({ question }: Stop): ReactNode {
 }
 
 /** The text while the run plays towards the next stop, when the caption of the previous one may no longer be true. */
-function onTheWay(stop: Stop, sentence: string): CaptionText {
-  const below = asking(stop);
+function captionWhilePlaying(stop: Stop, sentence: string): CaptionText {
+  const below = questionLine(stop);
   if (stop.task) return plain(stop.task.says, below ?? sentence);
   return plain((!below && sentence) || 'The run goes on. Watch what follows.', below);
 }
@@ -100,7 +101,7 @@ const Words = memo(
 );
 
 /** The narration with its numbers colour-coded. Data keys get the same names as in the diagram. */
-function Marked({ parts }: Narration) {
+function ColouredNarration({ parts }: Narration) {
   const keys = useLab(({ lab }) => lab?.names?.keys);
   return parts.map(({ text, mark }, i) => (
     <span key={i} data-mark={mark}>
@@ -110,23 +111,23 @@ function Marked({ parts }: Narration) {
 }
 
 /** The last screen: the lab's name, how its lesson steps have ended, and the offer of a second part. */
-export function End() {
+export function ClosingScreen() {
   const talk = useTalk();
   const { lesson, guide, outcomes } = talk;
   const second = talk.more.at(0);
   const keys = useLab(({ lab }) => lab?.names?.keys);
   const entry = useLab(({ labId }) => labEntries.find(({ id }) => id === labId));
-  const told = (lesson ? stepTitles(lesson) : []).flatMap((title, i) => {
+  const summaries = (lesson ? stepTitles(lesson) : []).flatMap((title, i) => {
     return outcomes[i] === undefined ? [] : { title, outcome: outcomes[i] };
   });
   return (
     <div className={styles.end}>
       <h1>{lesson ? `${entry?.title ?? ''}, in short` : guide?.title}</h1>
-      {told.length === 0 ? (
+      {summaries.length === 0 ? (
         <p>{entry?.summary}</p>
       ) : (
         <dl>
-          {told.map(({ title, outcome }) => (
+          {summaries.map(({ title, outcome }) => (
             <Fragment key={title}>
               <dt>{title}</dt>
               <dd>{withKeyNames(outcome, keys)}</dd>
@@ -134,7 +135,7 @@ export function End() {
           ))}
         </dl>
       )}
-      {second && <Button onClick={() => void beginSecondPart()}>{secondPartOf(talk, second)}</Button>}
+      {second && <Button onClick={() => void beginSecondPart()}>{secondPartTitle(talk, second)}</Button>}
     </div>
   );
 }

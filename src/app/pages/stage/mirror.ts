@@ -40,18 +40,18 @@ function copyOf(stage: HTMLElement, to: Document): HTMLElement {
  */
 export function mirror(stage: HTMLElement, frame: HTMLIFrameElement): () => void {
   // Canvases are painted shortly after the DOM changes and fire no event, so each change triggers several copies.
-  let due = 0;
-  const wake = (): void => {
-    due = 8;
+  let copiesLeft = 0;
+  const scheduleCopies = (): void => {
+    copiesLeft = 8;
   };
-  const observer = new MutationObserver(wake);
+  const observer = new MutationObserver(scheduleCopies);
   observer.observe(stage, { subtree: true, childList: true, attributes: true, characterData: true });
-  const end = controller.frames.subscribe(wake);
+  const end = controller.frames.subscribe(scheduleCopies);
   let styled = '';
   const draw = (): void => {
-    const [to, room] = [frame.contentDocument, frame.parentElement];
-    if (!to || !room) return;
-    const scale = Math.min(room.clientWidth / innerWidth, room.clientHeight / innerHeight);
+    const [to, container] = [frame.contentDocument, frame.parentElement];
+    if (!to || !container) return;
+    const scale = Math.min(container.clientWidth / innerWidth, container.clientHeight / innerHeight);
     frame.style.cssText = `width: ${innerWidth}px; height: ${innerHeight}px; scale: ${scale}`;
     const styles = `${document.styleSheets.length} ${document.documentElement.dataset.theme ?? ''}`;
     // Some browsers replace the first document of a frame.
@@ -59,9 +59,9 @@ export function mirror(stage: HTMLElement, frame: HTMLIFrameElement): () => void
       copyStyles(to);
       to.head.firstChild?.appendChild(to.createTextNode('* { animation: none !important }'));
       styled = styles;
-      wake();
+      scheduleCopies();
     }
-    if (due-- > 0) to.body.replaceChildren(copyOf(stage, to));
+    if (copiesLeft-- > 0) to.body.replaceChildren(copyOf(stage, to));
   };
   // The timer ends with the window of the frame.
   const host = frame.ownerDocument.defaultView;

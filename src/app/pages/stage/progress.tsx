@@ -1,17 +1,17 @@
 /** The progress indicator of a talk, and its button for the next stop (slide). */
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
-import { actionOf, partOf, titleOf } from './script';
+import { footerHintOf, sectionLabelOf, titleOf } from './script';
 import styles from './stage.module.css';
-import { goOn, standAt } from './talk';
-import { BEFORE, isOver, usePhase, useTalk } from './talk-store';
+import { advanceTalk, jumpToStop } from './talk';
+import { BEFORE_START, isOver, usePhase, useTalk } from './talk-store';
 
 /** A clickable dot for each stop, the current position, and what comes next. */
 export function Progress() {
   const [talk, phase] = [useTalk(), usePhase()];
   const { stops, at, isMoving } = talk;
   const count = String(stops.length);
-  const outside = isOver(talk) ? 'The end' : at === BEFORE ? `${count} stops` : null;
+  const outside = isOver(talk) ? 'The end' : at === BEFORE_START ? `${count} stops` : null;
   const place = `${at + 1} of ${count}`;
   return (
     <>
@@ -30,20 +30,20 @@ export function Progress() {
               i > 0 && index === 0 && part !== 'lessonStep' && styles.apart,
             )}
             title={titleOf(talk, i)}
-            onClick={() => void standAt(i)}
+            onClick={() => void jumpToStop(i)}
           />
         ))}
       </div>
-      <span>{outside ?? [place, partOf(talk, at)].filter(Boolean).join(' · ')}</span>
-      <span className={styles.deed}>{!isMoving && actionOf(talk, phase)}</span>
+      <span>{outside ?? [place, sectionLabelOf(talk, at)].filter(Boolean).join(' · ')}</span>
+      <span className={styles.deed}>{!isMoving && footerHintOf(talk, phase)}</span>
     </>
   );
 }
 
 export function NextButton() {
-  const [hasEnded, hasBegun] = [useTalk(isOver), useTalk(({ at }) => at !== BEFORE)];
+  const [hasEnded, hasBegun] = [useTalk(isOver), useTalk(({ at }) => at !== BEFORE_START)];
   return (
-    <Button look="primary" refusal={hasEnded ? 'The talk is over.' : null} onClick={() => void goOn()}>
+    <Button look="primary" refusal={hasEnded ? 'The talk is over.' : null} onClick={() => void advanceTalk()}>
       {hasBegun ? 'Next stop' : 'Start the talk'}
     </Button>
   );

@@ -4,7 +4,7 @@ import { controller } from '../../state/run/controller';
 import { select, useLab } from '../../state/run/store';
 import { closeChain } from '../../state/why/store';
 import { leaveStage, useOnStage } from '../../state/stage';
-import { goBack, goHome, goOn, inTurn } from './talk';
+import { rewindTalk, restartStop, advanceTalk, enqueueMove } from './talk';
 
 /** Whether the run was playing when the screen was blanked. */
 let wasPlaying = false;
@@ -13,7 +13,7 @@ function toggleBlank(): Promise<void> {
   const isBlank = !useOnStage.getState().isBlank;
   useOnStage.setState({ isBlank });
   // Queued, because a transition that is still in progress may start the run.
-  return inTurn(() => {
+  return enqueueMove(() => {
     if (isBlank) {
       wasPlaying = controller.playing;
       controller.pause();
@@ -22,21 +22,21 @@ function toggleBlank(): Promise<void> {
 }
 
 /** Escape closes the causal chain, or else clears the selection, or else leaves presentation mode. */
-function leaveLayer(): void {
+function handleEscape(): void {
   if (closeChain()) return;
   if (useLab.getState().selection) select(null);
   else leaveStage();
 }
 
 const KEYS = new Map<string, () => unknown>([
-  ['PageDown', goOn],
-  ['ArrowRight', goOn],
-  ['PageUp', goBack],
-  ['ArrowLeft', goBack],
-  ['Home', goHome],
+  ['PageDown', advanceTalk],
+  ['ArrowRight', advanceTalk],
+  ['PageUp', rewindTalk],
+  ['ArrowLeft', rewindTalk],
+  ['Home', restartStop],
   ['b', toggleBlank],
   ['.', toggleBlank],
-  ['Escape', leaveLayer],
+  ['Escape', handleEscape],
 ]);
 
 function onKeyDown(event: KeyboardEvent): void {

@@ -13,24 +13,26 @@ import { LoadError } from '../../state/loading/missing';
 import { NONE, useLab } from '../../state/run/store';
 import styles from './scaled-picture.module.css';
 import { TOPOLOGY } from '../../state/view-choice';
-import { namedBy, onlyCards, rowOf, withCards } from './named';
+import { nodesMentionedBy, onlyCards, rowLayout, withCards } from './stop-cards';
 import { useOpeningCards } from '../../views/opening';
-import { Picture } from '../../views/picture';
+import { ViewLayout } from '../../views/picture';
 import { useShownViews } from '../../views/use-shown-views';
 
 /** Up to this many cards are shown in one row. */
-const FEW = 3;
+const MAX_SINGLE_ROW_CARDS = 3;
 
 /** The smallest size at which a diagram still shows everything important. */
-function leastRoom(open: readonly string[], cards: number): Size {
+function minimumSize(open: readonly string[], cards: number): Size {
   // In presentation mode, two views side by side show less detail, so that their text can be large.
   if (open.length > 1) return { width: 780, height: 340 };
   if (open[0] !== TOPOLOGY) return { width: 760, height: 330 };
-  return cards <= FEW ? { width: 290 * Math.max(2, cards), height: 262 } : { width: 780, height: 330 };
+  return cards <= MAX_SINGLE_ROW_CARDS
+    ? { width: 290 * Math.max(2, cards), height: 262 }
+    : { width: 780, height: 330 };
 }
 
 /** A user-built system has no curated selection of cards, so it needs space for all its lanes and components. */
-function roomOfOwn({ nodes }: Scenario): Size {
+function minimumSizeOfOwnSystem({ nodes }: Scenario): Size {
   const lanes = [...new Set(nodes.map(({ at }) => at[0]))].map(
     (x) => new Set(nodes.filter(({ at }) => at[0] === x).map(({ id, group }) => group ?? id)).size,
   );
@@ -45,7 +47,7 @@ interface ScaledPictureProps {
 }
 
 /** The open views and their layout, plus a row of cards to show above views that have none. */
-function usePictureOf(stop: Stop | undefined, hasChart: boolean) {
+function useStopDiagram(stop: Stop | undefined, hasChart: boolean) {
   const { open, opening: first } = useShownViews();
   const nodes = useLab((state) => state.opened?.nodes) ?? NONE;
   const hasCanvas = !hasChart && open.includes(TOPOLOGY);
@@ -54,8 +56,8 @@ function usePictureOf(stop: Stop | undefined, hasChart: boolean) {
     const { cards, nodes: pointed = [] } = stop.look ?? {};
     if (hasCanvas && cards) return { opening: { ...onlyCards(first, cards), view: first?.view } };
     if (hasCanvas) return { opening: first && withCards(first, pointed, nodes) };
-    const ids = cards ?? (hasChart ? namedBy(stop, nodes) : []);
-    return { opening: first, row: ids.length > 0 ? rowOf(ids, nodes) : undefined };
+    const ids = cards ?? (hasChart ? nodesMentionedBy(stop, nodes) : []);
+    return { opening: first, row: ids.length > 0 ? rowLayout(ids, nodes) : undefined };
   }, [stop, first, nodes, hasCanvas, hasChart]);
   return { open, ...pictures };
 }
@@ -64,18 +66,18 @@ function usePictureOf(stop: Stop | undefined, hasChart: boolean) {
 export function ScaledPicture({ instead, stop }: ScaledPictureProps) {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
-  const { open, opening, row } = usePictureOf(stop, Boolean(instead));
+  const { open, opening, row } = useStopDiagram(stop, Boolean(instead));
   const cards = useOpeningCards(opening);
   const missing = useLab((state) => state.missing);
   const nodes = useLab((state) => state.opened?.nodes);
   const shown = nodes?.filter(({ id, group }) => !cards || cards.includes(id) || cards.includes(group));
   // Expanded cards need as much space as many collapsed ones.
   const count = useOpenedCards(opening).length > 0 ? Infinity : (shown?.length ?? 0);
-  const least = instead ? leastRoom([TOPOLOGY], row ? Infinity : 0) : leastRoom(open, count);
+  const least = instead ? minimumSize([TOPOLOGY], row ? Infinity : 0) : minimumSize(open, count);
   const own = useLab(({ labId, lab }) => (labId === OWN_LAB && !lab?.opening ? lab?.scenario : undefined));
-  const rooms = own ? [least, roomOfOwn(own)] : [least];
+  const minimumSizes = own ? [least, minimumSizeOfOwnSystem(own)] : [least];
   const scale = size
-    ? Math.min(...rooms.flatMap(({ width, height }) => [size.width / width, size.height / height]))
+    ? Math.min(...minimumSizes.flatMap(({ width, height }) => [size.width / width, size.height / height]))
     : 0;
   return (
     <div ref={box} className={styles.room}>
@@ -91,7 +93,7 @@ export function ScaledPicture({ instead, stop }: ScaledPictureProps) {
               <Canvas cards={row.cards} opens={{ opening: row }} />
             </div>
           )}
-          {instead ?? <Picture open={open} opening={opening} cards={cards} />}
+          {instead ?? <ViewLayout open={open} opening={opening} cards={cards} />}
         </div>
       )}
       <ActionMenu />

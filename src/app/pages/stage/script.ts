@@ -4,7 +4,7 @@ import { lessonStepsOf, type LessonStep } from '../../../scenario/lesson';
 import type { Stop } from '../../../scenario/guide';
 import { stepTitles } from '../../state/lesson/narration';
 import type { TalkStop } from './stops';
-import { BEFORE, isOver, stopOf, type Phase, type Talk } from './talk-store';
+import { BEFORE_START, isOver, currentStop, type Phase, type Talk } from './talk-store';
 
 function guideStop({ stops, guide }: Talk, at: number): Stop | undefined {
   const stop = stops[at];
@@ -16,12 +16,12 @@ function lessonStepAt({ stops, lesson }: Talk, at: number): LessonStep | undefin
   return stop?.part === 'lessonStep' && lesson ? lessonStepsOf(lesson)[stop.index] : undefined;
 }
 
-function bare(sentence: string): string {
+function withoutFullStop(sentence: string): string {
   return sentence.replace(/\.$/, '');
 }
 
 /** A short label for the section of the talk, such as `Opening`. Empty if a guide is the whole talk. */
-export function partOf({ stops, lesson, guide }: Talk, at: number): string {
+export function sectionLabelOf({ stops, lesson, guide }: Talk, at: number): string {
   const stop = stops[at];
   if (!stop || !lesson) return '';
   if (stop.part === 'guide') return guide?.id === 'tour' ? 'Tour' : '';
@@ -29,47 +29,47 @@ export function partOf({ stops, lesson, guide }: Talk, at: number): string {
 }
 
 /** The heading of the second part if the talk is at its first stop, and otherwise empty. */
-export function newPartOf(talk: Talk): string {
-  const stop = stopOf(talk);
+export function secondPartHeading(talk: Talk): string {
+  const stop = currentStop(talk);
   if (talk.at === 0 || stop?.index !== 0 || stop.part === 'lessonStep') return '';
-  return secondPartOf(talk, stop);
+  return secondPartTitle(talk, stop);
 }
 
 /** @param first the first stop of that part */
-export function secondPartOf({ guide }: Talk, first: TalkStop): string {
+export function secondPartTitle({ guide }: Talk, first: TalkStop): string {
   return `Part 2, in a new run: ${first.part === 'guide' ? (guide?.title ?? '') : 'the lab in three short scenes'}`;
 }
 
 /** The one-line title of a stop. */
 export function titleOf(talk: Talk, at: number): string {
-  if (at === BEFORE) return 'PageDown starts the talk.';
+  if (at === BEFORE_START) return 'PageDown starts the talk.';
   if (at === talk.stops.length) return 'The talk is over.';
   const lessonStep = lessonStepAt(talk, at);
-  if (lessonStep) return `${partOf(talk, at)}: ${lessonStep.button}`;
+  if (lessonStep) return `${sectionLabelOf(talk, at)}: ${lessonStep.button}`;
   return guideStop(talk, at)?.caption ?? 'Opening: the system before any trouble';
 }
 
 /** The hint in the stage's footer: what the next key press does, or else what was done last. */
-export function actionOf(talk: Talk, phase: Phase): string {
+export function footerHintOf(talk: Talk, phase: Phase): string {
   const { at, stops } = talk;
-  if (at === BEFORE) return 'Press PageDown or → to start the talk';
+  if (at === BEFORE_START) return 'Press PageDown or → to start the talk';
   if (isOver(talk)) return 'PageUp goes back · Esc leaves';
   if (phase === 'astray') return 'Home leads back to this stop';
   if (phase === 'playing') return 'Playing… PageDown skips ahead';
   const [stop, lessonStep] = [guideStop(talk, at), lessonStepAt(talk, at + 1)];
   if (stop?.onCall) return 'Click to choose · PageDown goes on';
-  if (stop?.task) return `Next: ${bare(stop.task.says)}`;
+  if (stop?.task) return `Next: ${withoutFullStop(stop.task.says)}`;
   if (lessonStep) return `Next: ${lessonStep.button}`;
   if (at + 1 === stops.length) return 'Last stop';
   if (!stop || !guideStop(talk, at + 1)) return 'Next: part 2, in a new run';
   const done = stop.run ? undefined : guideStop(talk, at - 1)?.task;
-  return done ? `Done: ${bare(done.says)}` : '';
+  return done ? `Done: ${withoutFullStop(done.says)}` : '';
 }
 
 /** The hint in the speaker's window, which always says what the next key press does. */
-export function pressOf(talk: Talk, phase: Phase): string {
+export function speakerHintOf(talk: Talk, phase: Phase): string {
   const { at, stops } = talk;
-  if (at === BEFORE || isOver(talk) || phase !== 'standing') return actionOf(talk, phase);
+  if (at === BEFORE_START || isOver(talk) || phase !== 'standing') return footerHintOf(talk, phase);
   if (at + 1 === stops.length) return 'This is the last stop. PageDown shows the end.';
   if (guideStop(talk, at)?.onCall)
     return 'A click on the stage names the cause, or tries an act. PageDown shows the cause, and then what they did.';
@@ -95,7 +95,7 @@ export function notesOf(talk: Talk, labId: string): string {
   if (lessonStep) return lessonStep.words?.notes ?? LESSON_STEP_NOTES[lessonStep.claim];
   if (isOver(talk))
     return `For questions, PageUp or a click on a dot of the stage goes back to a stop.${talk.more.length > 0 ? ' With time left, the button on the stage begins part 2.' : ''}`;
-  if (!stopOf(talk))
+  if (!currentStop(talk))
     return 'PageDown plays to the next stop, and a second press jumps there. PageUp goes back. B blanks the screen. A click on a node can break it, and Home then leads back. These keys work in both windows.';
   return talk.lesson?.notes ?? labEntries.find(({ id }) => id === labId)?.summary ?? '';
 }

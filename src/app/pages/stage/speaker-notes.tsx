@@ -7,13 +7,13 @@ import { notify, useLab } from '../../state/run/store';
 import { copyStyles, mirror } from './mirror';
 import { NextButton } from './progress';
 import { listenToRemote } from './remote';
-import { notesOf, pressOf, titleOf } from './script';
+import { notesOf, speakerHintOf, titleOf } from './script';
 import styles from './speaker-notes.module.css';
 import { useOnStage } from '../../state/stage';
-import { goBack } from './talk';
-import { BEFORE, isOver, usePhase, useTalk } from './talk-store';
+import { rewindTalk } from './talk';
+import { BEFORE_START, isOver, usePhase, useTalk } from './talk-store';
 
-interface OfStage {
+interface StageRefProps {
   stage: RefObject<HTMLElement | null>;
 }
 
@@ -29,13 +29,13 @@ function openWindow(): Window | null {
 }
 
 /** The button for the speaker's window, and that window. The remote works in both windows. */
-export function SpeakerNotes({ stage }: OfStage) {
-  const [second, setSecond] = useState<Window | null>(null);
+export function SpeakerNotes({ stage }: StageRefProps) {
+  const [notesWindow, setNotesWindow] = useState<Window | null>(null);
   useEffect(() => {
-    if (!second) return;
-    const end = listenToRemote(second);
+    if (!notesWindow) return;
+    const end = listenToRemote(notesWindow);
     const close = (): void => {
-      second.close();
+      notesWindow.close();
     };
     window.addEventListener('pagehide', close);
     return () => {
@@ -43,22 +43,22 @@ export function SpeakerNotes({ stage }: OfStage) {
       end();
       close();
     };
-  }, [second]);
+  }, [notesWindow]);
   return (
     <>
       <Button
         onClick={() => {
-          setSecond(openWindow());
+          setNotesWindow(openWindow());
         }}
       >
         Speaker’s notes
       </Button>
-      {second && !second.closed && createPortal(<Notes stage={stage} />, second.document.body)}
+      {notesWindow && !notesWindow.closed && createPortal(<Notes stage={stage} />, notesWindow.document.body)}
     </>
   );
 }
 
-function Notes({ stage }: OfStage) {
+function Notes({ stage }: StageRefProps) {
   const [talk, phase] = [useTalk(), usePhase()];
   const { at, stops } = talk;
   const labId = useLab((state) => state.labId);
@@ -69,7 +69,7 @@ function Notes({ stage }: OfStage) {
     <main className={styles.notes}>
       <header>
         <span>
-          {at === BEFORE ? `${stops.length} stops` : place}
+          {at === BEFORE_START ? `${stops.length} stops` : place}
           {phase === 'playing' && ' · playing'}
           {isBlank && ' · the screen is blank'}
         </span>
@@ -92,10 +92,10 @@ function Notes({ stage }: OfStage) {
       </section>
       <footer>
         <div>
-          <p className={styles.press}>{pressOf(talk, phase)}</p>
+          <p className={styles.press}>{speakerHintOf(talk, phase)}</p>
           {at + 1 < stops.length && <p>Next: {titleOf(talk, at + 1)}</p>}
         </div>
-        <Button refusal={at <= 0 ? 'No stop lies before this one.' : null} onClick={() => void goBack()}>
+        <Button refusal={at <= 0 ? 'No stop lies before this one.' : null} onClick={() => void rewindTalk()}>
           Back
         </Button>
         <NextButton />
@@ -105,7 +105,7 @@ function Notes({ stage }: OfStage) {
 }
 
 /** What the audience sees. */
-function Screen({ stage }: OfStage) {
+function Screen({ stage }: StageRefProps) {
   const frame = useRef<HTMLIFrameElement>(null);
   useEffect(
     () => (stage.current && frame.current ? mirror(stage.current, frame.current) : undefined),

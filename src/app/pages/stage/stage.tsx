@@ -11,13 +11,13 @@ import { useBarPlace } from '../../diagram/canvas/bar-place';
 import { SingleChart } from '../../charts/live/single-chart';
 import { StageCharts } from '../../charts/live/stage-charts';
 import { isGuideLeading, guideFocusOf, useGuide } from '../../state/guide';
-import { followLine } from '../../features/narration/held-narration';
+import { followNarration } from '../../features/narration/held-narration';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { useLab } from '../../state/run/store';
-import { isInLab } from '../../features/share/title';
+import { isRegularLab } from '../../features/share/title';
 import { Notices } from '../shell/notices';
 import { WhySection } from '../../features/why/why-section';
-import { Caption, End } from './caption';
+import { Caption, ClosingScreen } from './caption';
 import { NextButton, Progress } from './progress';
 import { listenToRemote } from './remote';
 import { ScaledPicture } from './scaled-picture';
@@ -30,7 +30,7 @@ import { usePrepared } from './use-prepared';
 
 const OnStage = lazyComponent(
   'The outage',
-  async () => (await import('../../features/outage/story')).OnStage,
+  async () => (await import('../../features/outage/story')).OutageSlide,
 );
 
 export function Stage() {
@@ -40,7 +40,7 @@ export function Stage() {
     (state) => isGuideLeading(state) && state.guide !== null && isOutage(state.guide),
   );
   // The narration could give the cause of an outage away.
-  useEffect(() => (isOfOutage ? undefined : followLine()), [isOfOutage]);
+  useEffect(() => (isOfOutage ? undefined : followNarration()), [isOfOutage]);
   useEffect(followTalk, []);
   const chart = useGuide((state) => (state.phase === 'standing' ? guideFocusOf(state)?.chart : undefined));
   const stop = useGuide(({ guide, index, phase }) => (phase === 'astray' ? undefined : guide?.stops[index]));
@@ -48,7 +48,7 @@ export function Stage() {
   const hasStops = useTalk(({ stops }) => stops.length > 0);
   const hasEnded = useTalk(isOver);
   const isBlank = useOnStage(({ isBlank }) => isBlank);
-  const isAtThing = useBarPlace((bar) => bar.isAtThing);
+  const isAtThing = useBarPlace((bar) => bar.isAtSelection);
   const selection = useLab((state) => state.selection);
   // An outage and some stops have a chart of their own.
   const hasCharts = !hasEnded && !isOfOutage && chart === undefined;
@@ -71,7 +71,7 @@ export function Stage() {
             <OnStage isEnd />
           </div>
         ) : (
-          <End />
+          <ClosingScreen />
         )
       ) : (
         <>
@@ -120,7 +120,7 @@ export function Stage() {
 const SHOWN_MS = 5_000;
 
 function Controls({ stage }: { stage: RefObject<HTMLElement | null> }) {
-  const isOwn = !useLab(isInLab);
+  const isOwn = !useLab(isRegularLab);
   const hasTalk = useTalk(({ stops }) => stops.length > 0) || !isOwn;
   const [isShown, setShown] = useState(true);
   useEffect(() => {

@@ -14,7 +14,7 @@ export interface TalkStop {
  * The stops of the main talk and of an optional second part. A guide that was written as a talk comes before the lesson
  * steps; any other comes after them.
  */
-export function partsOf(lesson: Lesson | null, guide: Guide | null): [TalkStop[], TalkStop[]] {
+export function talkPartsOf(lesson: Lesson | null, guide: Guide | null): [TalkStop[], TalkStop[]] {
   const played: TalkStop[] = lesson
     ? [
         { part: 'opening', index: 0 },
@@ -25,6 +25,6 @@ export function partsOf(lesson: Lesson | null, guide: Guide | null): [TalkStop[]
   return guide?.id === 'talk' || !lesson ? [guided, played] : [played, guided];
 }
 
-export function placeOf(stops: readonly TalkStop[], part: TalkStop['part'], index: number): number {
+export function indexOfStop(stops: readonly TalkStop[], part: TalkStop['part'], index: number): number {
   return stops.findIndex((stop) => stop.part === part && stop.index === index);
 }

@@ -8,7 +8,7 @@ import { useLab, type LabState } from '../../state/run/store';
 import type { TalkStop } from './stops';
 
 /** The position before the first stop. */
-export const BEFORE = -1;
+export const BEFORE_START = -1;
 
 export interface Talk {
   lesson: Lesson | null;
@@ -16,7 +16,7 @@ export interface Talk {
   stops: readonly TalkStop[];
   /** The stops of the second part, until the speaker chooses it. */
   more: readonly TalkStop[];
-  /** The index of the stop. It is `BEFORE` until the talk starts, and the number of stops at its end. */
+  /** The index of the stop. It is `BEFORE_START` until the talk starts, and the number of stops at its end. */
   at: number;
   /** A transition between stops is in progress. */
   isMoving: boolean;
@@ -29,14 +29,14 @@ export const NO_TALK: Talk = {
   guide: null,
   stops: [],
   more: [],
-  at: BEFORE,
+  at: BEFORE_START,
   isMoving: false,
   outcomes: {},
 };
 
 export const useTalk = create<Talk>(() => NO_TALK);
 
-export function stopOf({ stops, at }: Talk): TalkStop | undefined {
+export function currentStop({ stops, at }: Talk): TalkStop | undefined {
   return stops[at];
 }
 
@@ -56,11 +56,11 @@ function phaseOf(stop: TalkStop | undefined, ofGuide: Phase, state: LabState): P
   return state.position.us < staged.toldUs ? 'playing' : 'standing';
 }
 
-export function phaseNow(): Phase {
-  return phaseOf(stopOf(useTalk.getState()), useGuide.getState().phase, useLab.getState());
+export function currentPhase(): Phase {
+  return phaseOf(currentStop(useTalk.getState()), useGuide.getState().phase, useLab.getState());
 }
 
 export function usePhase(): Phase {
-  const [stop, ofGuide] = [useTalk(stopOf), useGuide(({ phase }) => phase)];
+  const [stop, ofGuide] = [useTalk(currentStop), useGuide(({ phase }) => phase)];
   return useLab((state) => phaseOf(stop, ofGuide, state));
 }

@@ -1,9 +1,9 @@
 /** Preloading for presentation mode. */
 import { useEffect, useState } from 'react';
-import { preloadLetters } from '../../diagram/canvas/letter/parts';
+import { preloadMessageCards } from '../../diagram/canvas/letter/parts';
 import { Plot } from '../../charts/live/lazy-plot';
 import { OpenedDetail, Wires } from '../../diagram/detail/parts';
-import { loadDrawers } from '../../diagram/widgets/drawers';
+import { loadRenderers } from '../../diagram/widgets/renderers';
 import { loadMenus } from '../../state/loading/menu-code';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
@@ -26,10 +26,10 @@ export function usePrepared(): boolean {
       controller.request('prepare', {}),
       planTalk(),
       Plot.preload(),
-      preloadLetters(),
+      preloadMessageCards(),
       OpenedDetail.preload(),
       Wires.preload(),
-      loadDrawers('all'),
+      loadRenderers('all'),
       controller.tryRequest('details', {
         cards: opened?.nodes.filter(({ hasDetail }) => hasDetail).map(({ id }) => ({ id })) ?? [],
         names: {},

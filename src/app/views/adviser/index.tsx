@@ -3,23 +3,23 @@
  */
 import { create } from 'zustand';
 import type { Adviser } from '../../../nodes/stores/view';
-import { usePictures } from '../cluster/use-pictures';
+import { useViewData } from '../cluster/use-view-data';
 import { Empty, Loading } from '../frame';
 import styles from './adviser.module.css';
 
 type Advice = Adviser['picture'];
 
 /** The polling interval. It can be long, because the measurements are averages that change slowly. */
-const EVERY_MS = 1000;
+const POLL_INTERVAL_MS = 1000;
 
 /** The index of the selected answer to each question. A store, so that it outlives the view and the run. */
 const useAnswers = create<{ answers: readonly number[] }>(() => ({ answers: [] }));
 
 export function View() {
   const answers = useAnswers((state) => state.answers);
-  const glances = usePictures<Adviser>('adviser', answers, null, EVERY_MS);
-  if (!glances) return <Loading />;
-  const advice = glances.find(({ picture }) => picture)?.picture;
+  const snapshots = useViewData<Adviser>('adviser', answers, null, POLL_INTERVAL_MS);
+  if (!snapshots) return <Loading />;
+  const advice = snapshots.find(({ picture }) => picture)?.picture;
   if (!advice)
     return <Empty label="Adviser">The adviser waits until each database has finished each task once.</Empty>;
   const { ranking, reason, turn } = advice;
@@ -29,7 +29,7 @@ export function View() {
         <b>First place: {ranking[0]?.name}.</b> {reason}
       </p>
       <div className={styles.scroller} tabIndex={0} role="region" aria-label="Questions and marks">
-        <Marks advice={advice} given={answers} />
+        <ScoreTable advice={advice} given={answers} />
       </div>
       <p className={styles.turn}>
         {turn
@@ -41,9 +41,9 @@ export function View() {
 }
 
 /** The decision matrix: a row for each question, with its weight and the score of each database. */
-function Marks({ advice: { criteria, ranking }, given }: { advice: Advice; given: readonly number[] }) {
-  const answer = (question: number, place: number): void => {
-    useAnswers.setState({ answers: criteria.map((_, i) => (i === question ? place : (given[i] ?? 0))) });
+function ScoreTable({ advice: { criteria, ranking }, given }: { advice: Advice; given: readonly number[] }) {
+  const selectAnswer = (question: number, index: number): void => {
+    useAnswers.setState({ answers: criteria.map((_, i) => (i === question ? index : (given[i] ?? 0))) });
   };
   return (
     <table className={styles.table}>
@@ -67,14 +67,14 @@ function Marks({ advice: { criteria, ranking }, given }: { advice: Advice; given
             <td>
               {answers.length > 1 && (
                 <div role="radiogroup" aria-label={asks} className={styles.answers}>
-                  {answers.map(({ text }, place) => (
+                  {answers.map(({ text }, index) => (
                     <label key={text}>
                       <input
                         type="radio"
                         name={id}
-                        checked={place === (given[question] ?? 0)}
+                        checked={index === (given[question] ?? 0)}
                         onChange={() => {
-                          answer(question, place);
+                          selectAnswer(question, index);
                         }}
                       />
                       {text}
@@ -84,8 +84,8 @@ function Marks({ advice: { criteria, ranking }, given }: { advice: Advice; given
               )}
             </td>
             <td>× {answers[chosen]?.weight}</td>
-            {marks.map((mark, place) => (
-              <td key={place}>{mark.toFixed(2)}</td>
+            {marks.map((mark, index) => (
+              <td key={index}>{mark.toFixed(2)}</td>
             ))}
           </tr>
         ))}

@@ -1,7 +1,7 @@
 /** The list of consistency guarantees in the anomalies view. */
 import type { AnomaliesPicture, AnomalyView } from '../../../nodes/consistency/view';
 import styles from './anomalies.module.css';
-import { plainest, sayModel, sayStanding, standingOf } from './picture';
+import { simplestAnomaly, describeModel, formatGuaranteeStatus, guaranteeStatus } from './model';
 
 /** Lists each guarantee, whether the model provides it, and its violations. A click shows one of its anomalies. */
 export function Guarantees({
@@ -15,11 +15,11 @@ export function Guarantees({
   onChoose: (guarantee: string, anomaly: AnomalyView | null) => void;
 }) {
   const { model, guarantees } = picture;
-  const isBroken = guarantees.some((one) => standingOf(one) === 'broken');
+  const isBroken = guarantees.some((one) => guaranteeStatus(one) === 'broken');
   return (
     <div className={styles.guarantees}>
       <p className={styles.model} data-broken={isBroken || undefined}>
-        <strong>{model.charAt(0).toUpperCase() + model.slice(1)}.</strong> {sayModel(picture)}
+        <strong>{model.charAt(0).toUpperCase() + model.slice(1)}.</strong> {describeModel(picture)}
       </p>
       <ul className={styles.list} aria-label="Guarantees">
         {guarantees.map((one) => (
@@ -27,17 +27,17 @@ export function Guarantees({
             <button
               type="button"
               className={styles.guarantee}
-              data-standing={standingOf(one)}
+              data-standing={guaranteeStatus(one)}
               aria-pressed={one.id === chosen}
               disabled={one.count === 0 && one.id !== chosen}
               title={one.help}
               onClick={() => {
-                onChoose(one.id, one.id === chosen ? null : plainest(one));
+                onChoose(one.id, one.id === chosen ? null : simplestAnomaly(one));
               }}
             >
               <i aria-hidden="true" />
               <span>{one.title}</span>
-              <b>{sayStanding(one)}</b>
+              <b>{formatGuaranteeStatus(one)}</b>
             </button>
           </li>
         ))}

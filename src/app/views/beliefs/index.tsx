@@ -1,22 +1,22 @@
 /** A view that compares the true state (first row) with what each node believes (one row for each). */
 import type { Beliefs } from '../../../nodes/serving/view';
-import { usePictures } from '../cluster/use-pictures';
+import { useViewData } from '../cluster/use-view-data';
 import { Aside, Empty, Loading } from '../frame';
 import styles from './beliefs.module.css';
-import { tableOf, type Row } from './table';
+import { buildBeliefsTable, type Row } from './table';
 
 /** With more rows of beliefs than this, the table uses compact rows. */
-const MOST_ROOMY = 6;
+const MAX_SPACIOUS_ROWS = 6;
 
 export function View() {
-  const glances = usePictures<Beliefs>('beliefs', null);
-  if (!glances) return <Loading />;
-  const table = tableOf(glances);
+  const snapshots = useViewData<Beliefs>('beliefs', null);
+  if (!snapshots) return <Loading />;
+  const table = buildBeliefsTable(snapshots);
   if (!table) return <Empty label="Beliefs">No node tells what it believes.</Empty>;
   const { topic, columns, truth, believers } = table;
   return (
     <Aside label="Beliefs" title={topic.title}>
-      <table className={styles.table} data-dense={believers.length > MOST_ROOMY || undefined}>
+      <table className={styles.table} data-dense={believers.length > MAX_SPACIOUS_ROWS || undefined}>
         <thead>
           <tr>
             <td />
@@ -28,11 +28,11 @@ export function View() {
           </tr>
         </thead>
         <tbody className={styles.truth}>
-          <Cells row={truth} columns={columns.length} />
+          <TableRow row={truth} columns={columns.length} />
         </tbody>
         <tbody>
-          {believers.map((row, place) => (
-            <Cells key={place} row={row} columns={columns.length} />
+          {believers.map((row, index) => (
+            <TableRow key={index} row={row} columns={columns.length} />
           ))}
         </tbody>
       </table>
@@ -41,12 +41,12 @@ export function View() {
   );
 }
 
-function Cells({ row: { name, cells }, columns }: { row: Row; columns: number }) {
+function TableRow({ row: { name, cells }, columns }: { row: Row; columns: number }) {
   return (
     <tr>
       <th scope="row">{name}</th>
-      {cells.map(({ says, tone }, place) => (
-        <td key={place} colSpan={columns / cells.length}>
+      {cells.map(({ says, tone }, index) => (
+        <td key={index} colSpan={columns / cells.length}>
           <span data-tone={tone}>{says}</span>
         </td>
       ))}

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Believer } from '../../../nodes/serving/view';
-import { tableOf } from './table';
+import { buildBeliefsTable } from './table';
 
 const truths = [
   { about: 'a', says: 'valid' },
@@ -13,7 +13,7 @@ function rowOf(believer: Believer) {
     { id: 'down', picture: null },
     { id: 'issuer', picture: { truths } },
   ];
-  return tableOf(glances)?.believers[0];
+  return buildBeliefsTable(glances)?.believers[0];
 }
 
 describe('the table of beliefs', () => {
@@ -44,6 +44,6 @@ describe('the table of beliefs', () => {
   });
 
   it('is nothing without statements', () => {
-    expect(tableOf([{ id: 'a', picture: {} }])).toBeNull();
+    expect(buildBeliefsTable([{ id: 'a', picture: {} }])).toBeNull();
   });
 });

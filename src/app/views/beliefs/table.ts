@@ -12,21 +12,23 @@ export interface Row {
   cells: Cell[];
 }
 
-export interface Table {
+export interface BeliefsTable {
   topic: BeliefsTopic;
   columns: string[];
   truth: Row;
   believers: Row[];
 }
 
-const TOPIC: BeliefsTopic = { title: 'Who believes what', truth: 'in truth', note: '' };
-const NOTHING: Cell = { says: '–', tone: 'muted' };
+const DEFAULT_TOPIC: BeliefsTopic = { title: 'Who believes what', truth: 'in truth', note: '' };
+const EMPTY_CELL: Cell = { says: '–', tone: 'muted' };
 
 /** @returns null when no node reports a fact or a belief */
-export function tableOf(glances: readonly { id: string; picture: BeliefsPicture | null }[]): Table | null {
-  const topic = glances.find(({ picture }) => picture?.topic)?.picture?.topic ?? TOPIC;
-  const truths = glances.flatMap(({ picture }) => picture?.truths ?? []);
-  const believers = glances.flatMap(({ id, picture }) =>
+export function buildBeliefsTable(
+  snapshots: readonly { id: string; picture: BeliefsPicture | null }[],
+): BeliefsTable | null {
+  const topic = snapshots.find(({ picture }) => picture?.topic)?.picture?.topic ?? DEFAULT_TOPIC;
+  const truths = snapshots.flatMap(({ picture }) => picture?.truths ?? []);
+  const believers = snapshots.flatMap(({ id, picture }) =>
     (picture?.believers ?? []).map((believer) => ({ ...believer, name: believer.name ?? id })),
   );
   const columns = [
@@ -35,7 +37,7 @@ export function tableOf(glances: readonly { id: string; picture: BeliefsPicture 
   if (columns.length === 0) return null;
   const cellOf = (holds: readonly Statement[], column: string): Cell => {
     const [held, truth] = [holds, truths].map((all) => all.find(({ about }) => about === column));
-    if (!held) return NOTHING;
+    if (!held) return EMPTY_CELL;
     return { says: held.says, tone: held.tone ?? (truth && truth.says !== held.says ? 'bad' : 'calm') };
   };
   const rowOf = ({ name, holds, instead }: Believer & { name: string }): Row => ({

@@ -2,7 +2,7 @@
 import { useId, type ReactNode } from 'react';
 import styles from './bench.module.css';
 
-const MOST_LETTERS = 200;
+const MAX_INPUT_LENGTH = 200;
 
 interface BenchProps {
   label: string;
@@ -16,8 +16,8 @@ interface BenchProps {
 
 export function Bench({ label, asks, samples, text, onText, children }: BenchProps) {
   const id = useId();
-  const take = ({ target }: { target: { value: string } }): void => {
-    onText(target.value.slice(0, MOST_LETTERS));
+  const handleChange = ({ target }: { target: { value: string } }): void => {
+    onText(target.value.slice(0, MAX_INPUT_LENGTH));
   };
   return (
     <section className={styles.view} aria-label={label} tabIndex={0}>
@@ -26,13 +26,13 @@ export function Bench({ label, asks, samples, text, onText, children }: BenchPro
         <input
           id={id}
           value={text}
-          maxLength={MOST_LETTERS}
+          maxLength={MAX_INPUT_LENGTH}
           spellCheck={false}
           autoComplete="off"
           autoCapitalize="off"
-          onChange={take}
+          onChange={handleChange}
         />
-        <select aria-label="Examples" value="" onChange={take}>
+        <select aria-label="Examples" value="" onChange={handleChange}>
           <option value="" disabled>
             Examples
           </option>
@@ -48,7 +48,7 @@ export function Bench({ label, asks, samples, text, onText, children }: BenchPro
   );
 }
 
-export function Side({ title, children }: { title: string; children: ReactNode }) {
+export function ResultPanel({ title, children }: { title: string; children: ReactNode }) {
   return (
     <div role="group" aria-label={title} className={styles.side}>
       <h2>{title}</h2>

@@ -7,47 +7,49 @@ import type { Board, BoardLook } from '../../../nodes/serving/view';
 import { useSize } from '../../../ui/use-size';
 import { activeClips } from '../../state/run/active-faults';
 import { NONE, select, useLab } from '../../state/run/store';
-import { usePictures } from '../cluster/use-pictures';
+import { useViewData } from '../cluster/use-view-data';
 import { useInvariantView } from '../cluster/use-invariant-view';
 import { Empty, KeyList, Loading } from '../frame';
-import { AnswerRow } from './answer-row';
-import { Faults, Feeds, Splitter, Verdict } from './around';
+import { QuorumProgress } from './quorum-progress';
+import { Faults, ValueArrows, BoardPartitionTool, StatusLine } from './overlays';
 import styles from './board.module.css';
 import {
-  fittedTo,
+  fitRowsToHeight,
   isDense,
-  layoutOf,
-  regrouped,
-  sayCell,
-  tableOf,
-  wantedHeight,
-  withCase,
-  type Layout,
-  type Table,
+  layOutBoard,
+  reorderTable,
+  describeCell,
+  buildBoardTable,
+  preferredHeight,
+  withInstanceRows,
+  type BoardLayout,
+  type BoardTable,
 } from './layout';
 import { paintBoard, paintMark } from './paint';
-import { Painted } from './painted';
-import { Words } from './words';
+import { ThemedCanvas } from './themed-canvas';
+import { BoardLabels } from './labels';
 
 /** The polling interval. Together with the worker's response time, it gives about one update per frame. */
-const EVERY_MS = 10;
+const POLL_INTERVAL_MS = 10;
 
 export function View() {
-  const promised = useInvariantView<Board>('board');
-  const glances = usePictures<Board>('board', null, promised ? [] : null, EVERY_MS);
+  const invariantView = useInvariantView<Board>('board');
+  const snapshots = useViewData<Board>('board', null, invariantView ? [] : null, POLL_INTERVAL_MS);
   // The protocol instance being stepped through. After its last step, only the previous step still names it.
   const of = useLab(({ step }) => step?.follows ?? step?.before?.follows ?? null);
-  if (!promised && !glances) return <Loading />;
-  const table = tableOf(promised ? [{ id: '', up: true, picture: promised }] : (glances ?? []));
+  if (!invariantView && !snapshots) return <Loading />;
+  const table = buildBoardTable(
+    invariantView ? [{ id: '', up: true, picture: invariantView }] : (snapshots ?? []),
+  );
   return table ? (
-    <Drawn all={withCase(table, promised?.older ?? [], of)} of={of} />
+    <BoardView all={withInstanceRows(table, invariantView?.older ?? [], of)} of={of} />
   ) : (
     <Empty label="Board">No running node has marks to show.</Empty>
   );
 }
 
 /** @param of the protocol instance that the user is stepping through */
-function Drawn({ all, of }: { all: Table; of: string | null }) {
+function BoardView({ all, of }: { all: BoardTable; of: string | null }) {
   const stage = useRef<HTMLDivElement>(null);
   const size = useSize(stage);
   const isStepping = useLab(({ step }) => step !== null);
@@ -59,10 +61,11 @@ function Drawn({ all, of }: { all: Table; of: string | null }) {
       ?.split('|')[0]
       ?.split(',')
       .map((id) => id.trim()) ?? NONE;
-  const fitted = isStepping && size && all.rows.some((row) => row.of) ? fittedTo(all, size.height, of) : all;
-  const layout = size && size.width > 0 ? layoutOf(fitted, size.width, size.height) : null;
-  const hasWords = layout?.hasWords === true;
-  const table = hasWords ? regrouped(fitted, side) : fitted;
+  const fitted =
+    isStepping && size && all.rows.some((row) => row.of) ? fitRowsToHeight(all, size.height, of) : all;
+  const layout = size && size.width > 0 ? layOutBoard(fitted, size.width, size.height) : null;
+  const hasWords = layout?.hasPills === true;
+  const table = hasWords ? reorderTable(fitted, side) : fitted;
   const { title, note, looks, verdict, isUnsafe } = table.frame;
   return (
     <section
@@ -72,7 +75,7 @@ function Drawn({ all, of }: { all: Table; of: string | null }) {
       data-words={hasWords || undefined}
       data-stepping={isStepping || undefined}
       data-narrow={layout?.isNarrow === true || undefined}
-      style={{ ['--wanted' as string]: `${wantedHeight(all)}px` }}
+      style={{ ['--wanted' as string]: `${preferredHeight(all)}px` }}
     >
       <header>
         <h2>{title}</h2>{' '}
@@ -84,32 +87,40 @@ function Drawn({ all, of }: { all: Table; of: string | null }) {
       </header>
       <div ref={stage} className={styles.stage}>
         {layout && hasWords && <Faults table={table} layout={layout} side={side} />}
-        {layout && <Focus table={table} layout={layout} of={of} />}
-        {layout && <Marks table={table} layout={layout} />}
-        {layout && <Words table={table} layout={layout} />}
-        {layout && hasWords && <Feeds table={table} layout={layout} />}
-        {layout && hasWords && <Splitter table={table} layout={layout} />}
+        {layout && <StepHighlight table={table} layout={layout} of={of} />}
+        {layout && <CellCanvas table={table} layout={layout} />}
+        {layout && <BoardLabels table={table} layout={layout} />}
+        {layout && hasWords && <ValueArrows table={table} layout={layout} />}
+        {layout && hasWords && <BoardPartitionTool table={table} layout={layout} />}
       </div>
       {hasWords ? (
-        <Verdict verdict={verdict} />
+        <StatusLine verdict={verdict} />
       ) : (
         <KeyList>
           {Object.entries(looks).map(([letter, look]) => (
             <li key={letter}>
-              <Sample look={look} /> {look.says}
+              <LegendSwatch look={look} /> {look.says}
             </li>
           ))}
           {all.rows.some(({ framed }) => framed !== undefined) && <li>green frame: a quorum</li>}
           {all.rows.some(({ boundBy }) => boundBy) && <li>arrow: the vote that forced a value</li>}
         </KeyList>
       )}
-      <AnswerRow of={of} isNarrow={layout?.isNarrow === true} />
+      <QuorumProgress of={of} isNarrow={layout?.isNarrow === true} />
     </section>
   );
 }
 
 /** While stepping, tints the rows of the followed instance and outlines the column of the node that acts next. */
-function Focus({ table: { frame, rows }, layout, of }: { table: Table; layout: Layout; of: string | null }) {
+function StepHighlight({
+  table: { frame, rows },
+  layout,
+  of,
+}: {
+  table: BoardTable;
+  layout: BoardLayout;
+  of: string | null;
+}) {
   const { left, top, cellW, cellH } = layout;
   const column = useLab(({ step }) => frame.columns.indexOf(step?.next?.node ?? ''));
   return (
@@ -132,7 +143,7 @@ function Focus({ table: { frame, rows }, layout, of }: { table: Table; layout: L
 }
 
 /** The canvas with the cells. Hovering describes a cell. A click selects the node of its row, or else of its column. */
-function Marks({ table, layout }: { table: Table; layout: Layout }) {
+function CellCanvas({ table, layout }: { table: BoardTable; layout: BoardLayout }) {
   const { frame, rows } = table;
   const cellAt = ({ nativeEvent: { offsetX, offsetY } }: MouseEvent) => {
     const column = Math.floor((offsetX - layout.left) / layout.cellW);
@@ -140,7 +151,7 @@ function Marks({ table, layout }: { table: Table; layout: Layout }) {
     return row && id !== undefined ? { row, column, id } : null;
   };
   return (
-    <Painted
+    <ThemedCanvas
       className={styles.marks}
       paint={(pen, ink) => {
         paintBoard(pen, ink, table, layout);
@@ -148,7 +159,7 @@ function Marks({ table, layout }: { table: Table; layout: Layout }) {
       onMouseMove={(event) => {
         const cell = cellAt(event);
         event.currentTarget.title = cell
-          ? `${frame.rowsAre} ${cell.row.name}, ${cell.id}: ${sayCell(frame, cell.row, cell.column) || 'nothing'}`
+          ? `${frame.rowsAre} ${cell.row.name}, ${cell.id}: ${describeCell(frame, cell.row, cell.column) || 'nothing'}`
           : '';
       }}
       onClick={(event) => {
@@ -161,17 +172,18 @@ function Marks({ table, layout }: { table: Table; layout: Layout }) {
 }
 
 /** For each shape, the cell box that makes it fill an 18 px swatch of the legend. */
-const SAMPLES = {
+const SWATCH_BOXES = {
   bar: { x: -4, y: 7, width: 26, height: 16 },
   area: { x: 1, y: 2, width: 16, height: 14 },
   round: { x: -5, y: -7.8, width: 28, height: 30 },
 };
 
-function Sample({ look }: { look: BoardLook }) {
+function LegendSwatch({ look }: { look: BoardLook }) {
   const { shape } = look;
-  const box = SAMPLES[shape === 'bar' ? 'bar' : shape === 'block' || shape === 'hatch' ? 'area' : 'round'];
+  const box =
+    SWATCH_BOXES[shape === 'bar' ? 'bar' : shape === 'block' || shape === 'hatch' ? 'area' : 'round'];
   return (
-    <Painted
+    <ThemedCanvas
       className={styles.sample}
       paint={(pen, ink) => {
         paintMark(pen, ink, look, 0, box);

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import type { Board, BoardFrame } from '../../../nodes/serving/view';
-import { glance } from '../cluster/testing/glance';
+import { nodeSnapshot } from '../cluster/testing/node-snapshot';
 import {
-  countsOf,
-  fittedTo,
-  layoutOf,
-  runsOf,
-  sayCell,
-  spaced,
-  stretchesOf,
-  tableOf,
-  withCase,
+  countMarksByColumn,
+  fitRowsToHeight,
+  layOutBoard,
+  adjacentRanges,
+  describeCell,
+  pickLabelIndices,
+  letterRuns,
+  buildBoardTable,
+  withInstanceRows,
 } from './layout';
 
 function frameOf(columns: readonly string[]): BoardFrame {
@@ -20,15 +20,15 @@ function frameOf(columns: readonly string[]): BoardFrame {
 
 describe('the rows of nodes', () => {
   const frame = frameOf(['m1', 'm2', 'm3']);
-  const table = tableOf([
-    glance<Board>('m1', null, { up: false }),
-    glance<Board>('m2', { frame, rows: [{ name: 'm2', marks: ['daa'] }] }),
-    glance<Board>('m3', { rows: [{ name: 'm3', marks: ['aa ', 'd'] }] }),
-    glance<Board>('absent', null, { up: false }),
+  const table = buildBoardTable([
+    nodeSnapshot<Board>('m1', null, { up: false }),
+    nodeSnapshot<Board>('m2', { frame, rows: [{ name: 'm2', marks: ['daa'] }] }),
+    nodeSnapshot<Board>('m3', { rows: [{ name: 'm3', marks: ['aa ', 'd'] }] }),
+    nodeSnapshot<Board>('absent', null, { up: false }),
   ]);
 
   it('are joined, and a member that is down keeps its row', () => {
-    expect(table?.rows.map((row) => [row.name, sayCell(table.frame, row, 0)])).toEqual([
+    expect(table?.rows.map((row) => [row.name, describeCell(table.frame, row, 0)])).toEqual([
       ['m1', 'down'],
       ['m2', 'dead'],
       ['m3', 'alive, dead'],
@@ -36,11 +36,11 @@ describe('the rows of nodes', () => {
   });
 
   it('are counted by column, over all layers', () => {
-    expect(table && countsOf(table, 'd')).toEqual([2, 0, 0]);
+    expect(table && countMarksByColumn(table, 'd')).toEqual([2, 0, 0]);
   });
 
   it('make no board without a frame', () => {
-    expect(tableOf([glance<Board>('m1', { rows: [] })])).toBeNull();
+    expect(buildBoardTable([nodeSnapshot<Board>('m1', { rows: [] })])).toBeNull();
   });
 });
 
@@ -53,19 +53,19 @@ describe('the layout', () => {
   ])('holds %i rows and columns in %i × %i px', (count, width, height) => {
     const ids = Array.from({ length: count }, (_, i) => `m${i}`);
     const table = { frame: frameOf(ids), rows: ids.map((name) => ({ name, marks: [] })) };
-    const { left, top, cellW, cellH, edgeW } = layoutOf(table, width, height);
+    const { left, top, cellW, cellH, statusW: edgeW } = layOutBoard(table, width, height);
     expect(Math.min(cellW, cellH)).toBeGreaterThan(4);
     expect(Math.round(left + count * cellW + edgeW)).toBeLessThanOrEqual(width);
     expect(top + count * cellH).toBeLessThan(height);
   });
 
   it('shows all names that fit, and else the wanted ones first', () => {
-    expect(spaced(3, 20, 15, [2])).toEqual([0, 1, 2]);
-    expect(spaced(10, 6, 15, [4, 5, -1])).toEqual([0, 4, 9]);
+    expect(pickLabelIndices(3, 20, 15, [2])).toEqual([0, 1, 2]);
+    expect(pickLabelIndices(10, 6, 15, [4, 5, -1])).toEqual([0, 4, 9]);
   });
 
   it('joins equal marks of a layer', () => {
-    expect(stretchesOf('aaa  da')).toEqual([
+    expect(letterRuns('aaa  da')).toEqual([
       { letter: 'a', first: 0, count: 3 },
       { letter: 'd', first: 5, count: 1 },
       { letter: 'a', first: 6, count: 1 },
@@ -73,7 +73,7 @@ describe('the layout', () => {
   });
 
   it('frames neighbours together', () => {
-    expect(runsOf([4, 0, 1])).toEqual([
+    expect(adjacentRanges([4, 0, 1])).toEqual([
       [0, 1],
       [4, 4],
     ]);
@@ -91,13 +91,13 @@ it('gives the rows of a followed case the room of the first ones', () => {
     frame: { title: '', rowsAre: '', columns: [], looks: {} },
     rows: [row('c'), row('b', 0), row('b', 1)],
   };
-  const { rows } = withCase(table, [row('a'), row('z')], 'a');
+  const { rows } = withInstanceRows(table, [row('a'), row('z')], 'a');
   expect(rows.map(({ of, boundBy }) => [of, boundBy?.row])).toEqual([
     ['a', undefined],
     ['b', undefined],
     ['b', 1],
   ]);
-  for (const of of ['b', 'unknown', null]) expect(withCase(table, [row('a')], of)).toBe(table);
+  for (const of of ['b', 'unknown', null]) expect(withInstanceRows(table, [row('a')], of)).toBe(table);
 });
 
 it('keeps the rows of a followed case, with their arrow, where only two rows have room', () => {
@@ -109,7 +109,7 @@ it('keeps the rows of a followed case, with their arrow, where only two rows hav
   }));
   const table = { frame: frameOf([]), rows };
   const shown = (of: string | null) =>
-    fittedTo(table, 140, of).rows.map(({ name, boundBy }) => [name, boundBy?.row]);
+    fitRowsToHeight(table, 140, of).rows.map(({ name, boundBy }) => [name, boundBy?.row]);
   expect(shown('b')).toEqual([
     ['1', 1],
     ['2', undefined],
@@ -118,5 +118,5 @@ it('keeps the rows of a followed case, with their arrow, where only two rows hav
     ['0', undefined],
     ['1', undefined],
   ]);
-  expect(fittedTo(table, 400, 'a')).toBe(table);
+  expect(fitRowsToHeight(table, 400, 'a')).toBe(table);
 });

@@ -2,7 +2,7 @@
 import type { Board, BoardFrame, BoardRow } from '../../../nodes/serving/view';
 import type { NodeSnapshot } from '../../../protocol/messages';
 
-export interface Table {
+export interface BoardTable {
   /** What all rows share: the columns, the titles, and in `looks` the style of the mark that each letter stands for. */
   frame: BoardFrame;
   /** Each string in a row's `marks` is one layer, with one letter per column and a space for no mark. */
@@ -13,13 +13,13 @@ export interface Table {
 const DOWN = '\u0000';
 
 /** Joins the rows of all nodes. Returns null when no node supplies the `frame`. */
-export function tableOf(
-  glances: readonly Pick<NodeSnapshot<Board>, 'id' | 'up' | 'picture'>[],
-): Table | null {
-  const frame = glances.find(({ picture }) => picture?.frame)?.picture?.frame;
+export function buildBoardTable(
+  snapshots: readonly Pick<NodeSnapshot<Board>, 'id' | 'up' | 'picture'>[],
+): BoardTable | null {
+  const frame = snapshots.find(({ picture }) => picture?.frame)?.picture?.frame;
   if (!frame) return null;
   const { columns, looks } = frame;
-  const rows = glances.flatMap(
+  const rows = snapshots.flatMap(
     ({ id, up, picture }) =>
       picture?.rows ??
       (up || !columns.includes(id) ? [] : [{ name: id, marks: [DOWN.repeat(columns.length)] }]),
@@ -31,7 +31,11 @@ export function tableOf(
 /**
  * Brings back the rows of the protocol instance `of` if they are among the `older` ones. They replace the first rows.
  */
-export function withCase(table: Table, older: readonly BoardRow[], of: string | null): Table {
+export function withInstanceRows(
+  table: BoardTable,
+  older: readonly BoardRow[],
+  of: string | null,
+): BoardTable {
   const own = older.filter((row) => row.of === of);
   if (own.length === 0 || table.rows.some((row) => row.of === of)) return table;
   const rest = table.rows
@@ -41,7 +45,7 @@ export function withCase(table: Table, older: readonly BoardRow[], of: string | 
 }
 
 /** Keeps as many rows as fit in `height` at two lines each, starting at the first row of the protocol instance `of`. */
-export function fittedTo(table: Table, height: number, of: string | null): Table {
+export function fitRowsToHeight(table: BoardTable, height: number, of: string | null): BoardTable {
   const count = Math.max(2, Math.floor((height - HEAD_PX) / TWO_LINES_PX));
   if (isDense(table) || count >= Math.max(table.rows.length, table.frame.leastRows ?? 1)) return table;
   const first = Math.max(
@@ -62,7 +66,7 @@ export function fittedTo(table: Table, height: number, of: string | null): Table
 }
 
 /** For each column, the number of rows that have one of the letters there. */
-export function countsOf({ frame, rows }: Table, letters: string): number[] {
+export function countMarksByColumn({ frame, rows }: BoardTable, letters: string): number[] {
   return frame.columns.map(
     (_, column) =>
       rows.filter(({ marks }) => marks.some((layer) => letters.includes(layer.at(column) ?? ' '))).length,
@@ -70,17 +74,17 @@ export function countsOf({ frame, rows }: Table, letters: string): number[] {
 }
 
 /** Describes the marks in a cell, for tooltips and screen readers. */
-export function sayCell({ looks }: BoardFrame, { marks }: BoardRow, column: number): string {
+export function describeCell({ looks }: BoardFrame, { marks }: BoardRow, column: number): string {
   return marks.flatMap((layer) => looks[layer.charAt(column)]?.says ?? []).join(', ');
 }
 
 /** Sizes in pixels. `left` and `top` are the corner of the first cell. */
-export interface Layout {
+export interface BoardLayout {
   nameW: number;
   /** The width for the values, without the gap in which an arrow ends. */
   valueW: number;
   /** The width for each row's status text (its `edge`), to the right of the cells. */
-  edgeW: number;
+  statusW: number;
   /** The width for the vote counts of rounds, between the cells and the status text; 0 for none. */
   tallyW: number;
   left: number;
@@ -91,26 +95,26 @@ export interface Layout {
   isDense: boolean;
   isNarrow: boolean;
   /** The marks are drawn as pills with text in them, instead of as symbols. */
-  hasWords: boolean;
+  hasPills: boolean;
 }
 
 /** The line height of the smallest font. */
 export const LINE_PX = 15;
 export const TWO_LINES_PX = 44;
 const HEAD_PX = 44;
-const LARGEST = { cellW: 118, cellH: 104 };
+const MAX_CELL = { cellW: 118, cellH: 104 };
 const NARROW_PX = 560;
 /** Below this width, the status column shrinks in favour of the cells. */
 const MEDIUM_PX = 720;
 /** A board with at least this many rows uses the dense layout, whatever its size. */
 const DENSE_ROWS = 13;
 
-export function isDense({ rows }: Table): boolean {
+export function isDense({ rows }: BoardTable): boolean {
   return rows.length >= DENSE_ROWS;
 }
 
 /** The preferred height of a board when the page scrolls. */
-export function wantedHeight(table: Table): number {
+export function preferredHeight(table: BoardTable): number {
   return isDense(table) ? 340 : 48 + 52 * Math.max(table.rows.length, table.frame.leastRows ?? 1);
 }
 
@@ -119,19 +123,19 @@ const PILL_PX = 78;
 const TALLY_PX = 84;
 
 /** The layout with labelled pills. Null when no mark has a label, or the cells would be too narrow. */
-function wordedLayout({ frame, rows }: Table, width: number, height: number): Layout | null {
+function pillLayout({ frame, rows }: BoardTable, width: number, height: number): BoardLayout | null {
   const [nameW, valueW, edgeW] = [Math.max(112, 0.12 * width), Math.max(110, 0.15 * width), 0.19 * width];
   const [free, count] = [width - nameW - valueW - edgeW, Math.max(1, frame.columns.length)];
   const tallyW = rows.some(({ rounds }) => rounds) && free - TALLY_PX >= count * PILL_PX ? TALLY_PX : 0;
   const cellW = (free - tallyW) / count;
   if (cellW < PILL_PX || !Object.values(frame.looks).some(({ word }) => word)) return null;
   const top = HEAD_PX + 6;
-  const cellH = Math.min(LARGEST.cellH, (height - top) / Math.max(rows.length, frame.leastRows ?? 1));
+  const cellH = Math.min(MAX_CELL.cellH, (height - top) / Math.max(rows.length, frame.leastRows ?? 1));
   const left = nameW + valueW;
   return {
     nameW,
     valueW,
-    edgeW,
+    statusW: edgeW,
     tallyW,
     left,
     top,
@@ -139,12 +143,12 @@ function wordedLayout({ frame, rows }: Table, width: number, height: number): La
     cellH,
     isDense: false,
     isNarrow: false,
-    hasWords: true,
+    hasPills: true,
   };
 }
 
 /** Reorders a table for the pill layout: the columns in `first` come first, and the rows are chronological. */
-export function regrouped({ frame, rows }: Table, first: readonly string[]): Table {
+export function reorderTable({ frame, rows }: BoardTable, first: readonly string[]): BoardTable {
   const rank = (i: number): number => Number(!first.includes(frame.columns[i] ?? ''));
   const order = [...frame.columns.keys()].sort((a, b) => rank(a) - rank(b));
   const reordered = (layer: string): string => order.map((i) => layer.at(i) ?? ' ').join('');
@@ -165,14 +169,14 @@ export function regrouped({ frame, rows }: Table, first: readonly string[]): Tab
 }
 
 /** The size of a pill in a cell of this size. */
-export function pillIn(cellW: number, cellH: number): { width: number; height: number } {
+export function pillSize(cellW: number, cellH: number): { width: number; height: number } {
   return { width: Math.min(132, cellW - (cellW > 110 ? 14 : 8)), height: Math.min(44, 0.62 * cellH) };
 }
 
-export function layoutOf(table: Table, width: number, height: number): Layout {
+export function layOutBoard(table: BoardTable, width: number, height: number): BoardLayout {
   const { frame, rows } = table;
-  const worded = wordedLayout(table, width, height);
-  if (worded) return worded;
+  const withPills = pillLayout(table, width, height);
+  if (withPills) return withPills;
   const [dense, isNarrow] = [isDense(table), width < NARROW_PX];
   const nameW = dense ? 60 : isNarrow ? 42 : 88;
   const valueW =
@@ -187,12 +191,12 @@ export function layoutOf(table: Table, width: number, height: number): Layout {
   const left = nameW + valueW;
   const top = dense ? 22 : HEAD_PX;
   const foot = frame.counts ? 20 : 0;
-  const cellW = Math.min(LARGEST.cellW, (width - left - edgeW) / Math.max(1, frame.columns.length));
-  const cellH = Math.min(LARGEST.cellH, (height - top - foot) / Math.max(rows.length, frame.leastRows ?? 1));
+  const cellW = Math.min(MAX_CELL.cellW, (width - left - edgeW) / Math.max(1, frame.columns.length));
+  const cellH = Math.min(MAX_CELL.cellH, (height - top - foot) / Math.max(rows.length, frame.leastRows ?? 1));
   return {
     nameW,
     valueW,
-    edgeW,
+    statusW: edgeW,
     tallyW: 0,
     left,
     top,
@@ -200,7 +204,7 @@ export function layoutOf(table: Table, width: number, height: number): Layout {
     cellH,
     isDense: dense,
     isNarrow,
-    hasWords: false,
+    hasPills: false,
   };
 }
 
@@ -209,17 +213,22 @@ export function layoutOf(table: Table, width: number, height: number): Layout {
  * @param stepPx the distance between two rows or columns
  * @param needsPx the space that one label takes
  */
-export function spaced(count: number, stepPx: number, needsPx: number, wanted: readonly number[]): number[] {
+export function pickLabelIndices(
+  count: number,
+  stepPx: number,
+  needsPx: number,
+  wanted: readonly number[],
+): number[] {
   const apart = Math.max(1, Math.ceil(needsPx / stepPx));
   const even = Array.from({ length: Math.ceil(count / apart) }, (_, i) => i * apart);
   const shown: number[] = [];
-  for (const place of [...wanted, ...even])
-    if (place >= 0 && shown.every((other) => Math.abs(other - place) >= apart)) shown.push(place);
+  for (const index of [...wanted, ...even])
+    if (index >= 0 && shown.every((other) => Math.abs(other - index) >= apart)) shown.push(index);
   return shown.sort((a, b) => a - b);
 }
 
 /** Run-length encodes a layer of marks, leaving out spaces. */
-export function stretchesOf(layer: string): { letter: string; first: number; count: number }[] {
+export function letterRuns(layer: string): { letter: string; first: number; count: number }[] {
   return Array.from(layer.matchAll(/([^ ])\1*/g), ({ 0: all, index }) => ({
     letter: all.charAt(0),
     first: index,
@@ -228,12 +237,12 @@ export function stretchesOf(layer: string): { letter: string; first: number; cou
 }
 
 /** Whether a row's status is a warning or an error. A dense board shows no other status. */
-export function standsOut({ edge }: BoardRow): boolean {
+export function hasAlertStatus({ edge }: BoardRow): boolean {
   return edge?.tone === 'warn' || edge?.tone === 'bad';
 }
 
 /** Groups column indices into ranges of adjacent columns. */
-export function runsOf(columns: readonly number[]): [first: number, last: number][] {
+export function adjacentRanges(columns: readonly number[]): [first: number, last: number][] {
   const runs: [number, number][] = [];
   for (const column of columns.toSorted((a, b) => a - b)) {
     const run = runs.at(-1);

@@ -7,35 +7,43 @@ import { useLab } from '../../state/run/store';
 import { useWorkerQuery } from '../../state/run/use-worker-query';
 import { Empty } from '../frame';
 import styles from './capacity.module.css';
-import { askAt, compute, formulaOf, MEASURED_SEC, measuredOf, write, type Values } from './paper';
+import {
+  measurementQuery,
+  computeEstimate,
+  formulaOf,
+  MEASURED_SEC,
+  measuredMean,
+  formatEstimate,
+  type Values,
+} from './estimate';
 import { Row } from './row';
 
 export function View() {
   const capacity = useLab((state) => state.lab?.capacity);
   if (!capacity) return <Empty label="Capacity">This system has no capacity plan.</Empty>;
-  return <Paper capacity={capacity} />;
+  return <Worksheet capacity={capacity} />;
 }
 
-function Paper({ capacity }: { capacity: Capacity }) {
-  const [typed, setTyped] = useState<Values>({});
+function Worksheet({ capacity }: { capacity: Capacity }) {
+  const [overrides, setOverrides] = useState<Values>({});
   // A reset remounts the rows, so that they also drop input that is not a valid number.
   const [resets, setResets] = useState(0);
   const sec = useLab((state) => Math.floor(state.position.us / US_PER_S));
-  const ask = askAt(capacity, sec);
-  const charts = useWorkerQuery('charts', ask, 1000);
-  const values = compute(capacity, typed);
+  const query = measurementQuery(capacity, sec);
+  const charts = useWorkerQuery('charts', query, 1000);
+  const values = computeEstimate(capacity, overrides);
   const scale = values[capacity.scale] ?? NaN;
   return (
     <section className={styles.view} aria-label="Capacity">
       <header>
         <p>
-          <b>The run is {write(scale)} times smaller than the paper.</b> Change any number: the paper follows,
-          and the run stays as it is.
+          <b>The run is {formatEstimate(scale)} times smaller than the paper.</b> Change any number: the paper
+          follows, and the run stays as it is.
         </p>
         <Button
           size="small"
           onClick={() => {
-            setTyped({});
+            setOverrides({});
             setResets(resets + 1);
           }}
         >
@@ -48,7 +56,7 @@ function Paper({ capacity }: { capacity: Capacity }) {
             <div className={styles.head}>
               <h2>{title}</h2>
               <span>on paper</span>
-              {rows.some(({ measured }) => measured) && <span>run × {write(scale)}</span>}
+              {rows.some(({ measured }) => measured) && <span>run × {formatEstimate(scale)}</span>}
             </div>
             <ul>
               {rows.map((row) => (
@@ -57,11 +65,11 @@ function Paper({ capacity }: { capacity: Capacity }) {
                   title={row.title}
                   formula={formulaOf(capacity, row)}
                   value={values[row.id] ?? NaN}
-                  isTyped={row.id in typed}
-                  measured={ask && measuredOf(row, charts)}
+                  isTyped={row.id in overrides}
+                  measured={query && measuredMean(row, charts)}
                   scale={scale}
                   onType={(value) => {
-                    setTyped({ ...typed, [row.id]: value });
+                    setOverrides({ ...overrides, [row.id]: value });
                   }}
                 />
               ))}

@@ -1,7 +1,7 @@
 /** One row of the capacity worksheet. */
 import { useId, useState } from 'react';
 import styles from './capacity.module.css';
-import { read, TOLERANCE, write } from './paper';
+import { parseEstimate, TOLERANCE, formatEstimate } from './estimate';
 
 interface RowProps {
   title: string;
@@ -18,7 +18,7 @@ interface RowProps {
 export function Row({ title, formula, value, isTyped, measured, scale, onType }: RowProps) {
   const id = useId();
   const [draft, setDraft] = useState<string | null>(null);
-  const parsed = draft === null ? value : read(draft);
+  const parsed = draft === null ? value : parseEstimate(draft);
   const problem = typeof parsed === 'string' ? parsed : null;
   return (
     <li className={styles.row}>
@@ -28,7 +28,7 @@ export function Row({ title, formula, value, isTyped, measured, scale, onType }:
       </div>
       <input
         id={id}
-        value={draft ?? write(value)}
+        value={draft ?? formatEstimate(value)}
         maxLength={24}
         autoComplete="off"
         data-computed={formula !== '' || undefined}
@@ -37,7 +37,7 @@ export function Row({ title, formula, value, isTyped, measured, scale, onType }:
         aria-describedby={problem === null ? undefined : `${id}-problem`}
         onChange={({ target }) => {
           setDraft(target.value);
-          const typed = read(target.value);
+          const typed = parseEstimate(target.value);
           if (typeof typed === 'number') onType(typed);
         }}
         onBlur={() => {
@@ -54,16 +54,16 @@ export function Row({ title, formula, value, isTyped, measured, scale, onType }:
   );
 }
 
-function Measured({ paper, measured, scale }: { paper: number; measured: number; scale: number }) {
-  const off = (measured * scale) / paper - 1;
-  const differs = Math.abs(off) > TOLERANCE;
+function Measured({ paper: estimate, measured, scale }: { paper: number; measured: number; scale: number }) {
+  const relativeError = (measured * scale) / estimate - 1;
+  const differs = Math.abs(relativeError) > TOLERANCE;
   return (
     <div className={styles.measured} data-differs={differs || undefined}>
-      <b>{write(measured * scale)}</b>
+      <b>{formatEstimate(measured * scale)}</b>
       <small>
         {differs
-          ? `${write(Math.round(Math.abs(off) * 100))} % ${off > 0 ? 'more' : 'less'}`
-          : `${write(measured)} × ${write(scale)}`}
+          ? `${formatEstimate(Math.round(Math.abs(relativeError) * 100))} % ${relativeError > 0 ? 'more' : 'less'}`
+          : `${formatEstimate(measured)} × ${formatEstimate(scale)}`}
       </small>
     </div>
   );

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { MemberPicture, Membership } from '../../../nodes/serving/view';
 import type { NodeSnapshot, NodeDescription } from '../../../protocol/messages';
 import { epochToken } from '../../../ui/epochs';
-import { largestGroup, memberOf, sayLeaders, sayVotes } from './members';
-import { glance as glanceOf } from './testing/glance';
+import { largestGroup, memberOf, describeLeaders, describeVotes } from './members';
+import { nodeSnapshot as glanceOf } from './testing/node-snapshot';
 
 const glance = (
   id: string,
@@ -39,13 +39,13 @@ describe('a member', () => {
     const member = memberOf(standing);
     expect(member.epoch).toBe(4);
     expect(member.elects).toBe(true);
-    expect(sayVotes(member)).toBe('2 of 4 votes, s2 refused');
+    expect(describeVotes(member)).toBe('2 of 4 votes, s2 refused');
   });
 
   it('has none of that when its kind tells none, or it is down', () => {
     const member = memberOf(glance('x', null));
     expect(member).toEqual({ id: 'x', mode: null, epoch: null, elects: false, votes: [] });
-    expect(sayVotes(member)).toBe('');
+    expect(describeVotes(member)).toBe('');
   });
 
   it('may have a term where nobody votes', () => {
@@ -80,13 +80,13 @@ describe('who leads', () => {
   const follow = (id: string) => memberOf(glance(id, 'follower', { epoch: 2, votes: [] }));
 
   it('is said of one, of none and of two', () => {
-    expect(sayLeaders([lead('s1', 2), follow('s2')])).toBe('s1 leads term 2');
-    expect(sayLeaders([follow('s1'), follow('s2')])).toBe('No leader');
-    expect(sayLeaders([lead('s1', 2), lead('s4', 3)])).toBe('2 leaders: s1 in term 2, s4 in term 3');
+    expect(describeLeaders([lead('s1', 2), follow('s2')])).toBe('s1 leads term 2');
+    expect(describeLeaders([follow('s1'), follow('s2')])).toBe('No leader');
+    expect(describeLeaders([lead('s1', 2), lead('s4', 3)])).toBe('2 leaders: s1 in term 2, s4 in term 3');
   });
 
   it('is not asked of nodes that have no leader', () => {
-    expect(sayLeaders([memberOf(glance('a', 'closed')), memberOf(glance('b', 'open'))])).toBe('');
+    expect(describeLeaders([memberOf(glance('a', 'closed')), memberOf(glance('b', 'open'))])).toBe('');
   });
 });
 

@@ -37,11 +37,11 @@ export function groupOf({ id, group }: NodeDescription): string {
 }
 
 /** The group with the most nodes that have a state machine; the first one in a tie. Empty when no group has two. */
-export function largestGroup(nodes: readonly NodeDescription[], glances: readonly NodeSnapshot[]): string {
-  const modal = new Set(glances.filter(({ mode }) => mode !== null).map(({ id }) => id));
+export function largestGroup(nodes: readonly NodeDescription[], snapshots: readonly NodeSnapshot[]): string {
+  const statefulIds = new Set(snapshots.filter(({ mode }) => mode !== null).map(({ id }) => id));
   const counts = new Map<string, number>();
   for (const node of nodes) {
-    if (modal.has(node.id)) counts.set(groupOf(node), (counts.get(groupOf(node)) ?? 0) + 1);
+    if (statefulIds.has(node.id)) counts.set(groupOf(node), (counts.get(groupOf(node)) ?? 0) + 1);
   }
   let largest = '';
   for (const [group, count] of counts) if (count > Math.max(1, counts.get(largest) ?? 0)) largest = group;
@@ -49,9 +49,9 @@ export function largestGroup(nodes: readonly NodeDescription[], glances: readonl
 }
 
 /** The leaders in words. Two leaders of different terms are both named. */
-export function sayLeaders(members: readonly Member[], word = 'term', leader = 'leader'): string {
+export function describeLeaders(members: readonly Member[], epochLabel = 'term', leader = 'leader'): string {
   const leaders = members.filter(({ mode }) => mode?.id === 'leader');
-  const named = leaders.map(({ id, epoch }) => (epoch === null ? id : `${id} in ${word} ${epoch}`));
+  const named = leaders.map(({ id, epoch }) => (epoch === null ? id : `${id} in ${epochLabel} ${epoch}`));
   if (named.length === 0) return members.some(({ mode }) => mode?.id === 'follower') ? `No ${leader}` : '';
   if (named.length === 1)
     return `${named.join('')} leads`.replace(/^(\S+) in (\w+ \d+) leads$/, '$1 leads $2');
@@ -59,12 +59,12 @@ export function sayLeaders(members: readonly Member[], word = 'term', leader = '
 }
 
 /** Describes a candidate's votes: `2 of 5 votes, s4 refused`. Empty for a node that is not a candidate. */
-export function sayVotes({ votes }: Member): string {
+export function describeVotes({ votes }: Member): string {
   if (votes.length === 0) return '';
-  const of = (wanted: MemberVote['vote']): string[] =>
+  const votersWith = (wanted: MemberVote['vote']): string[] =>
     votes.filter(({ vote }) => vote === wanted).map(({ voter }) => voter);
-  const granted = of('granted').length;
-  const refused = of('refused');
-  const says = `${granted} of ${counted(votes.length, 'vote')}`;
-  return refused.length === 0 ? says : `${says}, ${refused.join(', ')} refused`;
+  const granted = votersWith('granted').length;
+  const refused = votersWith('refused');
+  const summary = `${granted} of ${counted(votes.length, 'vote')}`;
+  return refused.length === 0 ? summary : `${summary}, ${refused.join(', ')} refused`;
 }

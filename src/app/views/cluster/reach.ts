@@ -2,19 +2,19 @@
 import type { Clip, SummaryView } from '../../../protocol/messages';
 
 type Fault = Pick<Clip['input'], 'action' | 'target'>;
-type Condition = Pick<SummaryView, 'id' | 'life' | 'paused' | 'isolated'>;
+type NodeStatus = Pick<SummaryView, 'id' | 'life' | 'paused' | 'isolated'>;
 
 /** @param from the calling node; with null, reachability is judged from the largest side of a partition */
-export function outOfReach(
-  nodes: readonly Condition[],
+export function unreachableNodes(
+  nodes: readonly NodeStatus[],
   faults: readonly Fault[],
   from: string | null,
 ): string[] {
-  const beyond = new Set(faults.flatMap((fault) => cutOffBy(fault, from)));
+  const cutOff = new Set(faults.flatMap((fault) => cutOffBy(fault, from)));
   const isAlone = nodes.some(({ id, isolated }) => id === from && isolated);
   return nodes
     .filter(
-      ({ id, life, paused, isolated }) => isAlone || life !== 'up' || paused || isolated || beyond.has(id),
+      ({ id, life, paused, isolated }) => isAlone || life !== 'up' || paused || isolated || cutOff.has(id),
     )
     .map(({ id }) => id);
 }
@@ -26,8 +26,8 @@ function cutOffBy({ action, target }: Fault, from: string | null): string[] {
   }
   if (action !== 'partition') return [];
   const sides = target.split('|').map((side) => side.split(',').map((id) => id.trim()));
-  const own = sides
+  const ownSide = sides
     .toSorted((a, b) => b.length - a.length)
     .find((side) => from === null || side.includes(from));
-  return own ? sides.filter((side) => side !== own).flat() : [];
+  return ownSide ? sides.filter((side) => side !== ownSide).flat() : [];
 }

@@ -11,7 +11,7 @@ import { formatReading } from '../../charts/ticks';
 type Better = RunDescription['metrics'][number]['better'];
 
 /** One figure of both runs. */
-export interface Row {
+export interface ComparisonRow {
   figure: SweepFigure;
   /** The index among all figures. */
   index: number;
@@ -26,28 +26,30 @@ export interface Row {
 }
 
 /** The measurements of a run up to its playhead. */
-export interface Measured extends RunSummary {
+export interface RunMeasurements extends RunSummary {
   signals?: Signals;
 }
 
 /** A row for each signal, and for each figure of the charts. */
-export function rowsOf(
+export function comparisonRows(
   signals: readonly SignalFigure[],
   charts: readonly ChartSpec[],
   metrics: readonly RunDescription['metrics'][number][],
-  here: Measured,
-  there: Measured | null,
-): Row[] {
-  const goods = new Map(metrics.map(({ name, better }) => [name, better]));
+  current: RunMeasurements,
+  baseline: RunMeasurements | null,
+): ComparisonRow[] {
+  const directionByMetric = new Map(metrics.map(({ name, better }) => [name, better]));
   const betterOf = (figure: SweepFigure): Better =>
-    'signal' in figure ? figure.better : (goods.get([figure.series.metric].flat()[0] ?? '') ?? 'neither');
+    'signal' in figure
+      ? figure.better
+      : (directionByMetric.get([figure.series.metric].flat()[0] ?? '') ?? 'neither');
   return [...signals, ...figuresOf(charts)].map((figure, index) => ({
     figure,
     index,
     ...unitOfFigure(figure, charts),
     better: betterOf(figure),
-    here: figureValue(figure, here, here.signals),
-    there: there ? figureValue(figure, there, there.signals) : NaN,
+    here: figureValue(figure, current, current.signals),
+    there: baseline ? figureValue(figure, baseline, baseline.signals) : NaN,
   }));
 }
 
@@ -59,16 +61,16 @@ export interface Change {
 }
 
 /** A change by less than this share counts as no change. */
-const SAME = 1e-9;
+const EPSILON = 1e-9;
 
 /** The change of a figure from the pinned run to the run on screen. */
-export function changeOf({ here, there, better, factor, unit }: Row): Change {
-  const change = here - there;
+export function changeOf({ here: current, there: baseline, better, factor, unit }: ComparisonRow): Change {
+  const change = current - baseline;
   if (Number.isNaN(change)) return { words: '–', verdict: null };
-  if (Math.abs(change) <= SAME * Math.max(Math.abs(here), Math.abs(there)))
+  if (Math.abs(change) <= EPSILON * Math.max(Math.abs(current), Math.abs(baseline)))
     return { words: 'same', verdict: null };
   return {
-    words: signed(change * factor, unit) + ratioWords(here, there),
+    words: formatSigned(change * factor, unit) + formatRatio(current, baseline),
     verdict: verdictOf(change, better),
   };
 }
@@ -79,27 +81,27 @@ function verdictOf(change: number, better: Better): Change['verdict'] {
 }
 
 /** The change as a factor or a percentage; empty where this is not meaningful. */
-function ratioWords(here: number, there: number): string {
-  if (!(there > 0) || here < 0) return '';
-  const ratio = here / there;
+function formatRatio(current: number, baseline: number): string {
+  if (!(baseline > 0) || current < 0) return '';
+  const ratio = current / baseline;
   if (ratio >= 2) return `, ×${formatReading(ratio, '')}`;
   const percent = Math.round((ratio - 1) * 1000) / 10;
-  return percent === 0 ? '' : `, ${signed(percent, '%')}`;
+  return percent === 0 ? '' : `, ${formatSigned(percent, '%')}`;
 }
 
-function signed(value: number, unit: string): string {
+function formatSigned(value: number, unit: string): string {
   return `${value > 0 ? '+' : '−'}${formatReading(Math.abs(value), unit)}`;
 }
 
 /** Whether a change, measured over many seeds, exceeds its margin of error, and in which direction. */
 export function evidenceOf(
   { mean, margin, count }: SampleStatistics,
-  { better, factor, unit }: Row,
+  { better, factor, unit }: ComparisonRow,
 ): Change & { evidence: string } {
   if (count < 2) return { words: '–', verdict: null, evidence: 'too few seeds' };
   if (mean === 0 && margin === 0) return { words: '0', verdict: null, evidence: 'the same in all seeds' };
   const verdict = verdictOf(mean, better);
-  const words = `${signed(mean * factor, unit)} ±${formatReading(margin * factor, unit)}`;
+  const words = `${formatSigned(mean * factor, unit)} ±${formatReading(margin * factor, unit)}`;
   if (Math.abs(mean) <= margin) return { words, verdict: null, evidence: 'may be chance' };
   return { words, verdict, evidence: verdict ? `clearly ${verdict}` : 'clear change' };
 }

@@ -7,7 +7,7 @@ import type { RunId } from '../../../protocol/messages';
 import { Button } from '../../../ui/button';
 import { Switch } from '../../../ui/switch';
 import { shownSignals } from '../../charts/live/signal-figures';
-import { rowsOf, type Measured } from './differences';
+import { comparisonRows, type RunMeasurements } from './differences';
 import { knobDifferences } from './knob-differences';
 import { isOfThisRun, useManySeeds } from './many-seeds';
 import { openTwin, pin } from './open';
@@ -28,7 +28,7 @@ export function View() {
   const current = useLab((state) => manySeeds !== null && isOfThisRun(manySeeds, state));
   const summaries = useSummaries(pinned);
   const rows = summaries
-    ? rowsOf(shownSignals().figures, charts, metrics, summaries.here, summaries.there)
+    ? comparisonRows(shownSignals().figures, charts, metrics, summaries.here, summaries.there)
     : [];
   return (
     <section className={styles.view} aria-label="Comparison">
@@ -129,9 +129,9 @@ function DivergenceLine() {
   );
 }
 
-const EVERY_MS = 700;
+const POLL_INTERVAL_MS = 700;
 
-async function measured(run?: RunId): Promise<Measured | null> {
+async function fetchMeasurements(run?: RunId): Promise<RunMeasurements | null> {
   const [summary, signals] = await Promise.all([
     controller.tryRequest('summary', {}, run),
     controller.tryRequest('signals', { scope: shownSignals().scope, per: 'run' }, run),
@@ -140,26 +140,31 @@ async function measured(run?: RunId): Promise<Measured | null> {
 }
 
 /** The figures of both runs for the same time. They are updated while the run continues and after each jump. */
-function useSummaries(pinned: boolean): { here: Measured; there: Measured | null } | null {
-  const [summaries, setSummaries] = useState<{ here: Measured; there: Measured | null } | null>(null);
+function useSummaries(pinned: boolean): { here: RunMeasurements; there: RunMeasurements | null } | null {
+  const [summaries, setSummaries] = useState<{ here: RunMeasurements; there: RunMeasurements | null } | null>(
+    null,
+  );
   const running = useLab((state) => state.life === 'running');
   const events = useLab((state) => (state.life === 'running' ? -1 : state.position.events));
   const run = useLab((state) => state.baseline?.run);
   const opened = useLab((state) => state.opened);
   useEffect(() => {
-    let ended = false;
+    let isCancelled = false;
     let timer: ReturnType<typeof setTimeout> | undefined;
-    const look = async (): Promise<void> => {
-      const [here, there] = await Promise.all([measured(), run === undefined ? null : measured(run)]);
-      if (ended) return;
+    const poll = async (): Promise<void> => {
+      const [here, there] = await Promise.all([
+        fetchMeasurements(),
+        run === undefined ? null : fetchMeasurements(run),
+      ]);
+      if (isCancelled) return;
       if (here) setSummaries({ here, there });
       // The pinned run may not have reached the time of the current run yet.
       const behind = here && there && here.untilUs !== there.untilUs;
-      if (running || behind) timer = setTimeout(() => void look(), EVERY_MS);
+      if (running || behind) timer = setTimeout(() => void poll(), POLL_INTERVAL_MS);
     };
-    void look();
+    void poll();
     return () => {
-      ended = true;
+      isCancelled = true;
       clearTimeout(timer);
     };
   }, [running, events, run, pinned, opened]);

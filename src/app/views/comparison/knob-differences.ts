@@ -19,30 +19,39 @@ export function knobDifferences(state: LabState): KnobDifference[] {
   const { baseline, spec, log } = state;
   if (!baseline || !spec) return [];
   const pinned = { ...state, spec: baseline.spec, log: baseline.spec.log };
-  const turned = [log ?? spec.log, baseline.spec.log].flatMap((one) =>
+  const changedTargets = [log ?? spec.log, baseline.spec.log].flatMap((one) =>
     currentBranch(one)
       .inputs.filter(isKnobChange)
       .map(({ target }) => target),
   );
-  const targets = new Set([...Object.keys(spec.knobs), ...Object.keys(baseline.spec.knobs), ...turned]);
+  const targets = new Set([
+    ...Object.keys(spec.knobs),
+    ...Object.keys(baseline.spec.knobs),
+    ...changedTargets,
+  ]);
   return [...targets].flatMap((target) => {
     const [here, there] = [knobValue(state, target), knobValue(pinned, target)];
     if (here === there || here === undefined || there === undefined) return [];
-    const title = titleOf(state, target);
+    const title = knobTitle(state, target);
     return [
-      { target, title, here: valueWords(state, target, here), there: valueWords(state, target, there) },
+      {
+        target,
+        title,
+        here: formatKnobValue(state, target, here),
+        there: formatKnobValue(state, target, there),
+      },
     ];
   });
 }
 
 /** The title of a knob in the lab. */
-export function titleOf(state: LabState, target: string): string {
+export function knobTitle(state: LabState, target: string): string {
   const knob = state.lab?.knobs.find((one) => one.target === target);
   return knobSpec(state, knob ?? { target })?.title ?? target;
 }
 
 /** The value of a knob in words, with its unit. */
-export function valueWords(state: LabState, target: string, value: ParamValue): string {
+export function formatKnobValue(state: LabState, target: string, value: ParamValue): string {
   const spec = knobSpec(state, { target });
   if (spec?.type === 'choice') return spec.options.find((one) => one.value === value)?.title ?? String(value);
   if (typeof value === 'boolean') return value ? 'on' : 'off';

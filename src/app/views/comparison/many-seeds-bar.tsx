@@ -6,23 +6,23 @@ import { formatSince } from '../../../ui/format';
 import { useLab } from '../../state/run/store';
 import styles from './comparison.module.css';
 
-const SEEDS = [30, 100, 300] as const;
+const SEED_COUNTS = [30, 100, 300] as const;
 /** Shorter runs have too few events for a comparison. */
-const LEAST_US = 1_000_000;
+const MIN_RUN_US = 1_000_000;
 
 /** Starts runs with many seeds in the background, or shows their progress. */
 export function ManySeedsBar() {
-  const [seeds, setSeeds] = useState<number>(SEEDS[1]);
+  const [seeds, setSeeds] = useState<number>(SEED_COUNTS[1]);
   const progress = useManySeeds((state) => state.progress);
   const manySeeds = useManySeeds((state) => state.manySeeds);
-  const tooShort = useLab((state) => state.headUs < LEAST_US);
+  const tooShort = useLab((state) => state.headUs < MIN_RUN_US);
   useEffect(() => stopManySeeds, []);
   if (progress) {
     return (
       <div className={styles.manySeeds} role="status">
-        <progress max={progress.most} value={progress.done} aria-label="Runs made" />
+        <progress max={progress.total} value={progress.done} aria-label="Runs made" />
         <span>
-          {progress.done} of {progress.most} runs
+          {progress.done} of {progress.total} runs
         </span>
         <Button size="small" onClick={stopManySeeds}>
           Stop
@@ -47,7 +47,7 @@ export function ManySeedsBar() {
             setSeeds(Number(event.target.value));
           }}
         >
-          {SEEDS.map((count) => (
+          {SEED_COUNTS.map((count) => (
             <option key={count} value={count}>
               {count} seeds
             </option>

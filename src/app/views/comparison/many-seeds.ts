@@ -3,13 +3,13 @@ import { create } from 'zustand';
 import type { ChartData, ChartRange, RunDescription, SweptRun } from '../../../protocol/messages';
 import { currentBranch } from '../../../run/history/log';
 import { sampleStatistics, type SampleStatistics } from '../../../run/sweep/statistics';
-import { askForSteps, likelySteps } from '../../charts/model/ranges';
+import { rangeRequestFor, windowLengthsFor } from '../../charts/model/ranges';
 import type { SpreadBand } from '../../charts/model/lab-chart';
 import { shownSignals } from '../../charts/live/signal-figures';
 import { useChartView, useSpreads } from '../../charts/live/view';
 import { runSweeps, cancelSweeps, valuesOf, type SweepJob } from '../../state/run/sweeps';
 import { NONE, useLab, type LabState } from '../../state/run/store';
-import { planOf } from './plan';
+import { sweepPlanFor } from './plan';
 
 /** The results of many seeds. Figures are in the order of `comparisonRows`. */
 export interface ManySeeds {
@@ -27,7 +27,7 @@ export interface ManySeeds {
 
 interface ManySeedsState {
   /** The number of finished runs and of all runs; null while no runs are in progress. */
-  progress: { done: number; most: number } | null;
+  progress: { done: number; total: number } | null;
   manySeeds: ManySeeds | null;
 }
 
@@ -45,33 +45,33 @@ export async function runManySeeds(seeds: number): Promise<void> {
   if (!spec || !log || !lab) return;
   const charts = lab.charts;
   const { scope, figures } = shownSignals();
-  const steps = likelySteps(useChartView.getState().zoom);
+  const steps = windowLengthsFor(useChartView.getState().zoom);
   const runs = { here: new Samples(seeds), there: new Samples(seeds) };
-  const most = seeds * (baseline ? 2 : 1);
+  const total = seeds * (baseline ? 2 : 1);
   let done = 0;
-  const job = (samples: Samples, of: typeof spec, wanted: readonly ChartRange[]): SweepJob => ({
-    plan: { ...planOf(of, [], [1, seeds], headUs), scope },
+  const job = (samples: Samples, of: typeof spec, ranges: readonly ChartRange[]): SweepJob => ({
+    plan: { ...sweepPlanFor(of, [], [1, seeds], headUs), scope },
     charts,
-    lines: wanted,
+    lines: ranges,
     take: (swept, place) => {
-      samples.note({ ...swept, figures: valuesOf(figures, swept) }, place);
-      useManySeeds.setState({ progress: { done: ++done, most } });
+      samples.record({ ...swept, figures: valuesOf(figures, swept) }, place);
+      useManySeeds.setState({ progress: { done: ++done, total } });
     },
   });
-  useManySeeds.setState({ progress: { done, most }, manySeeds: null });
-  const made = await runSweeps([
+  useManySeeds.setState({ progress: { done, total }, manySeeds: null });
+  const isComplete = await runSweeps([
     job(
       runs.here,
       { ...spec, log },
-      steps.map((stepUs) => askForSteps(stepUs, headUs)),
+      steps.map((stepUs) => rangeRequestFor(stepUs, headUs)),
     ),
     ...(baseline ? [job(runs.there, baseline.spec, NONE)] : []),
   ]);
   const inputs = currentBranch(log).inputs;
-  if (made) useSpreads.setState({ of: opened, inputs, steps: await runs.here.bands(steps) });
+  if (isComplete) useSpreads.setState({ of: opened, inputs, steps: await runs.here.bands(steps) });
   useManySeeds.setState({
     progress: null,
-    manySeeds: made
+    manySeeds: isComplete
       ? {
           of: opened,
           inputs,
@@ -99,24 +99,24 @@ class Samples {
     this.runs = Array.from({ length: seeds }, () => null);
   }
 
-  note(swept: SweptRun, place: number): void {
+  record(swept: SweptRun, place: number): void {
     this.runs[place] = swept;
   }
 
-  private get made(): SweptRun[] {
+  private get finished(): SweptRun[] {
     return this.runs.filter((run) => run !== null);
   }
 
   spreads(): SampleStatistics[] {
-    const [first] = this.made;
+    const [first] = this.finished;
     return (first?.figures ?? []).map((_, i) =>
-      sampleStatistics(this.made.map(({ figures }) => figures[i] ?? NaN)),
+      sampleStatistics(this.finished.map(({ figures }) => figures[i] ?? NaN)),
     );
   }
 
   /** The changes for each seed, so that effects that both runs have in common cancel out. */
   changesFrom(other: Samples): SampleStatistics[] {
-    const [first] = this.made;
+    const [first] = this.finished;
     return (first?.figures ?? []).map((_, i) =>
       sampleStatistics(
         this.runs.map((run, seed) => (run?.figures[i] ?? NaN) - (other.runs[seed]?.figures[i] ?? NaN)),
@@ -129,9 +129,9 @@ class Samples {
     const bands = new Map<number, Record<string, SpreadBand[]>>();
     for (const [step, stepUs] of steps.entries()) {
       const ofStep: Record<string, SpreadBand[]> = {};
-      for (const [chart, { id }] of (this.made[0]?.lines[step] ?? []).entries()) {
-        ofStep[id] = bandsOf(this.made.flatMap(({ lines }) => lines[step]?.[chart] ?? []));
-        await new Promise((later) => setTimeout(later));
+      for (const [chart, { id }] of (this.finished[0]?.lines[step] ?? []).entries()) {
+        ofStep[id] = bandsOf(this.finished.flatMap(({ lines }) => lines[step]?.[chart] ?? []));
+        await new Promise((resolve) => setTimeout(resolve));
       }
       bands.set(stepUs, ofStep);
     }

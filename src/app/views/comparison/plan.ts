@@ -4,7 +4,7 @@ import { currentBranch } from '../../../run/history/log';
 import type { Axis } from '../../../scenario/axis';
 
 /** A sweep that repeats a run with all its inputs. */
-export function planOf(
+export function sweepPlanFor(
   spec: RunSpec,
   axes: readonly Axis[],
   seeds: SweepPlan['seeds'],

@@ -2,14 +2,14 @@
 import { counted } from '../../../scenario/wording';
 import { classes } from '../../../ui/classes';
 import { formatReading } from '../../charts/ticks';
-import { changeOf, evidenceOf, type Change, type Row } from './differences';
+import { changeOf, evidenceOf, type Change, type ComparisonRow } from './differences';
 import type { SampleStatistics } from '../../../run/sweep/statistics';
 import type { ManySeeds } from './many-seeds';
 import { NONE } from '../../state/run/store';
 import styles from './comparison.module.css';
 
 interface TableProps {
-  rows: readonly Row[];
+  rows: readonly ComparisonRow[];
   pinned: boolean;
   /** The results of many seeds for these runs. */
   manySeeds: ManySeeds | null;
@@ -19,7 +19,7 @@ interface TableProps {
 export function Table({ rows, pinned, manySeeds }: TableProps) {
   if (rows.length === 0) return <p className={styles.note}>This lab has no figures to compare.</p>;
   const compared = pinned && manySeeds !== null && manySeeds.change.length > 0;
-  const heads = ['This run', ...(pinned ? ['Baseline', 'Change'] : [])];
+  const headers = ['This run', ...(pinned ? ['Baseline', 'Change'] : [])];
   const groups = [...new Set(rows.map(({ figure }) => figure.chart))];
   return (
     <div className={styles.scroll} tabIndex={0} role="region" aria-label="Figures">
@@ -27,7 +27,7 @@ export function Table({ rows, pinned, manySeeds }: TableProps) {
         <thead>
           <tr>
             <th scope="col">Over the whole run</th>
-            {heads.map((head) => (
+            {headers.map((head) => (
               <th key={head} scope="col">
                 {head}
               </th>
@@ -37,7 +37,7 @@ export function Table({ rows, pinned, manySeeds }: TableProps) {
         {groups.map((group) => (
           <tbody key={group}>
             <tr>
-              <th scope="rowgroup" colSpan={heads.length + 1} className={styles.group}>
+              <th scope="rowgroup" colSpan={headers.length + 1} className={styles.group}>
                 {group}
                 {unitOf(rows, group)}
               </th>
@@ -60,7 +60,7 @@ export function Table({ rows, pinned, manySeeds }: TableProps) {
   );
 }
 
-function unitOf(rows: readonly Row[], group: string): string {
+function unitOf(rows: readonly ComparisonRow[], group: string): string {
   const unit = rows.find(({ figure }) => figure.chart === group)?.unit ?? '';
   return unit === '' ? '' : `, ${unit}`;
 }
@@ -70,22 +70,22 @@ function FigureRow({
   pinned,
   manySeeds,
   compared,
-}: Pick<TableProps, 'pinned' | 'manySeeds'> & { row: Row; compared: boolean }) {
+}: Pick<TableProps, 'pinned' | 'manySeeds'> & { row: ComparisonRow; compared: boolean }) {
   const { factor, unit, index } = row;
-  const read = (value: number): string => formatReading(value * factor, unit);
+  const format = (value: number): string => formatReading(value * factor, unit);
   const change = (manySeeds?.change ?? NONE)[index];
   return (
     <tr>
       <th scope="row">{row.figure.label}</th>
       <td>
-        {read(row.here)}
-        <SpreadLines spread={manySeeds?.here[index]} read={read} />
+        {format(row.here)}
+        <SpreadLines spread={manySeeds?.here[index]} read={format} />
       </td>
       {pinned && (
         <>
           <td>
-            {read(row.there)}
-            <SpreadLines spread={manySeeds?.there[index]} read={read} />
+            {format(row.there)}
+            <SpreadLines spread={manySeeds?.there[index]} read={format} />
           </td>
           <td>
             <ChangeLine change={changeOf(row)} />
@@ -100,7 +100,7 @@ function FigureRow({
 /** The result of many seeds for a figure: its mean, and the range that holds nine of ten values. */
 function SpreadLines({
   spread,
-  read,
+  read: format,
 }: {
   spread: SampleStatistics | undefined;
   read: (value: number) => string;
@@ -112,10 +112,10 @@ function SpreadLines({
         className={styles.under}
         title={`mean of ${counted(spread.count, 'seed')}, with its 95 % interval`}
       >
-        {read(spread.mean)} ±{read(spread.margin)}
+        {format(spread.mean)} ±{format(spread.margin)}
       </span>
       <span className={styles.under} title="range of nine of ten seeds">
-        {read(spread.p5)} … {read(spread.p95)}
+        {format(spread.p5)} … {format(spread.p95)}
       </span>
     </>
   );

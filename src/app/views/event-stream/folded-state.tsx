@@ -4,7 +4,7 @@ import { Button } from '../../../ui/button';
 import { formatMoment } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
 import styles from './event-stream.module.css';
-import { sayReplay, type Reader } from './words';
+import { describeReplay, type Reader } from './text';
 
 /** The state of the aggregate at the selected version, and the event that led to it. */
 export function FoldedState({ part, readers }: { part: StreamPicture; readers: readonly Reader[] }) {
@@ -38,8 +38,8 @@ export function FoldedState({ part, readers }: { part: StreamPicture; readers: r
         ))}
       </dl>
       <p>
-        {sayReplay(state)}
-        {event && ` Position ${event.position} in the store${byWhom(event.command)}.`}
+        {describeReplay(state)}
+        {event && ` Position ${event.position} in the store${formatOrigin(event.command)}.`}
       </p>
       {event && event.written !== '' && (
         <p>
@@ -61,6 +61,6 @@ export function FoldedState({ part, readers }: { part: StreamPicture; readers: r
   );
 }
 
-function byWhom(command: number): string {
+function formatOrigin(command: number): string {
   return command > 0 ? `, by request ${command}` : '';
 }

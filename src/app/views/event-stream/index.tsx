@@ -2,28 +2,28 @@
 import { useCallback, useState } from 'react';
 import type { EventStream, StreamPicture } from '../../../nodes/events/view';
 import { NONE, useLab } from '../../state/run/store';
-import { useGivers, usePictures } from '../cluster/use-pictures';
+import { useViewProviders, useViewData } from '../cluster/use-view-data';
 import { Empty, KeyList, Loading } from '../frame';
 import styles from './event-stream.module.css';
 import { FoldedState } from './folded-state';
 import { EventList } from './list';
 import { Sum } from './sum';
-import { Tools, type At } from './tools';
-import { readersOf } from './words';
+import { Toolbar, type StreamPosition } from './tools';
+import { readersOf } from './text';
 
 /** The number of rows in the first request, before the height of the view is known. */
 const FIRST_ROWS = 48;
 
 export function View() {
   const opened = useLab((state) => state.opened);
-  const [store = ''] = useGivers<EventStream>('event-stream', 'store');
+  const [store = ''] = useViewProviders<EventStream>('event-stream', 'store');
   const [stream, setStream] = useState('');
   const [isDetailed, setDetailed] = useState(false);
-  const [at, setAt] = useState<At>(null);
+  const [at, setAt] = useState<StreamPosition>(null);
   // With null, the list follows the end of the stream.
   const [from, setFrom] = useState<number | null>(null);
   const [count, setCount] = useState(FIRST_ROWS);
-  const glances = usePictures<EventStream>('event-stream', { stream, from, count, at });
+  const snapshots = useViewData<EventStream>('event-stream', { stream, from, count, at });
   const setWindow = useCallback((first: number | null, rows: number) => {
     setFrom(first);
     setCount(rows);
@@ -32,13 +32,13 @@ export function View() {
     setAt({ version });
   }, []);
   if (opened && store === '') return <Nothing>No node of this lab stores events.</Nothing>;
-  const part = glances?.find(({ id }) => id === store)?.picture;
+  const part = snapshots?.find(({ id }) => id === store)?.picture;
   if (part?.role !== 'store') return <Loading />;
   if (part.streams.length === 0) return <Nothing>The store has no events yet.</Nothing>;
-  const readers = readersOf(glances ?? NONE, part.stream);
+  const readers = readersOf(snapshots ?? NONE, part.stream);
   return (
     <section className={styles.view} aria-label="Event stream" data-plain={!isDetailed || undefined}>
-      <Tools
+      <Toolbar
         isDetailed={isDetailed}
         onDetailed={setDetailed}
         part={part}
@@ -65,7 +65,7 @@ export function View() {
         </div>
         {isDetailed ? <FoldedState part={part} readers={readers} /> : <Sum part={part} readers={readers} />}
       </div>
-      {isDetailed && <Key part={part} />}
+      {isDetailed && <Legend part={part} />}
     </section>
   );
 }
@@ -92,7 +92,7 @@ function Head({ isDetailed }: { isDetailed: boolean }) {
 }
 
 /** The legend. */
-function Key({ part }: { part: StreamPicture }) {
+function Legend({ part }: { part: StreamPicture }) {
   return (
     <KeyList>
       <li className={styles.schemaKey}>

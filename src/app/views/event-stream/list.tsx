@@ -4,8 +4,8 @@ import type { StreamPicture } from '../../../nodes/events/view';
 import { useSize } from '../../../ui/use-size';
 import styles from './event-stream.module.css';
 import { Row } from './row';
-import { ROW_H, rowId, scrollTo, versionByKey, windowAt } from './window';
-import type { Reader } from './words';
+import { ROW_H, rowId, scrollTopToReveal, versionByKey, windowAt } from './window';
+import type { Reader } from './text';
 
 /** When the list is scrolled this close to the end of the stream, it follows the end. */
 const END_PX = ROW_H;
@@ -42,7 +42,7 @@ export function EventList({
   }, [stream, follows, lastVersion, height]);
   useEffect(() => {
     const box = scroller.current;
-    const to = box && pinned ? scrollTo(chosen, box.scrollTop, box.clientHeight) : null;
+    const to = box && pinned ? scrollTopToReveal(chosen, box.scrollTop, box.clientHeight) : null;
     if (box && to !== null) box.scrollTop = to;
   }, [stream, pinned, chosen]);
   const onScroll = (): void => {
@@ -58,7 +58,7 @@ export function EventList({
     event.preventDefault();
     onChoose(to);
   };
-  const inSight = part.events.some(({ version }) => version === chosen);
+  const isRendered = part.events.some(({ version }) => version === chosen);
   return (
     <div
       ref={scroller}
@@ -66,7 +66,7 @@ export function EventList({
       role="listbox"
       tabIndex={0}
       aria-label={`Events of ${stream}. Arrow keys choose a version.`}
-      aria-activedescendant={inSight ? rowId(chosen) : undefined}
+      aria-activedescendant={isRendered ? rowId(chosen) : undefined}
       onScroll={onScroll}
       onKeyDown={onKeyDown}
     >

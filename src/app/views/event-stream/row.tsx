@@ -5,10 +5,10 @@ import { counted } from '../../../scenario/wording';
 import { epochColour } from '../../../ui/epochs';
 import styles from './event-stream.module.css';
 import { rowId, topOf } from './window';
-import { sayEvent, saySchema, sayTime } from './words';
+import { describeEvent, formatSchema, formatEventTime } from './text';
 
 /** The most reader names that a row shows, to leave space for the event. The panel beside the list names them all. */
-const NAMED = 2;
+const MAX_READER_NAMES = 2;
 
 /**
  * One event of the stream. Events after the selected version are drawn faint, because they are not part of its state.
@@ -36,7 +36,7 @@ export const Row = memo(function Row({
   onChoose: (version: number) => void;
 }) {
   const { version, type, text, atUs, schema, change, balance } = event;
-  const here = readers === '' ? [] : readers.split(' ');
+  const readerIds = readers === '' ? [] : readers.split(' ');
   const style: CSSProperties & Record<'--schema', string> = {
     top: topOf(version),
     '--schema': isDetailed ? epochColour(schema) : 'transparent',
@@ -48,7 +48,7 @@ export const Row = memo(function Row({
       aria-selected={version === chosen}
       aria-setsize={last}
       aria-posinset={version}
-      aria-label={sayEvent(event, newestSchema, here, isSnapshot)}
+      aria-label={describeEvent(event, newestSchema, readerIds, isSnapshot)}
       className={styles.row}
       data-later={version > chosen || undefined}
       data-snapshot={(isDetailed && isSnapshot) || undefined}
@@ -60,19 +60,21 @@ export const Row = memo(function Row({
       <span className={styles.version}>{version}</span>
       {isDetailed ? (
         <>
-          <span className={styles.time}>{sayTime(atUs)}</span>
+          <span className={styles.time}>{formatEventTime(atUs)}</span>
           <span className={styles.what} title={`${type} ${text}`}>
             <strong data-type={type}>{type}</strong> {text}
           </span>
           <span className={styles.marks}>
             {isSnapshot && <span className={styles.snapshot}>snapshot</span>}
-            {(here.length > NAMED ? [counted(here.length, 'node')] : here).map((id) => (
-              <span key={id} className={styles.reader}>
-                {id}
-              </span>
-            ))}
+            {(readerIds.length > MAX_READER_NAMES ? [counted(readerIds.length, 'node')] : readerIds).map(
+              (id) => (
+                <span key={id} className={styles.reader}>
+                  {id}
+                </span>
+              ),
+            )}
           </span>
-          <span className={styles.schema}>{saySchema(event, newestSchema)}</span>
+          <span className={styles.schema}>{formatSchema(event, newestSchema)}</span>
         </>
       ) : (
         <>

@@ -1,7 +1,7 @@
 /** The simple panel of the event stream view: an account's balance, and how far each read model has got. */
 import type { StreamPicture } from '../../../nodes/events/view';
 import styles from './event-stream.module.css';
-import type { Reader } from './words';
+import type { Reader } from './text';
 
 /** The balance as the sum of the events above it, and the nodes that keep a copy of it. */
 export function Sum({

@@ -6,10 +6,10 @@ import { DetailsSwitch } from '../rows/details-switch';
 import styles from './event-stream.module.css';
 
 /** The version or time of the requested state; null for the newest. */
-export type At = { version: number } | { us: number } | null;
+export type StreamPosition = { version: number } | { us: number } | null;
 
 /** Lets the user choose the stream and the version or time. */
-export function Tools({
+export function Toolbar({
   part,
   at,
   isDetailed,
@@ -18,11 +18,11 @@ export function Tools({
   onAt,
 }: {
   part: StreamPicture;
-  at: At;
+  at: StreamPosition;
   isDetailed: boolean;
   onDetailed: (isOn: boolean) => void;
   onStream: (stream: string) => void;
-  onAt: (at: At) => void;
+  onAt: (at: StreamPosition) => void;
 }) {
   const { version } = part.state;
   const asOf = at !== null && 'us' in at ? at.us / 1_000_000 : '';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ROW_H, scrollTo, versionByKey, windowAt } from './window';
+import { ROW_H, scrollTopToReveal, versionByKey, windowAt } from './window';
 
 describe('the window', () => {
   it('has what is in sight and some around it, however long the stream is', () => {
@@ -16,10 +16,10 @@ describe('the window', () => {
 });
 
 it('scrolls no further than an event needs', () => {
-  expect(scrollTo(5, 0, 10 * ROW_H)).toBeNull();
-  expect(scrollTo(11, 0, 10 * ROW_H)).toBe(ROW_H);
-  expect(scrollTo(3, 5 * ROW_H, 10 * ROW_H)).toBe(2 * ROW_H);
-  expect(scrollTo(0, 5, 10 * ROW_H)).toBe(0);
+  expect(scrollTopToReveal(5, 0, 10 * ROW_H)).toBeNull();
+  expect(scrollTopToReveal(11, 0, 10 * ROW_H)).toBe(ROW_H);
+  expect(scrollTopToReveal(3, 5 * ROW_H, 10 * ROW_H)).toBe(2 * ROW_H);
+  expect(scrollTopToReveal(0, 5, 10 * ROW_H)).toBe(0);
 });
 
 it('keys lead from version to version, to either end, and not beyond', () => {

@@ -2,10 +2,10 @@ import { expect, it } from 'vitest';
 import { parseRequest } from '../../../patterns/edge/index';
 import { readToken, signToken } from '../../../patterns/tokens/index';
 import { parseInput } from '../../../scenario/read-input';
-import { lineOf, tokenIn, withToken } from './draft';
+import { toInputLine, findBearerToken, withToken } from './draft';
 
 it('a draft reaches a node as the request that it shows, also through the command line', () => {
-  const line = lineOf(' POST  /orders \n  If-Match: "7"\n \n{"a":\n "b\\n"}\n');
+  const line = toInputLine(' POST  /orders \n  If-Match: "7"\n \n{"a":\n "b\\n"}\n');
   expect(parseRequest(line)).toEqual({
     method: 'POST',
     target: '/orders',
@@ -18,7 +18,7 @@ it('a draft reaches a node as the request that it shows, also through the comman
 it('a changed claim changes the token and keeps its signature', () => {
   const signed = signToken({ iss: 'auth', aud: 'api', sub: 'ann', exp: 20, jti: '1' }, 'a2V5');
   const text = `GET /posts\nAuthorization: Bearer ${signed}`;
-  const token = tokenIn(text);
+  const token = findBearerToken(text);
   if (!token) throw new Error('The token was not found.');
   expect(token.header).toBe('{"alg":"HS256"}');
   expect(withToken(text, token)).toBe(text);
@@ -30,5 +30,5 @@ it('a changed claim changes the token and keeps its signature', () => {
 });
 
 it.each(['GET /', 'Bearer $TOKEN', 'Bearer a.b.c'])('%s has no token', (text) => {
-  expect(tokenIn(text)).toBeNull();
+  expect(findBearerToken(text)).toBeNull();
 });

@@ -1,13 +1,13 @@
 /** Converts the HTTP request in the editor to a simulator input, and decodes and replaces its JWT. Pure. */
 
 /** The longest text that an input can have. */
-export const LONGEST = 200;
+export const MAX_REQUEST_LENGTH = 200;
 
 /**
  * Encodes a request as one line, with `\n` for line breaks. Whitespace is normalised so that the command line parses it
  * unchanged.
  */
-export function lineOf(draft: string): string {
+export function toInputLine(draft: string): string {
   const [head = '', ...body] = draft.trim().split(/\n\s*\n/);
   const lines = head.split('\n').map((line) => line.trim());
   return [...lines, ...(body.length > 0 ? ['', body.join(' ')] : [])].join('\\n').replace(/\s+/g, ' ');
@@ -22,25 +22,28 @@ export interface Token {
 
 const TOKEN = /(?<=Bearer +)([\w-]*)\.([\w-]*)\.([\w-]*)/;
 
-function decode(part: string): string {
+function decodeBase64Url(part: string): string {
   const binary = atob(part.replaceAll('-', '+').replaceAll('_', '/'));
   return new TextDecoder().decode(Uint8Array.from(binary, (letter) => letter.charCodeAt(0)));
 }
 
-function encode(text: string): string {
+function encodeBase64Url(text: string): string {
   const binary = String.fromCharCode(...new TextEncoder().encode(text));
   return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
 
 /** The bearer token in a message; null when there is none that can be decoded. */
-export function tokenIn(text: string): Token | null {
+export function findBearerToken(text: string): Token | null {
   const [found, header = '', claims = '', signature = ''] = TOKEN.exec(text) ?? [];
   // A length of 4n + 1 is not valid Base64: one character holds no whole byte.
   if (found === undefined || [header, claims].some(({ length }) => length % 4 === 1)) return null;
-  return { header: decode(header), claims: decode(claims), signature };
+  return { header: decodeBase64Url(header), claims: decodeBase64Url(claims), signature };
 }
 
 /** The message with another token. Nothing is signed again: the page has no key. */
 export function withToken(text: string, { header, claims, signature }: Token): string {
-  return text.replace(TOKEN, () => `${encode(header)}.${encode(claims)}.${signature.replace(/[^\w-]/g, '')}`);
+  return text.replace(
+    TOKEN,
+    () => `${encodeBase64Url(header)}.${encodeBase64Url(claims)}.${signature.replace(/[^\w-]/g, '')}`,
+  );
 }

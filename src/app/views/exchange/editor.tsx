@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import type { ExchangePicture } from '../../../nodes/serving/view';
 import { Button } from '../../../ui/button';
-import { lineOf, LONGEST, tokenIn, withToken } from './draft';
+import { toInputLine, MAX_REQUEST_LENGTH, findBearerToken, withToken } from './draft';
 import styles from './exchange.module.css';
 
 const PARTS = [
@@ -23,10 +23,10 @@ export function Editor({
   const [edited, setEdited] = useState<string | null>(null);
   const example = examples.find((one) => one.title === title) ?? examples[0] ?? { title: '', text: '' };
   const draft = edited ?? example.text;
-  const line = lineOf(draft);
-  const token = tokenIn(draft);
-  const isTooLong = line.length > LONGEST;
-  const tooLong = `A request has at most ${LONGEST} characters.`;
+  const line = toInputLine(draft);
+  const token = findBearerToken(draft);
+  const isTooLong = line.length > MAX_REQUEST_LENGTH;
+  const tooLong = `A request has at most ${MAX_REQUEST_LENGTH} characters.`;
   return (
     <>
       <label className={styles.field}>
@@ -48,7 +48,7 @@ export function Editor({
         className={styles.wire}
         aria-label="Your request"
         rows={4}
-        maxLength={5 * LONGEST}
+        maxLength={5 * MAX_REQUEST_LENGTH}
         spellCheck={false}
         autoCapitalize="off"
         value={draft}
@@ -62,7 +62,7 @@ export function Editor({
             {label}
             <textarea
               rows={part === 'claims' ? 3 : 1}
-              maxLength={LONGEST}
+              maxLength={MAX_REQUEST_LENGTH}
               spellCheck={false}
               autoCapitalize="off"
               value={token[part]}
@@ -83,7 +83,7 @@ export function Editor({
           Send
         </Button>
         <span data-tone={isTooLong ? 'bad' : undefined}>
-          {line.length} of {LONGEST} characters
+          {line.length} of {MAX_REQUEST_LENGTH} characters
         </span>
       </div>
       {note !== '' && <p>{note}</p>}

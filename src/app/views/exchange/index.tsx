@@ -3,7 +3,7 @@ import { useRef, useState } from 'react';
 import type { ExchangePicture, Exchanges, ExchangeView } from '../../../nodes/serving/view';
 import { Button } from '../../../ui/button';
 import { controller } from '../../state/run/controller';
-import { usePictures } from '../cluster/use-pictures';
+import { useViewData } from '../cluster/use-view-data';
 import { Empty, Loading } from '../frame';
 import { Editor } from './editor';
 import styles from './exchange.module.css';
@@ -11,17 +11,17 @@ import { Messages } from './messages';
 import { toneOf } from './tone';
 
 export function View() {
-  const glances = usePictures<Exchanges>('exchange', null);
+  const snapshots = useViewData<Exchanges>('exchange', null);
   const [chosen, setChosen] = useState('');
-  if (!glances) return <Loading />;
-  const clients = glances.flatMap(({ id, picture }) => (picture ? [{ id, picture }] : []));
+  if (!snapshots) return <Loading />;
+  const clients = snapshots.flatMap(({ id, picture }) => (picture ? [{ id, picture }] : []));
   const client = clients.find(({ id }) => id === chosen) ?? clients.at(0);
   if (!client) return <Empty label="Exchange">No client that speaks HTTP is running.</Empty>;
   const ids = clients.map(({ id }) => id);
-  return <Desk key={client.id} {...client} ids={ids} onChoose={setChosen} />;
+  return <ClientPanel key={client.id} {...client} ids={ids} onChoose={setChosen} />;
 }
 
-function Desk({
+function ClientPanel({
   id,
   picture,
   ids,
@@ -33,12 +33,12 @@ function Desk({
   onChoose: (id: string) => void;
 }) {
   // A copy of the selected exchange, because the newest one changes too fast to read.
-  const [held, setHeld] = useState<ExchangeView | null>(null);
-  const shown = held ?? picture.typed;
+  const [selected, setSelected] = useState<ExchangeView | null>(null);
+  const shown = selected ?? picture.typed;
   const heading = useRef<HTMLHeadingElement>(null);
   // Scrolls to the response, which may be out of sight in a small view.
   const show = (exchange: ExchangeView | null): void => {
-    setHeld(exchange);
+    setSelected(exchange);
     const view = heading.current?.closest('section');
     if (view) view.scrollTop = heading.current?.offsetTop ?? 0;
   };
@@ -70,7 +70,7 @@ function Desk({
       <div className={styles.side}>
         <h2 ref={heading}>Response</h2>
         {shown ? (
-          <Messages exchange={shown} isTyped={held === null} />
+          <Messages exchange={shown} isTyped={selected === null} />
         ) : (
           <p>Send a request, or open one of those below.</p>
         )}
@@ -80,7 +80,7 @@ function Desk({
             <li key={one.label}>
               <Button
                 size="small"
-                aria-pressed={held?.label === one.label}
+                aria-pressed={selected?.label === one.label}
                 onClick={() => {
                   show(one);
                 }}

@@ -1,11 +1,11 @@
 /** Shows one HTTP request and its response. */
 import type { ExchangeView } from '../../../nodes/serving/view';
 import { formatMoment } from '../../../ui/format';
-import { tokenIn } from './draft';
+import { findBearerToken } from './draft';
 import styles from './exchange.module.css';
 import { toneOf } from './tone';
 
-const WITHOUT = {
+const NO_RESPONSE_TEXT = {
   'under way': 'The request is under way. The response comes while the run plays.',
   'no answer': 'No response came.',
 };
@@ -14,12 +14,12 @@ const WITHOUT = {
 export function Messages({ exchange, isTyped }: { exchange: ExchangeView; isTyped: boolean }) {
   const { atUs, request, response, status } = exchange;
   const [first, ...rest] = response.split('\n');
-  const token = tokenIn(request);
+  const token = findBearerToken(request);
   return (
     <>
       <div role="status" aria-label="Response">
         {typeof status === 'string' ? (
-          <p data-tone={toneOf(exchange)}>{WITHOUT[status]}</p>
+          <p data-tone={toneOf(exchange)}>{NO_RESPONSE_TEXT[status]}</p>
         ) : (
           <pre className={styles.wire}>
             <b data-tone={toneOf(exchange)}>{first}</b>

@@ -6,16 +6,16 @@ import { useRef } from 'react';
 import type { FollowPlane, FollowPlanePicture } from '../../../nodes/social/view';
 import { useSize, type Size } from '../../../ui/use-size';
 import { formatNumber } from '../../../ui/format';
-import { usePictures } from '../cluster/use-pictures';
+import { useViewData } from '../cluster/use-view-data';
 import { Empty, KeyList, Loading } from '../frame';
 import styles from './follow-plane.module.css';
 
-const EDGE = { left: 62, right: 20, top: 8, foot: 38 };
+const MARGIN = { left: 62, right: 20, top: 8, foot: 38 };
 
 export function View() {
-  const glances = usePictures<FollowPlane>('follow-plane', null);
-  if (!glances) return <Loading />;
-  const picture = glances.find((glance) => glance.picture)?.picture;
+  const snapshots = useViewData<FollowPlane>('follow-plane', null);
+  if (!snapshots) return <Loading />;
+  const picture = snapshots.find((snapshot) => snapshot.picture)?.picture;
   if (!picture) return <Empty label="Follow plane">No node of this lab knows who follows whom.</Empty>;
   const { way, follows, pullCost } = picture;
   const costly = follows.filter(({ posts, looks, isPushed }) => isPushed !== looks * pullCost > posts).length;
@@ -48,13 +48,13 @@ function Plane({ picture }: { picture: FollowPlanePicture }) {
   const size = useSize(box);
   return (
     <div ref={box} className={styles.plane}>
-      {size && <Dots picture={picture} size={size} />}
+      {size && <ScatterPlot picture={picture} size={size} />}
     </div>
   );
 }
 
 /** A logarithmic axis over whole powers of ten that covers all values. */
-function axisOf(values: readonly number[], fromPx: number, toPx: number) {
+function logAxis(values: readonly number[], fromPx: number, toPx: number) {
   const low = Math.floor(Math.log10(Math.min(1, ...values)));
   const high = Math.ceil(Math.log10(Math.max(10, ...values)));
   const step = Math.ceil((high - low) / 6);
@@ -66,16 +66,16 @@ function axisOf(values: readonly number[], fromPx: number, toPx: number) {
   };
 }
 
-function Dots({ picture: { follows, pullCost }, size }: { picture: FollowPlanePicture; size: Size }) {
-  const [right, bottom] = [size.width - EDGE.right, size.height - EDGE.foot];
-  const x = axisOf(
+function ScatterPlot({ picture: { follows, pullCost }, size }: { picture: FollowPlanePicture; size: Size }) {
+  const [right, bottom] = [size.width - MARGIN.right, size.height - MARGIN.foot];
+  const x = logAxis(
     follows.map(({ posts }) => posts),
-    EDGE.left,
+    MARGIN.left,
     right,
   );
   // The y axis must cover both ends of the break-even diagonal.
-  const even = [x.least / pullCost, x.most / pullCost] as const;
-  const y = axisOf([...even, ...follows.map(({ looks }) => looks)], bottom, EDGE.top);
+  const breakEven = [x.least / pullCost, x.most / pullCost] as const;
+  const y = logAxis([...breakEven, ...follows.map(({ looks }) => looks)], bottom, MARGIN.top);
   return (
     <svg {...size} role="img" aria-label="Follows by the posts of the author and the looks of the reader">
       {x.ticks.map((tick) => (
@@ -84,11 +84,11 @@ function Dots({ picture: { follows, pullCost }, size }: { picture: FollowPlanePi
         </text>
       ))}
       {y.ticks.map((tick) => (
-        <text key={tick} x={EDGE.left - 8} y={y.at(tick) + 4} textAnchor="end">
+        <text key={tick} x={MARGIN.left - 8} y={y.at(tick) + 4} textAnchor="end">
           {formatNumber(tick)}
         </text>
       ))}
-      <text x={(EDGE.left + right) / 2} y={size.height - 4} textAnchor="middle">
+      <text x={(MARGIN.left + right) / 2} y={size.height - 4} textAnchor="middle">
         How often the author posts
       </text>
       <text transform={`translate(13 ${bottom / 2}) rotate(-90)`} textAnchor="middle">
@@ -96,9 +96,15 @@ function Dots({ picture: { follows, pullCost }, size }: { picture: FollowPlanePi
       </text>
       <path
         className={styles.axes}
-        d={`M${[EDGE.left, EDGE.top, EDGE.left, bottom, right, bottom].join(' ')}`}
+        d={`M${[MARGIN.left, MARGIN.top, MARGIN.left, bottom, right, bottom].join(' ')}`}
       />
-      <line className={styles.rule} x1={EDGE.left} y1={y.at(even[0])} x2={right} y2={y.at(even[1])} />
+      <line
+        className={styles.rule}
+        x1={MARGIN.left}
+        y1={y.at(breakEven[0])}
+        x2={right}
+        y2={y.at(breakEven[1])}
+      />
       {follows.map(({ posts, looks, isPushed }, i) => (
         <circle
           key={i}
@@ -108,7 +114,7 @@ function Dots({ picture: { follows, pullCost }, size }: { picture: FollowPlanePi
           r={3}
         />
       ))}
-      <text className={styles.side} x={EDGE.left + 10} y={EDGE.top + 10}>
+      <text className={styles.side} x={MARGIN.left + 10} y={MARGIN.top + 10}>
         push costs less
       </text>
       <text className={styles.side} x={right} y={bottom - 10} textAnchor="end">

@@ -2,16 +2,16 @@
  * Maps hash positions to SVG coordinates on the ring. Position 0 is at the top, and positions increase clockwise. Pure.
  */
 
-const ALL = 4294967296;
+const HASH_SPACE = 4294967296;
 /** The inner and outer radius of the ring. */
-export const INNER = 150;
-export const OUTER = 168;
+export const INNER_RADIUS = 150;
+export const OUTER_RADIUS = 168;
 /** The radius of the first row of keys, the distance between rows, and their number. */
-const FIRST_ROW = 179;
-const ROW = 10;
+const FIRST_ROW_RADIUS = 179;
+const ROW_GAP = 10;
 const ROWS = 6;
 /** The minimum distance between keys of one row. */
-const APART = 9;
+const MIN_KEY_GAP = 9;
 
 export interface Place {
   x: number;
@@ -20,7 +20,7 @@ export interface Place {
 
 /** The angle of a position, clockwise from the top, in radians. */
 export function angleOf(position: number): number {
-  return (2 * Math.PI * position) / ALL;
+  return (2 * Math.PI * position) / HASH_SPACE;
 }
 
 export function placeAt(position: number, radius: number): Place {
@@ -38,7 +38,7 @@ export interface Arc {
 /** The ring's hash ranges. A virtual node (point) owns the range before it. Adjacent ranges of one owner are merged. */
 export function arcsOf(points: Float64Array, owners: Int32Array): Arc[] {
   const arcs: Arc[] = [];
-  let from = (points.at(-1) ?? 0) - ALL;
+  let from = (points.at(-1) ?? 0) - HASH_SPACE;
   for (const [i, to] of points.entries()) {
     const owner = owners[i] ?? -1;
     const last = arcs.at(-1);
@@ -49,21 +49,21 @@ export function arcsOf(points: Float64Array, owners: Int32Array): Arc[] {
   return arcs;
 }
 
-function digits(value: number): string {
+function formatCoordinate(value: number): string {
   return value.toFixed(2);
 }
 
 /** The SVG path of a segment of the ring. */
 export function arcPath({ from, to }: { from: number; to: number }, inner: number, outer: number): string {
   // A full turn would begin and end at the same point, and SVG would draw nothing.
-  const end = Math.min(to, from + ALL * 0.99999);
-  const large = end - from > ALL / 2 ? 1 : 0;
+  const end = Math.min(to, from + HASH_SPACE * 0.99999);
+  const large = end - from > HASH_SPACE / 2 ? 1 : 0;
   const [a, b, c, d] = [
     placeAt(from, outer),
     placeAt(end, outer),
     placeAt(end, inner),
     placeAt(from, inner),
-  ].map(({ x, y }) => `${digits(x)} ${digits(y)}`);
+  ].map(({ x, y }) => `${formatCoordinate(x)} ${formatCoordinate(y)}`);
   const arc = (radius: number, sweep: number): string => `A${radius} ${radius} 0 ${large} ${sweep}`;
   return `M${a ?? ''}${arc(outer, 1)} ${b ?? ''}L${c ?? ''}${arc(inner, 0)} ${d ?? ''}Z`;
 }
@@ -79,10 +79,12 @@ export function keyPlaces(positions: Float64Array): Place[] {
   for (const key of order) {
     const position = positions[key] ?? 0;
     const angle = angleOf(position);
-    const found = ends.findIndex((end, row) => (angle - end) * (FIRST_ROW + row * ROW) >= APART);
+    const found = ends.findIndex(
+      (end, row) => (angle - end) * (FIRST_ROW_RADIUS + row * ROW_GAP) >= MIN_KEY_GAP,
+    );
     const row = found < 0 ? ROWS - 1 : found;
     ends[row] = angle;
-    places[key] = placeAt(position, FIRST_ROW + row * ROW);
+    places[key] = placeAt(position, FIRST_ROW_RADIUS + row * ROW_GAP);
   }
   return places;
 }

@@ -5,32 +5,32 @@
 import { useMemo, useState } from 'react';
 import type { HashRing, RingPicture } from '../../../nodes/placement/view';
 import { NONE, useLab } from '../../state/run/store';
-import { useGivers, usePictures } from '../cluster/use-pictures';
+import { useViewProviders, useViewData } from '../cluster/use-view-data';
 import { Empty, KeyList, Loading } from '../frame';
 import { useShownViews } from '../use-shown-views';
 import { Overview } from './overview';
 import styles from './hash-ring.module.css';
 import { Lookup } from './lookup';
 import { lookupSteps } from './lookup-steps';
-import { lookOf, sayModulo, sayMove, saySpread } from './picture';
-import { Ring, type Looks } from './ring';
+import { nodeStyleAt, describeModuloMovement, describeKeyMovement, describeKeySpread } from './model';
+import { Ring, type NodeStyles } from './ring';
 import { Shares } from './shares';
 
 export function View() {
   const opened = useLab((state) => state.opened);
-  const [router = ''] = useGivers<HashRing>('hash-ring');
-  const glances = usePictures<HashRing>('hash-ring', null, router === '' ? NONE : [router]);
-  const looks = useLooks();
+  const [router = ''] = useViewProviders<HashRing>('hash-ring');
+  const snapshots = useViewData<HashRing>('hash-ring', null, router === '' ? NONE : [router]);
+  const looks = useNodeStyles();
   const { opening } = useShownViews();
-  if (opened && router === '') return <Nothing>No node of this lab places keys by their hash.</Nothing>;
-  if (!glances) return <Loading />;
-  const picture = glances[0]?.picture;
-  if (!picture) return <Nothing>{`${router} is down, so the owners of the keys are unknown.`}</Nothing>;
+  if (opened && router === '') return <EmptyView>No node of this lab places keys by their hash.</EmptyView>;
+  if (!snapshots) return <Loading />;
+  const picture = snapshots[0]?.picture;
+  if (!picture) return <EmptyView>{`${router} is down, so the owners of the keys are unknown.`}</EmptyView>;
   if (opening) return <Overview picture={picture} looks={looks} router={router} />;
-  return <Placed picture={picture} looks={looks} />;
+  return <RingDetails picture={picture} looks={looks} />;
 }
 
-function Nothing({ children }: { children: string }) {
+function EmptyView({ children }: { children: string }) {
   return (
     <Empty label="Hash ring">
       <p>{children}</p>
@@ -39,44 +39,44 @@ function Nothing({ children }: { children: string }) {
 }
 
 /** The colours and shapes of nodes. They depend on the index of the node in its group, as in the charts. */
-function useLooks(): Looks {
+function useNodeStyles(): NodeStyles {
   const nodes = useLab((state) => state.opened?.nodes);
   return useMemo(() => {
     const groups = new Map<string, number>();
     return new Map(
       (nodes ?? []).map(({ id, group }) => {
-        const place = groups.get(group) ?? 0;
-        groups.set(group, place + 1);
-        return [id, lookOf(place)];
+        const index = groups.get(group) ?? 0;
+        groups.set(group, index + 1);
+        return [id, nodeStyleAt(index)];
       }),
     );
   }, [nodes]);
 }
 
-function Placed({ picture, looks }: { picture: RingPicture; looks: Looks }) {
-  const [asked, setAsked] = useState({ key: -1, at: 0 });
-  const chosen = asked.key < picture.positions.length ? asked.key : -1;
+function RingDetails({ picture, looks }: { picture: RingPicture; looks: NodeStyles }) {
+  const [lookup, setLookup] = useState({ key: -1, at: 0 });
+  const chosen = lookup.key < picture.positions.length ? lookup.key : -1;
   const steps = chosen < 0 ? [] : lookupSteps(picture, chosen);
-  const at = Math.min(asked.at, Math.max(0, steps.length - 1));
+  const at = Math.min(lookup.at, Math.max(0, steps.length - 1));
   const choose = useMemo(
     () => (key: number) => {
-      setAsked({ key, at: 0 });
+      setLookup({ key, at: 0 });
     },
     [],
   );
   return (
     <section className={styles.view} aria-label="Hash ring">
       <p className={styles.says}>
-        <strong>{sayMove(picture)}</strong> {sayModulo(picture)}
+        <strong>{describeKeyMovement(picture)}</strong> {describeModuloMovement(picture)}
       </p>
       <div className={styles.parts}>
         <div className={styles.stage}>
           <Ring picture={picture} looks={looks} chosen={chosen} step={steps[at] ?? null} onChoose={choose} />
-          <Key />
+          <Legend />
         </div>
         <div className={styles.side} tabIndex={0} role="region" aria-label="Shares and lookup">
           <Shares picture={picture} looks={looks} />
-          <p className={styles.spread}>{saySpread(picture)}</p>
+          <p className={styles.spread}>{describeKeySpread(picture)}</p>
           <Lookup
             keys={picture.positions.length}
             chosen={chosen}
@@ -84,7 +84,7 @@ function Placed({ picture, looks }: { picture: RingPicture; looks: Looks }) {
             at={at}
             onChoose={choose}
             onStep={(next) => {
-              setAsked({ key: chosen, at: next });
+              setLookup({ key: chosen, at: next });
             }}
           />
         </div>
@@ -94,7 +94,7 @@ function Placed({ picture, looks }: { picture: RingPicture; looks: Looks }) {
 }
 
 /** The legend for the dots. */
-function Key() {
+function Legend() {
   return (
     <KeyList>
       <li>

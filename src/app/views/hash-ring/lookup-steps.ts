@@ -4,7 +4,7 @@
 import type { RingPicture } from '../../../nodes/placement/view';
 import { searchSteps } from '../../../patterns/consistent-hashing/search';
 import { counted } from '../../../scenario/wording';
-import { hashTitle, hex, ownerOf } from './picture';
+import { hashTitle, hex, ownerOf } from './model';
 
 export interface LookupStep {
   words: string;
@@ -23,7 +23,8 @@ export function lookupSteps(picture: RingPicture, key: number): LookupStep[] {
   const owner = ownerOf(picture, key);
   const none = { point: -1, low: 0, high: 0 };
   const hashed = { ...none, words: `${hashTitle(hash)} of ${name} is ${hex(position)}.` };
-  if (points === null || pointOwners === null) return [hashed, { ...none, words: byScheme(title, owner) }];
+  if (points === null || pointOwners === null)
+    return [hashed, { ...none, words: describeRinglessLookup(title, owner) }];
   let next = 0;
   const searched = searchSteps(points, position).map(({ low, high, middle, before }): LookupStep => {
     next = before ? middle + 1 : middle;
@@ -33,7 +34,7 @@ export function lookupSteps(picture: RingPicture, key: number): LookupStep[] {
     return { words, point: middle, low, high };
   });
   const found = next === points.length ? 0 : next;
-  const round =
+  const conclusion =
     next === points.length
       ? 'No point comes after the key, so continue at point 0'
       : `Point ${found} is the first`;
@@ -41,7 +42,7 @@ export function lookupSteps(picture: RingPicture, key: number): LookupStep[] {
     hashed,
     ...searched,
     {
-      words: `${round}: ${owner === '' ? 'nobody' : owner} owns ${name}.`,
+      words: `${conclusion}: ${owner === '' ? 'nobody' : owner} owns ${name}.`,
       point: found,
       low: found,
       high: found + 1,
@@ -49,6 +50,6 @@ export function lookupSteps(picture: RingPicture, key: number): LookupStep[] {
   ];
 }
 
-function byScheme(title: string, owner: string): string {
+function describeRinglessLookup(title: string, owner: string): string {
   return `There are no points to search: ${title} gives it to ${owner === '' ? 'nobody' : owner}.`;
 }

@@ -2,42 +2,42 @@
 import type { RingPicture } from '../../../nodes/placement/view';
 import { Button } from '../../../ui/button';
 import { formatNumber } from '../../../ui/format';
-import { useOutOfReach } from '../cluster/use-out-of-reach';
+import { useUnreachableNodes } from '../cluster/use-unreachable-nodes';
 import { Aside } from '../frame';
 import { showBeside } from '../../state/open-views';
-import { arcsOf, INNER, keyPlaces, OUTER, placeAt } from './geometry';
+import { arcsOf, INNER_RADIUS, keyPlaces, OUTER_RADIUS, placeAt } from './geometry';
 import styles from './overview.module.css';
-import { movedFrom, ownerOf, sayFormula, sayScheme, spotOf, type Spot } from './picture';
-import { Arcs, type Looks } from './ring';
+import { movedFrom, ownerOf, describeFormula, describeScheme, pickHighlight, type Highlight } from './model';
+import { Arcs, type NodeStyles } from './ring';
 
 interface Props {
   picture: RingPicture;
-  looks: Looks;
+  looks: NodeStyles;
 }
 
 /** Draws the ring with the nodes of interest highlighted. For a scheme without a ring, it shows the formula instead. */
 export function Overview({ picture, looks, router }: Props & { router: string }) {
-  const spot = spotOf(picture, useOutOfReach(router));
-  const isOff = !picture.points && spot.tone !== 'bad';
+  const highlight = pickHighlight(picture, useUnreachableNodes(router));
+  const showsFormula = !picture.points && highlight.tone !== 'bad';
   return (
-    <Aside label="Hash ring" title={sayScheme(picture)}>
-      <div className={styles.ring} style={{ color: `var(--${isOff ? 'you' : spot.tone})` }}>
+    <Aside label="Hash ring" title={describeScheme(picture)}>
+      <div className={styles.ring} style={{ color: `var(--${showsFormula ? 'you' : highlight.tone})` }}>
         <svg viewBox="-234 -234 468 468" aria-hidden="true">
           {picture.points ? (
-            <Arcs picture={picture} looks={spotted(looks, spot)} />
+            <Arcs picture={picture} looks={highlightedStyles(looks, highlight)} />
           ) : (
-            [INNER, OUTER].map((r) => (
+            [INNER_RADIUS, OUTER_RADIUS].map((r) => (
               <circle key={r} r={r} fill="none" stroke="var(--you)" strokeWidth="2" strokeDasharray="7 7" />
             ))
           )}
-          <Owners picture={picture} />
-          {!isOff && <Keys picture={picture} spot={spot} />}
+          <OwnerLabels picture={picture} />
+          {!showsFormula && <KeyDots picture={picture} spot={highlight} />}
         </svg>
-        {isOff ? (
-          <p>{sayFormula(picture)}</p>
+        {showsFormula ? (
+          <p>{describeFormula(picture)}</p>
         ) : (
           <p>
-            <b>{formatNumber(spot.count)}</b> {spot.lines.join('\n')}
+            <b>{formatNumber(highlight.count)}</b> {highlight.lines.join('\n')}
           </p>
         )}
       </div>
@@ -56,7 +56,7 @@ export function Overview({ picture, looks, router }: Props & { router: string })
 }
 
 /** Colours the highlighted nodes by the highlight's tone, and all others in shades of grey. */
-function spotted(looks: Looks, { nodes, tone }: Spot): Looks {
+function highlightedStyles(looks: NodeStyles, { nodes, tone }: Highlight): NodeStyles {
   const colourOf = (id: string, place: number): string =>
     nodes.includes(id)
       ? `var(--${tone})`
@@ -65,27 +65,27 @@ function spotted(looks: Looks, { nodes, tone }: Spot): Looks {
 }
 
 /** The smallest hash range with enough space for its owner's name. */
-const NAMED = 2 ** 32 / 16;
+const MIN_LABELLED_RANGE = 2 ** 32 / 16;
 
-function Owners({ picture: { points, pointOwners, ids } }: { picture: RingPicture }) {
+function OwnerLabels({ picture: { points, pointOwners, ids } }: { picture: RingPicture }) {
   const arcs = points && pointOwners ? arcsOf(points, pointOwners) : [];
   return arcs
-    .filter(({ from, to }) => to - from >= NAMED)
+    .filter(({ from, to }) => to - from >= MIN_LABELLED_RANGE)
     .map(({ from, to, owner }) => {
-      const { x, y } = placeAt((from + to) / 2, INNER - 14);
+      const { x, y } = placeAt((from + to) / 2, INNER_RADIUS - 14);
       // Names in the lower half are turned over, so that none is upside down.
-      const turn = (180 * (from + to)) / 2 ** 32 + (y > 0 ? 180 : 0);
+      const rotation = (180 * (from + to)) / 2 ** 32 + (y > 0 ? 180 : 0);
       return (
-        <text key={from} className={styles.owner} transform={`translate(${x} ${y}) rotate(${turn})`}>
+        <text key={from} className={styles.owner} transform={`translate(${x} ${y}) rotate(${rotation})`}>
           {ids[owner]}
         </text>
       );
     });
 }
 
-function Keys({ picture, spot }: { picture: RingPicture; spot: Spot }) {
+function KeyDots({ picture, spot: highlight }: { picture: RingPicture; spot: Highlight }) {
   return keyPlaces(picture.positions).map(({ x, y }, key) => {
-    const own = spot.nodes.includes(ownerOf(picture, key)) ? spot.tone : 'acc';
+    const own = highlight.nodes.includes(ownerOf(picture, key)) ? highlight.tone : 'acc';
     const fill = `var(--${movedFrom(picture, key) === '' ? own : 'bad'})`;
     return <circle key={key} cx={x} cy={y} r="4.2" style={{ fill }} />;
   });

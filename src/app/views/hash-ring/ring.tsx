@@ -2,15 +2,15 @@
 import { memo, useMemo } from 'react';
 import type { RingPicture } from '../../../nodes/placement/view';
 import { counted } from '../../../scenario/wording';
-import { arcPath, arcsOf, INNER, keyPlaces, OUTER, placeAt } from './geometry';
+import { arcPath, arcsOf, INNER_RADIUS, keyPlaces, OUTER_RADIUS, placeAt } from './geometry';
 import styles from './hash-ring.module.css';
 import type { LookupStep } from './lookup-steps';
-import { hashTitle, movedFrom, ownerOf, type NodeLook } from './picture';
+import { hashTitle, movedFrom, ownerOf, type NodeStyle } from './model';
 
 /** The radius around a dot within which a click selects it. */
-const REACH = 6;
+const HIT_RADIUS = 6;
 
-export type Looks = ReadonlyMap<string, NodeLook>;
+export type NodeStyles = ReadonlyMap<string, NodeStyle>;
 
 /** The ring with each node's hash ranges, and the keys around it. */
 export function Ring({
@@ -21,7 +21,7 @@ export function Ring({
   onChoose,
 }: {
   picture: RingPicture;
-  looks: Looks;
+  looks: NodeStyles;
   /** The key whose lookup is shown; −1 for none. */
   chosen: number;
   step: LookupStep | null;
@@ -29,11 +29,15 @@ export function Ring({
 }) {
   const { ids, members, title, hash, last } = picture;
   return (
-    <svg className={styles.ring} viewBox="-238 -238 476 476" role="img" aria-label={inWords(picture)}>
-      <circle className={styles.ground} r={(INNER + OUTER) / 2} strokeWidth={OUTER - INNER} />
+    <svg className={styles.ring} viewBox="-238 -238 476 476" role="img" aria-label={describeRing(picture)}>
+      <circle
+        className={styles.ground}
+        r={(INNER_RADIUS + OUTER_RADIUS) / 2}
+        strokeWidth={OUTER_RADIUS - INNER_RADIUS}
+      />
       <Arcs picture={picture} looks={looks} />
-      <Search picture={picture} chosen={chosen} step={step} />
-      <Keys key={last?.atUs ?? -1} picture={picture} looks={looks} chosen={chosen} onChoose={onChoose} />
+      <SearchOverlay picture={picture} chosen={chosen} step={step} />
+      <KeyDots key={last?.atUs ?? -1} picture={picture} looks={looks} chosen={chosen} onChoose={onChoose} />
       <text className={styles.title} y={-14}>
         {title}
       </text>
@@ -51,13 +55,13 @@ export function Ring({
   );
 }
 
-function inWords({ title, ids, keys, shares }: RingPicture): string {
+function describeRing({ title, ids, keys, shares }: RingPicture): string {
   const parts = ids.map((id, place) => `${id} ${shares.counts[place] ?? 0}`);
   return `${title}: ${counted(keys, 'key')} on ${counted(ids.length, 'node')}. ${parts.join(', ')}.`;
 }
 
 /** The hash ranges, as one SVG path per node. */
-export const Arcs = memo(function Arcs({ picture, looks }: { picture: RingPicture; looks: Looks }) {
+export const Arcs = memo(function Arcs({ picture, looks }: { picture: RingPicture; looks: NodeStyles }) {
   // Each poll returns new arrays. Joined into strings they compare by value, so the paths are rebuilt only on a change.
   const points = picture.points?.join() ?? '';
   const owners = picture.pointOwners?.join() ?? '';
@@ -69,9 +73,9 @@ export const Arcs = memo(function Arcs({ picture, looks }: { picture: RingPictur
       Int32Array.from(owners.split(','), Number),
     );
     return names.split(',').map((id, place) => {
-      const inner = looks.get(id)?.second === true ? INNER + 9 : INNER;
+      const inner = looks.get(id)?.second === true ? INNER_RADIUS + 9 : INNER_RADIUS;
       const own = arcs.filter(({ owner }) => owner === place);
-      return { id, d: own.map((arc) => arcPath(arc, inner, OUTER)).join('') };
+      return { id, d: own.map((arc) => arcPath(arc, inner, OUTER_RADIUS)).join('') };
     });
   }, [points, owners, names, looks]);
   return shapes.map(({ id, d }) => (
@@ -82,7 +86,7 @@ export const Arcs = memo(function Arcs({ picture, looks }: { picture: RingPictur
 });
 
 /** The part of the ring that the search still considers, the point it reads, and the position of the key. */
-function Search({
+function SearchOverlay({
   picture,
   chosen,
   step,
@@ -98,9 +102,13 @@ function Search({
   const at = step && step.point >= 0 ? points?.[step.point] : undefined;
   return (
     <g className={styles.search}>
-      {step && step.high - step.low > 1 && <path d={arcPath({ from, to }, INNER - 12, INNER - 7)} />}
-      {at !== undefined && <Spoke position={at} from={INNER - 24} to={OUTER + 4} kind="point" />}
-      <Spoke position={position} from={60} to={OUTER + 6} kind="key" />
+      {step && step.high - step.low > 1 && (
+        <path d={arcPath({ from, to }, INNER_RADIUS - 12, INNER_RADIUS - 7)} />
+      )}
+      {at !== undefined && (
+        <Spoke position={at} from={INNER_RADIUS - 24} to={OUTER_RADIUS + 4} kind="point" />
+      )}
+      <Spoke position={position} from={60} to={OUTER_RADIUS + 6} kind="key" />
     </g>
   );
 }
@@ -111,14 +119,14 @@ function Spoke({ position, from, to, kind }: { position: number; from: number; t
 }
 
 /** A dot for each key in its owner's colour. It is hollow while the key is cold: not yet read from that owner. */
-function Keys({
+function KeyDots({
   picture,
   looks,
   chosen,
   onChoose,
 }: {
   picture: RingPicture;
-  looks: Looks;
+  looks: NodeStyles;
   chosen: number;
   onChoose: (key: number) => void;
 }) {
@@ -170,7 +178,7 @@ const Dot = memo(function Dot(props: {
         onChoose(name);
       }}
     >
-      <circle r={REACH} className={styles.reach} />
+      <circle r={HIT_RADIUS} className={styles.reach} />
       <g className={styles.dot} data-moved={from !== '' || undefined} data-chosen={chosen || undefined}>
         {from !== '' && <circle r={size + 2.2} className={styles.halo} />}
         {square ? (

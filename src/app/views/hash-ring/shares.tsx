@@ -3,10 +3,10 @@ import type { RingPicture } from '../../../nodes/placement/view';
 import { select, useLab } from '../../state/run/store';
 import { formatNumber } from '../../../ui/format';
 import styles from './hash-ring.module.css';
-import type { Looks } from './ring';
+import type { NodeStyles } from './ring';
 
 /** The number of keys of each node, compared with the mean. */
-export function Shares({ picture, looks }: { picture: RingPicture; looks: Looks }) {
+export function Shares({ picture, looks }: { picture: RingPicture; looks: NodeStyles }) {
   const { members, ids, keys, shares } = picture;
   const selected = useLab((state) => (state.selection?.kind === 'node' ? state.selection.id : ''));
   const mean = keys / Math.max(1, ids.length);

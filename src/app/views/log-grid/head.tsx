@@ -1,12 +1,12 @@
 /** The header of a row in the log grid. */
-import { placeOfMenu } from '../../diagram/canvas/hit';
+import { menuPosition } from '../../diagram/canvas/hit';
 import { openActionMenu } from '../../diagram/canvas/open-menu';
 import { useIsPointed } from '../../state/pointed';
 import { select, useLab } from '../../state/run/store';
 import styles from './log-grid.module.css';
 
 /** The server's name, as a button that selects it. It is highlighted whenever the server is. */
-export function Head({ id, says }: { id: string; says: string | undefined }) {
+export function RowHeader({ id, says }: { id: string; says: string | undefined }) {
   const isSelected = useLab(({ selection }) => selection?.kind === 'node' && selection.id === id);
   const isLit = useIsPointed(id);
   return (
@@ -22,7 +22,7 @@ export function Head({ id, says }: { id: string; says: string | undefined }) {
       }}
       onContextMenu={(event) => {
         event.preventDefault();
-        const { x, y } = placeOfMenu(event);
+        const { x, y } = menuPosition(event);
         openActionMenu({ kind: 'node', id }, x, y);
       }}
     >

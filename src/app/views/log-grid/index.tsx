@@ -14,19 +14,19 @@ import { Logs, type LogRow } from './rows';
 import { NONE, useLab } from '../../state/run/store';
 import { epochColour } from '../../../ui/epochs';
 import { groupOf } from '../cluster/members';
-import { usePictures } from '../cluster/use-pictures';
-import { useWords } from '../cluster/use-words';
+import { useViewData } from '../cluster/use-view-data';
+import { useClusterLabels } from '../cluster/use-cluster-labels';
 import { Empty } from '../frame';
-import { bySide, sidesOf, withHoles } from './clash';
-import { Head } from './head';
-import { Key } from './key';
+import { sortBySide, conflictSides, alignWithLeader } from './conflicts';
+import { RowHeader } from './head';
+import { LogLegend } from './legend';
 import styles from './log-grid.module.css';
-import { leaderOf, shownLog, type NodeLog } from './logs';
-import { measure } from './measure';
-import { Tail } from './tail';
+import { leaderOf, toLogView, type NodeLog } from './logs';
+import { measureGrid } from './measure';
+import { RowStatus } from './tail';
 import { useLogs, type LogsView } from './use-logs';
-import { verdictOf, type LogVerdict } from './verdict';
-import { Counts } from './votes';
+import { logVerdict, type LogVerdict } from './verdict';
+import { VoteTallies } from './votes';
 
 /**
  * From this width on, the leader's match and next indices are always shown; below it, only while a server is selected.
@@ -36,14 +36,14 @@ const WIDE_PX = 760;
 const WHEEL_PX = 40;
 
 export function View() {
-  const room = useRef<HTMLDivElement>(null);
-  const size = useSize(room);
+  const container = useRef<HTMLDivElement>(null);
+  const size = useSize(container);
   const [scrolledTo, setScrolledTo] = useState<number | null>(null);
   const shown = useLogs(scrolledTo);
   const election = useElection(shown?.logs ?? NONE);
   const style: CSSProperties & Record<'--rows', number> = { '--rows': shown?.logs.length ?? 0 };
   return (
-    <div ref={room} className={styles.view} style={style}>
+    <div ref={container} className={styles.view} style={style}>
       {shown?.logs.length === 0 && (
         <Empty label="Logs">
           <p>No node of this lab keeps a replicated log.</p>
@@ -51,7 +51,7 @@ export function View() {
         </Empty>
       )}
       {shown && size && shown.logs.length > 0 && (
-        <Card {...shown} election={election} size={size} onScroll={setScrolledTo} />
+        <LogCard {...shown} election={election} size={size} onScroll={setScrolledTo} />
       )}
     </div>
   );
@@ -63,7 +63,7 @@ function useElection(logs: readonly NodeLog[]): ElectionPicture | null {
   const own = nodes.filter(({ id }) => logs.some((log) => log.id === id));
   const [group] = own.map(groupOf);
   const ids = own.filter((node) => groupOf(node) === group).map(({ id }) => id);
-  return usePictures<Election>('election', ids, ids.slice(0, 1))?.at(0)?.picture ?? null;
+  return useViewData<Election>('election', ids, ids.slice(0, 1))?.at(0)?.picture ?? null;
 }
 
 /** A `verdict` replaces both the legend and the title of the last column. */
@@ -94,7 +94,7 @@ function Header({
 }
 
 /** @param isPlain drops the collapsed column of the oldest entries, to show one more entry instead */
-function columnsIn(window: LogsView['window'], slots: number, isPlain: boolean): Column[] {
+function visibleColumns(window: LogsView['window'], slots: number, isPlain: boolean): Column[] {
   const [first, ...rest] = columnsFor(window, slots + 1);
   return isPlain && first && isFold(first) ? rest : columnsFor(window, slots);
 }
@@ -106,42 +106,51 @@ interface CardProps extends LogsView {
   onScroll: (end: number | null) => void;
 }
 
-function Card({ logs, window, named, clashes, election, size, onScroll }: CardProps) {
-  const word = useWords(logs.at(0)?.id).epoch;
+function LogCard({
+  logs,
+  window,
+  referenced: named,
+  clashes: conflicts,
+  election,
+  size,
+  onScroll,
+}: CardProps) {
+  const epochLabel = useClusterLabels(logs.at(0)?.id).epoch;
   const next = useLab(({ step }) => step?.next?.node);
-  const sentence = useLab(({ step }) => step?.nodes?.at(0));
+  const narratedNode = useLab(({ step }) => step?.nodes?.at(0));
   const selected = useLab(({ selection }) => (selection?.kind === 'node' ? selection.id : null));
-  const wheeled = useRef(0);
-  const sizes = measure(size.width, size.height, {
+  const wheelRemainderPx = useRef(0);
+  const sizes = measureGrid(size.width, size.height, {
     rows: logs.length,
     letters: Math.max(...logs.map(({ id }) => id.length)),
     cellW: cellWidthFor(logs.flatMap(({ entries }) => entries.map(({ short }) => short))),
     answers: election && Math.max(0, ...election.voters.map(({ answers }) => answers.length)),
   });
-  const columns = columnsIn(window, sizes.slots, sizes.isLarge && selected === null);
+  const columns = visibleColumns(window, sizes.slots, sizes.isLarge && selected === null);
   const indices = columns.flatMap((column) => (isFold(column) ? [] : [column.from]));
   const showsPins = size.width >= WIDE_PX || logs.some(({ id }) => id === selected);
-  const known = (showsPins ? leaderOf(logs)?.followers : null) ?? NONE;
+  const followerProgress = (showsPins ? leaderOf(logs)?.followers : null) ?? NONE;
   const outline = epochColour(Math.max(election?.epoch ?? 0, ...logs.map(({ epoch }) => epoch)));
   // Votes and their reasons are shown during an election, while stepping, and while a node is selected.
   const hasVotes = next !== undefined || selected !== null || leaderOf(logs)?.epoch !== election?.epoch;
-  const sides = next === undefined ? sidesOf(logs, clashes, election?.counts.at(0)?.needs ?? null) : [];
-  const rows = bySide(logs, sides).map((log): LogRow => {
+  const sides =
+    next === undefined ? conflictSides(logs, conflicts, election?.counts.at(0)?.needs ?? null) : [];
+  const rows = sortBySide(logs, sides).map((log): LogRow => {
     const { id } = log;
-    const shown = shownLog(log, indices, logs, word);
-    const skipped = clashes.find((one) => one.id === id)?.skipped;
+    const shown = toLogView(log, indices, logs, epochLabel);
+    const skipped = conflicts.find((one) => one.id === id)?.skipped;
     const leader = logs.find((one) => one.id === skipped?.leader);
-    const entries = withHoles(shown.entries, log, leader);
+    const entries = alignWithLeader(shown.entries, log, leader);
     const holes = leader ? entries.filter(({ state }) => state === 'gap').length : 0;
-    const progress = known.find((follower) => follower.id === id);
+    const progress = followerProgress.find((follower) => follower.id === id);
     return {
       name: id,
       log: { ...shown, entries },
       last: log.lastIndex + holes,
-      head: <Head id={id} says={shown.headline} />,
-      tail: <Tail log={log} election={election} sizes={sizes} hasVotes={hasVotes} hasGaps={!!skipped} />,
+      head: <RowHeader id={id} says={shown.headline} />,
+      tail: <RowStatus log={log} election={election} sizes={sizes} hasVotes={hasVotes} hasGaps={!!skipped} />,
       outline: id === next ? outline : undefined,
-      isTold: id === sentence,
+      isNarrated: id === narratedNode,
       isDown: !log.isUp,
       beginsSide: id === sides.at(1)?.candidate,
       mark: named?.id === id ? named : undefined,
@@ -149,7 +158,7 @@ function Card({ logs, window, named, clashes, election, size, onScroll }: CardPr
     };
   });
   const scrollTo = (end: number): void => {
-    const newest = clashes.length > 0 ? Infinity : null;
+    const newest = conflicts.length > 0 ? Infinity : null;
     onScroll(end >= window.last ? newest : Math.max(end, sizes.slots - 1, 1));
   };
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -160,8 +169,8 @@ function Card({ logs, window, named, clashes, election, size, onScroll }: CardPr
     scrollTo(end);
   };
   const onWheel = ({ deltaX }: WheelEvent): void => {
-    const by = Math.trunc((wheeled.current += deltaX) / WHEEL_PX);
-    wheeled.current -= by * WHEEL_PX;
+    const by = Math.trunc((wheelRemainderPx.current += deltaX) / WHEEL_PX);
+    wheelRemainderPx.current -= by * WHEEL_PX;
     if (by !== 0) scrollTo(window.end + by);
   };
   const { padding, topH, footH, headW, tailW, pitch } = sizes;
@@ -186,16 +195,16 @@ function Card({ logs, window, named, clashes, election, size, onScroll }: CardPr
       onWheel={onWheel}
     >
       <Header
-        verdict={next === undefined ? verdictOf(logs, election, indices, clashes.at(0)) : null}
+        verdict={next === undefined ? logVerdict(logs, election, indices, conflicts.at(0)) : null}
         title={election ? (hasVotes ? election.title : '') : 'Committed'}
       >
         {window.last === 0 ? (
           <p className={styles.key}>All logs are empty.</p>
         ) : (
-          <Key
+          <LogLegend
             entries={rows.flatMap(({ log }) => log.entries)}
-            word={word}
-            hasPins={known.length > 0}
+            word={epochLabel}
+            hasPins={followerProgress.length > 0}
             isLarge={sizes.isLarge}
           />
         )}
@@ -205,13 +214,13 @@ function Card({ logs, window, named, clashes, election, size, onScroll }: CardPr
         rows={rows}
         columns={columns}
         sizes={sizes}
-        lit={sides.length > 0 ? clashes.at(0)?.at : undefined}
+        lit={sides.length > 0 ? conflicts.at(0)?.at : undefined}
         onUnfold={({ from, to }) => {
           scrollTo(from > window.end ? Infinity : to);
         }}
       />
       {election && (
-        <Counts election={election} sizes={sizes} width={size.width} sides={sides} hasVotes={hasVotes} />
+        <VoteTallies election={election} sizes={sizes} width={size.width} sides={sides} hasVotes={hasVotes} />
       )}
     </section>
   );

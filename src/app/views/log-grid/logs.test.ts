@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { MessageLabel } from '../../../protocol/messages';
-import { linesOf, spelledOut, talliesOf } from './answers';
-import { leaderOf, namedBy, sayLog, shownLog, type NodeLog } from './logs';
-import { measure } from './measure';
-import { verdictOf } from './verdict';
+import { voteLines, expandVoteLine, splitTallies } from './vote-lines';
+import { leaderOf, findReferencedEntry, describeLog, toLogView, type NodeLog } from './logs';
+import { measureGrid } from './measure';
+import { logVerdict } from './verdict';
 
 /** A log after a snapshot, with one entry for each of these terms. */
 function log(id: string, terms: readonly number[], more: Partial<NodeLog> = {}): NodeLog {
@@ -28,7 +28,7 @@ const followers = [{ id: 's2', next: 4, match: 3 }];
 
 /** The states of the entries of the last log. */
 function statesOf(...logs: NodeLog[]): string {
-  const { entries } = shownLog(logs[logs.length - 1], [1, 2, 3, 4], logs, 'term');
+  const { entries } = toLogView(logs[logs.length - 1], [1, 2, 3, 4], logs, 'term');
   return entries.map(({ state }) => state).join(' ');
 }
 
@@ -63,12 +63,12 @@ describe('an entry', () => {
 
   it('has words, also in a snapshot', () => {
     const own = log('s2', [3, 3], { snapshotIndex: 4, commitIndex: 5 });
-    expect(shownLog(own, [4, 5, 6, 7], [own], 'term').entries.map(({ says }) => says)).toEqual([
+    expect(toLogView(own, [4, 5, 6, 7], [own], 'term').entries.map(({ says }) => says)).toEqual([
       '4: in a snapshot',
       '5: write, term 3, committed',
       '6: write, term 3, not known to be committed',
     ]);
-    expect(sayLog(own, log('s1', [], { followers }))).toBe(
+    expect(describeLog(own, log('s1', [], { followers }))).toBe(
       'Log of s2: 6 entries, 5 known to be committed, 4 in a snapshot, s1 has match 3 and next 4 for it',
     );
   });
@@ -78,7 +78,7 @@ it('the verdict names two committed entries at one place, and too few servers', 
   const count = { candidate: 's1', says: ['', ''], seats: [], voters: 2, needs: 2 } as const;
   const note = { says: '', isAlarm: false };
   const election = { title: '', epoch: 2, candidates: [], voters: [], counts: [count], note };
-  const told = (...logs: NodeLog[]) => verdictOf(logs, election, [1, 2])?.text;
+  const told = (...logs: NodeLog[]) => logVerdict(logs, election, [1, 2])?.text;
   const first = log('s1', [1, 1], { commitIndex: 2 });
   expect(statesOf(first, log('s2', [1, 2], { commitIndex: 2 }))).toBe('settled rival');
   expect(told(first, log('s2', [1, 2], { commitIndex: 2 }))).toContain('different entries at place 2');
@@ -89,7 +89,7 @@ it('the verdict names two committed entries at one place, and too few servers', 
 it('a letter names an entry of its sender by index and term, or by zxid', () => {
   const logs = [log('s1', [1, 2]), log('s2', [1])];
   const named = (...fields: MessageLabel['fields']) =>
-    namedBy({ title: '', from: 's1', to: 's2', link: 0, number: 0, fields }, logs);
+    findReferencedEntry({ title: '', from: 's1', to: 's2', link: 0, number: 0, fields }, logs);
   expect(named(['term', 3], ['lastIndex', 2], ['lastTerm', 2])).toEqual({
     id: 's1',
     at: 2,
@@ -106,11 +106,11 @@ it('answers share a line where lines are short, and a reason stays with its cand
     { isYes: false, to: ['s3'], why: 'its log is longer' },
   ];
   const texts = (lines: number): string[] =>
-    linesOf(answers, lines, 3).map(({ marks, why }) => [...marks.map(({ text }) => text), why].join('|'));
+    voteLines(answers, lines, 3).map(({ marks, why }) => [...marks.map(({ text }) => text), why].join('|'));
   expect(texts(3)).toEqual(['s5|same last entry', 'not s1|already voted', 'not s3|its log is longer']);
   expect(texts(2)).toEqual(['s5|not s1|already voted', 'not s3|its log is longer']);
   expect(texts(1)).toEqual(['s5|not s1 s3|s3: its log is longer']);
-  expect(linesOf(answers.slice(2), 1, 1)[0].marks).toEqual([{ isYes: false, text: 'no' }]);
+  expect(voteLines(answers.slice(2), 1, 1)[0].marks).toEqual([{ isYes: false, text: 'no' }]);
 });
 
 it.each([
@@ -122,7 +122,7 @@ it.each([
   for (let rows = 3; rows <= 9; rows++) {
     const height = given || Math.min(480, 156 + 42 * rows) - 22;
     for (const answers of [1, 3]) {
-      const sizes = measure(width, height, { rows, letters: 2, cellW: 46, answers });
+      const sizes = measureGrid(width, height, { rows, letters: 2, cellW: 46, answers });
       const { padding, headW, tailW, slots, cellW, gap, pitch, cellH, topH, footH } = sizes;
       expect(2 * padding + headW + slots * (cellW + gap) - gap + tailW).toBeLessThan(width);
       expect(topH + rows * pitch + footH).toBeLessThan(height);
@@ -135,7 +135,7 @@ it.each([
 
 it('a vote says whom it is for, and names its voter only as “itself”', () => {
   const said = (to: string, why: string) =>
-    spelledOut(linesOf([{ isYes: true, to: [to], why }], 2, 2)[0], 's1');
+    expandVoteLine(voteLines([{ isYes: true, to: [to], why }], 2, 2)[0], 's1');
   expect(said('s5', 'same last entry')).toEqual({
     marks: [{ isYes: true, text: 'for s5' }],
     why: 'same last entry',
@@ -151,7 +151,11 @@ it('the candidate of the next step has its seats, however many stand and however
       .map((candidate) => ({ candidate, says: ['', ''] as const, seats: [], voters: 5, needs: 3 }));
     for (const { candidate } of counts)
       for (const isTight of [true, false]) {
-        const { shown, rest } = talliesOf({ counts, note: { says: '', isAlarm: false } }, candidate, isTight);
+        const { shown, rest } = splitTallies(
+          { counts, note: { says: '', isAlarm: false } },
+          candidate,
+          isTight,
+        );
         expect(shown.map((count) => count.candidate)).toContain(candidate);
         expect(new Set([...shown, ...rest]).size).toBe(length);
         if (length <= 2) expect(rest).toEqual([]);

@@ -6,11 +6,11 @@ import { counted } from '../../../scenario/wording';
 /** A node's copy of the log. */
 export type NodeLog = LogPicture & { id: string; isUp: boolean };
 
-type Glances = readonly NodeSnapshot<ReplicatedLog>[];
+type LogSnapshots = readonly NodeSnapshot<ReplicatedLog>[];
 
 /** The logs that the nodes report, merged with the entries from further requested ranges (`parts`). */
-export function logsOf(glances: Glances, parts: readonly (Glances | null)[] = []): NodeLog[] {
-  return glances.flatMap(({ id, up, picture }) => {
+export function logsOf(snapshots: LogSnapshots, parts: readonly (LogSnapshots | null)[] = []): NodeLog[] {
+  return snapshots.flatMap(({ id, up, picture }) => {
     if (picture === null) return [];
     const more = parts.flatMap((part) => part?.find((one) => one.id === id)?.picture?.entries ?? []);
     const entries = new Map([...more, ...picture.entries].map((entry) => [entry.index, entry]));
@@ -34,34 +34,38 @@ export function entryOf(log: NodeLog | null | undefined, index: number): LogEntr
 }
 
 /** The entry that will survive at an index: the leader's, or else one that is known to be committed. */
-function standardAt(logs: readonly NodeLog[], index: number): LogEntry | undefined {
+function authoritativeEntry(logs: readonly NodeLog[], index: number): LogEntry | undefined {
   const committed = logs.flatMap((log) => (index <= log.commitIndex ? (entryOf(log, index) ?? []) : []));
   return entryOf(leaderOf(logs), index) ?? committed.at(0);
 }
 
-export function differs(own: LogEntry, other: LogEntry | undefined): boolean {
+export function entriesDiffer(own: LogEntry, other: LogEntry | undefined): boolean {
   return other !== undefined && (other.epoch !== own.epoch || other.short !== own.short);
 }
 
 /** Finds a log that has committed a different entry at the index of this committed entry, which violates safety. */
-export function rivalOf(log: NodeLog, entry: LogEntry, logs: readonly NodeLog[]): NodeLog | undefined {
+export function findConflictingLog(
+  log: NodeLog,
+  entry: LogEntry,
+  logs: readonly NodeLog[],
+): NodeLog | undefined {
   const { index } = entry;
   if (index > log.commitIndex) return undefined;
-  return logs.find((other) => index <= other.commitIndex && differs(entry, entryOf(other, index)));
+  return logs.find((other) => index <= other.commitIndex && entriesDiffer(entry, entryOf(other, index)));
 }
 
 /** Classifies an entry. `STATE_LABELS` gives the meaning of each state. */
 function stateOf(log: NodeLog, entry: LogEntry, logs: readonly NodeLog[]): EntryView['state'] {
   const { index, epoch } = entry;
-  const rival = rivalOf(log, entry, logs);
-  const right = entryOf(leaderOf(logs), index);
+  const rival = findConflictingLog(log, entry, logs);
+  const leaderEntry = entryOf(leaderOf(logs), index);
   // Within one term the leader's order is the right one.
-  if (right?.epoch === epoch && entryOf(rival, index)?.epoch === epoch)
-    return differs(entry, right) ? 'gap' : 'settled';
+  if (leaderEntry?.epoch === epoch && entryOf(rival, index)?.epoch === epoch)
+    return entriesDiffer(entry, leaderEntry) ? 'gap' : 'settled';
   if (rival) return 'rival';
   const source = logs.find(({ id }) => id === log.takesFrom);
-  const standard = source ? entryOf(source, index) : standardAt(logs, index);
-  if ((source && index > source.lastIndex) || differs(entry, standard)) return 'gap';
+  const standard = source ? entryOf(source, index) : authoritativeEntry(logs, index);
+  if ((source && index > source.lastIndex) || entriesDiffer(entry, standard)) return 'gap';
   if (index <= log.commitIndex) return 'settled';
   // A crashed server has lost its commit index, which is volatile. The others may still know the entry is committed.
   const hasForgotten = !log.isUp && log.commitIndex === log.snapshotIndex;
@@ -70,7 +74,7 @@ function stateOf(log: NodeLog, entry: LogEntry, logs: readonly NodeLog[]): Entry
   return hasForgotten && logs.some(knows) ? 'settled' : 'tentative';
 }
 
-export const STATE_WORDS: Readonly<Record<EntryView['state'], string>> = {
+export const STATE_LABELS: Readonly<Record<EntryView['state'], string>> = {
   settled: 'committed',
   tentative: 'not known to be committed',
   due: 'still to come',
@@ -78,13 +82,18 @@ export const STATE_WORDS: Readonly<Record<EntryView['state'], string>> = {
   rival: 'committed, but another entry is too',
 };
 
-function shownEntry(log: NodeLog, at: number, logs: readonly NodeLog[], word: string): EntryView | null {
+function toEntryView(
+  log: NodeLog,
+  at: number,
+  logs: readonly NodeLog[],
+  epochLabel: string,
+): EntryView | null {
   if (at <= log.snapshotIndex) return { at, state: 'settled', says: `${at}: in a snapshot` };
   const source = logs.find(({ id }) => id === log.takesFrom);
   const entry = entryOf(at <= log.lastIndex ? log : source, at);
   if (!entry) return null;
   const state = at <= log.lastIndex ? stateOf(log, entry, logs) : 'due';
-  const says = `${at}: ${entry.text}, ${word} ${entry.epoch}, ${STATE_WORDS[state]}`;
+  const says = `${at}: ${entry.text}, ${epochLabel} ${entry.epoch}, ${STATE_LABELS[state]}`;
   return { at, text: entry.short, term: entry.epoch, state, says };
 }
 
@@ -92,18 +101,18 @@ function shownEntry(log: NodeLog, at: number, logs: readonly NodeLog[], word: st
  * The widget data of a log at the given indices.
  * @param epochLabel the protocol's word for a term
  */
-export function shownLog(
+export function toLogView(
   log: NodeLog,
   indices: readonly number[],
   logs: readonly NodeLog[],
-  word: string,
+  epochLabel: string,
 ): LogView {
-  const entries = indices.flatMap((at) => shownEntry(log, at, logs, word) ?? []);
-  return { form: 'row', entries, headline: sayLog(log, leaderOf(logs)) };
+  const entries = indices.flatMap((at) => toEntryView(log, at, logs, epochLabel) ?? []);
+  return { form: 'row', entries, headline: describeLog(log, leaderOf(logs)) };
 }
 
 /** Describes a whole log in one sentence. */
-export function sayLog(
+export function describeLog(
   { id, lastIndex, commitIndex, snapshotIndex }: NodeLog,
   leader: NodeLog | null,
 ): string {
@@ -118,14 +127,17 @@ export function sayLog(
 }
 
 /** The log entry that a message refers to, with the message fields that identify it. */
-export interface Named {
+export interface ReferencedEntry {
   id: string;
   at: number;
   lines: readonly string[];
 }
 
 /** Finds the entry that a message refers to: by index and term, as in `prevIndex` and `prevTerm`, or by zxid. */
-export function namedBy({ from, to, fields }: MessageLabel, logs: readonly NodeLog[]): Named | null {
+export function findReferencedEntry(
+  { from, to, fields }: MessageLabel,
+  logs: readonly NodeLog[],
+): ReferencedEntry | null {
   const ends = [from, to].flatMap((id) => logs.find((log) => log.id === id) ?? []);
   const lineOf = ([name, value]: MessageLabel['fields'][number]): string => `${name} ${value}`;
   const index = fields.find(([name]) => name.endsWith('Index'));

@@ -17,7 +17,7 @@ export interface LogRow {
   /** The CSS colour of a line around the row. */
   outline?: string;
   /** The step that the narration describes happened at this server. */
-  isTold?: boolean;
+  isNarrated?: boolean;
   isDown?: boolean;
   /** The rows above this one are on the other side of a conflict. */
   beginsSide?: boolean;
@@ -46,7 +46,7 @@ const MARK_COLUMNS = 2;
 
 /** Logs stacked with aligned indices. Hovering over an entry highlights its column. */
 export function Logs({ label, rows, columns, sizes, lit, onUnfold }: LogsProps) {
-  const [hovered, setPointed] = useState<number | null>(null);
+  const [hovered, setHovered] = useState<number | null>(null);
   const pointed = hovered ?? lit;
   const style = Object.fromEntries(SIZES.map((name) => [`--${name}`, `${sizes[name]}px`]));
   const marked = rows.find(({ mark }) => mark)?.mark?.at;
@@ -67,7 +67,7 @@ export function Logs({ label, rows, columns, sizes, lit, onUnfold }: LogsProps) 
           data-log={row.name}
           data-down={row.isDown || undefined}
           data-side={row.beginsSide || undefined}
-          data-told={row.isTold || undefined}
+          data-told={row.isNarrated || undefined}
           data-outlined={row.outline !== undefined || undefined}
         >
           <div className={styles.head}>{row.head}</div>
@@ -75,7 +75,7 @@ export function Logs({ label, rows, columns, sizes, lit, onUnfold }: LogsProps) 
             className={styles.cells}
             aria-hidden="true"
             onPointerLeave={() => {
-              setPointed(null);
+              setHovered(null);
             }}
           >
             {columns.map((column) => (
@@ -84,7 +84,7 @@ export function Logs({ label, rows, columns, sizes, lit, onUnfold }: LogsProps) 
                 className={styles.place}
                 data-lit={(!isFold(column) && column.from === pointed) || undefined}
                 onPointerEnter={() => {
-                  setPointed(column.from);
+                  setHovered(column.from);
                 }}
               >
                 {isFold(column) ? (
@@ -98,12 +98,12 @@ export function Logs({ label, rows, columns, sizes, lit, onUnfold }: LogsProps) 
                 )}
               </span>
             ))}
-            <Marks row={row} columns={columns} sizes={sizes} />
+            <RowAnnotations row={row} columns={columns} sizes={sizes} />
           </div>
           <div className={styles.tail}>{row.tail}</div>
         </div>
       ))}
-      <Table label={label} rows={rows} columns={columns} />
+      <ScreenReaderTable label={label} rows={rows} columns={columns} />
     </div>
   );
 }
@@ -112,7 +112,7 @@ function entryAt({ log }: LogRow, at: number): EntryView | undefined {
   return log.entries.find((entry) => entry.at === at);
 }
 
-function foldedOf({ from, to }: Column, last: number): number {
+function foldedCount({ from, to }: Column, last: number): number {
   return Math.max(0, Math.min(last, to) - from + 1);
 }
 
@@ -168,7 +168,7 @@ export function Pin({ isHollow, left }: { isHollow: boolean; left?: number }) {
 type FoldProps = { column: Column; last: number; isLow: boolean } & Pick<LogsProps, 'onUnfold'>;
 
 function Fold({ column, last, isLow, onUnfold }: FoldProps) {
-  const count = foldedOf(column, last);
+  const count = foldedCount(column, last);
   if (count === 0) return null;
   return (
     <button
@@ -186,12 +186,12 @@ function Fold({ column, last, isLow, onUnfold }: FoldProps) {
 }
 
 /** The text beside a marked entry, and the pins. */
-function Marks({ row, columns, sizes }: { row: LogRow } & Pick<LogsProps, 'columns' | 'sizes'>) {
+function RowAnnotations({ row, columns, sizes }: { row: LogRow } & Pick<LogsProps, 'columns' | 'sizes'>) {
   const { cellW, cellH, gap, slots } = sizes;
   const { mark, pins = [], last } = row;
-  const placeOf = (at: number): number =>
+  const columnIndexOf = (at: number): number =>
     columns.findIndex((column) => column.from === at && !isFold(column));
-  const place = mark ? placeOf(mark.at) : -1;
+  const place = mark ? columnIndexOf(mark.at) : -1;
   const right = (place + 1) * (cellW + gap);
   const isBeside = mark?.at === last && place + MARK_COLUMNS < slots && cellH >= 26;
   return (
@@ -202,7 +202,7 @@ function Marks({ row, columns, sizes }: { row: LogRow } & Pick<LogsProps, 'colum
         </span>
       )}
       {pins.map(({ at, isHollow }) => {
-        const own = placeOf(at);
+        const own = columnIndexOf(at);
         const isBehind = at === (columns.at(-1)?.to ?? 0) + 1;
         const left = isBehind ? columns.length * (cellW + gap) : own * (cellW + gap) + cellW / 2 - 5;
         return (isBehind || own >= 0) && <Pin key={String(isHollow)} isHollow={isHollow} left={left} />;
@@ -212,7 +212,7 @@ function Marks({ row, columns, sizes }: { row: LogRow } & Pick<LogsProps, 'colum
 }
 
 /** The grid as a hidden table, for screen readers. */
-function Table({ label, rows, columns }: Pick<LogsProps, 'label' | 'rows' | 'columns'>) {
+function ScreenReaderTable({ label, rows, columns }: Pick<LogsProps, 'label' | 'rows' | 'columns'>) {
   return (
     <div className="visually-hidden">
       <table aria-label={label}>
@@ -232,7 +232,7 @@ function Table({ label, rows, columns }: Pick<LogsProps, 'label' | 'rows' | 'col
               <th scope="row">{row.log.headline ?? row.name}</th>
               {columns.map((column) => (
                 <td key={column.from}>
-                  {isFold(column) ? `${foldedOf(column, row.last)} more` : entryAt(row, column.from)?.says}
+                  {isFold(column) ? `${foldedCount(column, row.last)} more` : entryAt(row, column.from)?.says}
                 </td>
               ))}
             </tr>

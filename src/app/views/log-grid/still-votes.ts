@@ -1,12 +1,12 @@
 /** Draws the votes below the logs in a still image: a circle for each voter, and a line at the quorum. Pure. */
 import type { ElectionPicture } from '../../../nodes/serving/view';
 import { disc, text, type Mark } from '../../diagram/widgets/marks';
-import { fitted } from '../../diagram/widgets/type';
-import { sentenceMarks, through, type Part } from '../../diagram/still/part';
+import { fitText } from '../../diagram/widgets/text';
+import { sentenceMarks, polyline, type StillPart } from '../../diagram/still/part';
 import { epochInk } from '../../../ui/epochs';
-import type { NodeClash } from '../cluster/use-clashes';
-import { talliesOf } from './answers';
-import { sidesOf, type Tally } from './clash';
+import type { NodeLogConflict } from '../cluster/use-log-conflicts';
+import { splitTallies } from './vote-lines';
+import { conflictSides, type Tally } from './conflicts';
 import type { NodeLog } from './logs';
 
 const ROW = 36;
@@ -21,7 +21,7 @@ function seatMarks({ seats, voters, needs, epoch }: Tally, left: number, y: numb
     return [
       disc(at, SEAT.radius, seat ? { fill: epochInk(epoch) } : { stroke: 'link', thick: 1 }),
       ...(seat ? [text(seat.id, at, { size: 12, ink: 'on-acc', isBold: true, align: 'middle' })] : []),
-      ...(i + 1 === needs ? [through([x, y - 15, x, y + 15], { stroke: 'ink', thick: 2 })] : []),
+      ...(i + 1 === needs ? [polyline([x, y - 15, x, y + 15], { stroke: 'ink', thick: 2 })] : []),
     ];
   }).flat();
 }
@@ -30,11 +30,11 @@ function seatMarks({ seats, voters, needs, epoch }: Tally, left: number, y: numb
 function talliesIn(
   election: ElectionPicture,
   logs: readonly NodeLog[],
-  clashes: readonly NodeClash[],
+  clashes: readonly NodeLogConflict[],
 ): Tally[] {
-  const sides = sidesOf(logs, clashes, election.counts.at(0)?.needs ?? null);
+  const sides = conflictSides(logs, clashes, election.counts.at(0)?.needs ?? null);
   if (sides.length === 0)
-    return talliesOf(election, null, false).shown.map((count) => ({ ...count, epoch: election.epoch }));
+    return splitTallies(election, null, false).shown.map((count) => ({ ...count, epoch: election.epoch }));
   return sides.map((side) => {
     const told = clashes.find(({ id }) => id === side.candidate)?.told;
     return { ...side, says: [side.says[0], told ? `and told ${told.client} so` : ''] };
@@ -45,17 +45,17 @@ function talliesIn(
 export function votesPart(
   election: ElectionPicture,
   logs: readonly NodeLog[],
-  clashes: readonly NodeClash[],
+  clashes: readonly NodeLogConflict[],
   width: number,
-): Part & { height: number } {
+): StillPart & { height: number } {
   const tallies = talliesIn(election, logs, clashes);
   const seatsWidth = Math.max(0, ...tallies.map(({ voters }) => voters)) * SEAT.pitch + QUORUM_GAP;
   const left = Math.min(190, width - seatsWidth);
   const rows = tallies.flatMap((tally, i) => {
     const [y, [first, second]] = [(i + 0.5) * ROW, tally.says];
     return [
-      ...fitted([`${tally.candidate} ${first}`], { x: 0, y: y - 7 }, left - 4, { ink: 'ink', isBold: true }),
-      ...fitted([second], { x: 0, y: y + 8 }, left - 4, { size: 12 }),
+      ...fitText([`${tally.candidate} ${first}`], { x: 0, y: y - 7 }, left - 4, { ink: 'ink', isBold: true }),
+      ...fitText([second], { x: 0, y: y + 8 }, left - 4, { size: 12 }),
       ...seatMarks(tally, left, y),
     ];
   });

@@ -5,59 +5,59 @@ import type { Box } from '../../diagram/canvas/geometry';
 import { cellOf } from '../../diagram/widgets/log/cell';
 import { cellWidthFor, columnsFor, isFold, type Column } from '../../diagram/widgets/log/columns';
 import { box, text, type Ink, type Mark } from '../../diagram/widgets/marks';
-import { grown } from '../../diagram/layout/boxes';
-import { bodyMarks, SPLIT, WALL } from '../../diagram/still/condition';
+import { inflateBox } from '../../diagram/layout/boxes';
+import { bodyMarks, PARTITION_LABEL, WALL } from '../../diagram/still/condition';
 import {
-  flattened,
-  keyMarks,
+  flattenMarks,
+  legendMarks,
   sentenceMarks,
-  splitOf,
-  through,
-  type Key,
-  type Sight,
+  partitionSides,
+  polyline,
+  type LegendEntry,
+  type RunSnapshot,
   type ViewStill,
 } from '../../diagram/still/part';
 import { epochInk } from '../../../ui/epochs';
-import { epochWord } from '../ring/still';
-import { withHoles } from './clash';
-import { leaderOf, logsOf, sayLog, shownLog, STATE_WORDS, type NodeLog } from './logs';
+import { epochLabelOf } from '../ring/still';
+import { alignWithLeader } from './conflicts';
+import { leaderOf, logsOf, describeLog, toLogView, STATE_LABELS, type NodeLog } from './logs';
 import { votesPart } from './still-votes';
-import { verdictOf } from './verdict';
+import { logVerdict } from './verdict';
 
 const PAD = 14;
 const PITCH = 42;
 const CELL = { height: 30, gap: 7 };
-const NAMES = 32;
-const WALL_ROOM = 24;
+const NAME_WIDTH = 32;
+const PARTITION_GAP = 24;
 /** The number of entries to fetch before the end of the shortest log, or on each side of a conflict. */
-const REACH = 8;
-const KEY_WORDS = { ...STATE_WORDS, rival: 'in conflict: another entry is committed here too' };
+const CONTEXT_ENTRIES = 8;
+const LEGEND_LABELS = { ...STATE_LABELS, rival: 'in conflict: another entry is committed here too' };
 
 /** Fetches the logs from a little before the index of interest: a conflict, or else the end of the shortest log. */
-function gather(sight: Sight) {
-  const ask = (from: number | null, count: number) =>
+function gatherLogs(sight: RunSnapshot) {
+  const fetchLogs = (from: number | null, count: number) =>
     logsOf(sight.pictures<ReplicatedLog>('replicated-log', { from, count }));
   const clashes = sight
     .pictures<Clash>('clash', null)
     .flatMap(({ id, picture }) => (picture ? { ...picture, id } : []));
-  const ends = ask(null, 1).map(({ lastIndex }) => lastIndex);
+  const ends = fetchLogs(null, 1).map(({ lastIndex }) => lastIndex);
   const [clash] = clashes;
   const [kept, last] = [clash?.at ?? Math.min(...ends), Math.max(0, ...ends)];
-  const [first, end] = [Math.max(1, kept - REACH), clash ? kept + REACH : last];
+  const [first, end] = [Math.max(1, kept - CONTEXT_ENTRIES), clash ? kept + CONTEXT_ENTRIES : last];
   const indices = Array.from({ length: Math.max(0, end - first + 1) }, (_, i) => first + i);
-  const [logs, word] = [ask(first, indices.length + REACH), epochWord(sight)];
+  const [logs, word] = [fetchLogs(first, indices.length + CONTEXT_ENTRIES), epochLabelOf(sight)];
   const rows = logs.map((log) => {
     const leader = logs.find(({ id }) => id === clashes.find((one) => one.id === log.id)?.skipped?.leader);
-    const entries = withHoles(shownLog(log, indices, logs, word).entries, log, leader);
+    const entries = alignWithLeader(toLogView(log, indices, logs, word).entries, log, leader);
     return { log, entries };
   });
   return { logs, rows, clashes, kept, last, indices, word };
 }
 
-type Gathered = ReturnType<typeof gather>;
+type GatheredLogs = ReturnType<typeof gatherLogs>;
 
 /** The columns to draw: from where the logs diverge, or else the ends of the shortest and the longest log. */
-function columnsOf({ rows, clashes, kept, last }: Gathered, count: number): Column[] {
+function columnsOf({ rows, clashes, kept, last }: GatheredLogs, count: number): Column[] {
   // No collapsed first column is needed: the indices show that the logs begin earlier.
   if (clashes.length === 0) {
     const [first, ...rest] = columnsFor({ last, end: last, keep: [kept] }, count + 1);
@@ -74,18 +74,18 @@ function columnsOf({ rows, clashes, kept, last }: Gathered, count: number): Colu
 }
 
 /** Every entry has the colour of its term, unless it is a gap or still to come. */
-function bodyOf(
+function entryBodyMarks(
   { state, term = 0 }: Pick<EntryView, 'state' | 'term'>,
   place: Box,
 ): { marks: Mark[]; ink: Ink } {
   if (state === 'gap' || state === 'due') return cellOf({ state }, place);
   const ink = epochInk(term);
   if (state === 'tentative') return { marks: [box(place, 6, { stroke: ink, dash: [4, 3] })], ink };
-  const ring = state === 'rival' ? [box(grown(place, 2), 8, { stroke: 'bad', thick: 2 })] : [];
+  const ring = state === 'rival' ? [box(inflateBox(place, 2), 8, { stroke: 'bad', thick: 2 })] : [];
   return { marks: [box(place, 6, { fill: ink }), ...ring], ink: 'on-acc' };
 }
 
-function linesIn({ x, y, width, height }: Box, lines: readonly string[], ink: Ink): Mark[] {
+function centredTextMarks({ x, y, width, height }: Box, lines: readonly string[], ink: Ink): Mark[] {
   const type = { size: lines.length > 1 || width < 50 ? 12 : 14, ink, align: 'middle' } as const;
   return lines.map((one, i) => {
     const at = { x: x + width / 2, y: y + height / 2 + 12 * (i - (lines.length - 1) / 2) };
@@ -102,17 +102,17 @@ function cellMarks(
 ): Mark[] {
   if (isFold(column)) {
     const folded = Math.min(log.lastIndex, column.to) - column.from + 1;
-    return folded > 0 ? linesIn(place, [String(folded), 'more'], 'ink2') : [];
+    return folded > 0 ? centredTextMarks(place, [String(folded), 'more'], 'ink2') : [];
   }
   const entry = entries.find(({ at }) => at === column.from);
   if (!entry) return [];
-  const { marks, ink } = bodyOf(entry, place);
+  const { marks, ink } = entryBodyMarks(entry, place);
   const lines = entry.text === 'no-op' ? [`${word} ${entry.term ?? ''}`, 'begins'] : [entry.text ?? ''];
-  return [...marks, ...linesIn(place, lines, ink)];
+  return [...marks, ...centredTextMarks(place, lines, ink)];
 }
 
 /** The legend for the colours and outlines of the visible entries. */
-function keysOf(entries: readonly EntryView[], word: string): Key[] {
+function legendItems(entries: readonly EntryView[], word: string): LegendEntry[] {
   const swatch = { x: -6.5, y: -6.5, width: 13, height: 13 };
   const terms = [...new Set(entries.flatMap(({ term }) => term ?? []))].sort((a, b) => a - b);
   const states = (['tentative', 'gap', 'rival', 'due'] as const).flatMap(
@@ -120,23 +120,25 @@ function keysOf(entries: readonly EntryView[], word: string): Key[] {
   );
   return [
     ...terms.map((term) => ({
-      sign: bodyOf({ state: 'settled', term }, swatch).marks,
+      sign: entryBodyMarks({ state: 'settled', term }, swatch).marks,
       says: `${word} ${term}`,
     })),
     ...states.map((entry) => ({
       sign:
-        entry.state === 'rival' ? [box(swatch, 4, { stroke: 'bad', thick: 2 })] : bodyOf(entry, swatch).marks,
-      says: KEY_WORDS[entry.state],
+        entry.state === 'rival'
+          ? [box(swatch, 4, { stroke: 'bad', thick: 2 })]
+          : entryBodyMarks(entry, swatch).marks,
+      says: LEGEND_LABELS[entry.state],
     })),
   ];
 }
 
 /** The line between the two sides of a partition. */
-function wallMarks(y: number, width: number): Mark[] {
+function partitionMarks(y: number, width: number): Mark[] {
   const type = { size: 12, ink: 'you', isBold: true } as const;
   return [
-    text(SPLIT, { x: PAD, y }, type),
-    through([PAD + widthOf(SPLIT, type) + 8, y, width - PAD, y], WALL),
+    text(PARTITION_LABEL, { x: PAD, y }, type),
+    polyline([PAD + widthOf(PARTITION_LABEL, type) + 8, y, width - PAD, y], WALL),
   ];
 }
 
@@ -144,16 +146,26 @@ function wallMarks(y: number, width: number): Mark[] {
  * Draws the indices, the rows and the legend.
  * @returns the marks, and their bottom edge
  */
-function gridMarks(sight: Sight, all: Gathered, top: number, width: number): [Mark[], bottom: number] {
+function gridMarks(
+  sight: RunSnapshot,
+  all: GatheredLogs,
+  top: number,
+  width: number,
+): [Mark[], bottom: number] {
   const { rows, clashes, kept, word } = all;
-  const room = width - 2 * PAD - NAMES + CELL.gap;
+  const cellsWidth = width - 2 * PAD - NAME_WIDTH + CELL.gap;
   const least = cellWidthFor(rows.flatMap(({ entries }) => entries.map((entry) => entry.text ?? '')));
-  const count = Math.floor(room / (least + CELL.gap + (width > 400 || clashes.length === 0 ? 7 : 0)));
-  const [columns, pitch, [side = []]] = [columnsOf(all, count), room / count, splitOf(sight)];
-  const xOf = (i: number): number => PAD + NAMES + i * pitch;
+  const count = Math.floor(cellsWidth / (least + CELL.gap + (width > 400 || clashes.length === 0 ? 7 : 0)));
+  const [columns, pitch, [side = []]] = [columnsOf(all, count), cellsWidth / count, partitionSides(sight)];
+  const xOf = (i: number): number => PAD + NAME_WIDTH + i * pitch;
   const marks = columns.flatMap((column, i): Mark[] => {
-    const isTold = clashes.length > 0 && column.from === kept;
-    const type = { size: 12, align: 'middle', ink: isTold ? 'bad' : 'ink2', isBold: isTold } as const;
+    const isConflictIndex = clashes.length > 0 && column.from === kept;
+    const type = {
+      size: 12,
+      align: 'middle',
+      ink: isConflictIndex ? 'bad' : 'ink2',
+      isBold: isConflictIndex,
+    } as const;
     const at = { x: xOf(i) + (pitch - CELL.gap) / 2, y: top + 7 };
     return isFold(column) ? [] : [text(String(column.from), at, type)];
   });
@@ -164,8 +176,8 @@ function gridMarks(sight: Sight, all: Gathered, top: number, width: number): [Ma
   for (const [k, row] of sorted.entries()) {
     const { log, entries } = row;
     if (isInSide(sorted[k - 1] ?? row) !== isInSide(row)) {
-      marks.push(...wallMarks(y + WALL_ROOM / 2, width));
-      y += WALL_ROOM;
+      marks.push(...partitionMarks(y + PARTITION_GAP / 2, width));
+      y += PARTITION_GAP;
     }
     const summary = sight.summaries.find(({ id, life }) => id === log.id && life === 'down');
     if (summary)
@@ -177,20 +189,20 @@ function gridMarks(sight: Sight, all: Gathered, top: number, width: number): [Ma
     );
     y += PITCH;
   }
-  const inSight = rows
+  const visibleEntries = rows
     .flatMap(({ entries }) => entries)
     .filter(({ at }) => columns.some((column) => column.from === at && !isFold(column)));
-  const [key, bottom] = keyMarks(keysOf(inSight, word), { x: PAD, y: y + 4 }, width - 2 * PAD);
+  const [key, bottom] = legendMarks(legendItems(visibleEntries, word), { x: PAD, y: y + 4 }, width - 2 * PAD);
   return [[...marks, ...key], bottom];
 }
 
 export const logsStill: ViewStill = (sight, width) => {
-  const all = gather(sight);
+  const all = gatherLogs(sight);
   const { logs, clashes, indices } = all;
   if (logs.length === 0) return null;
   const ids = logs.map(({ id }) => id);
   const election = sight.pictures<Election>('election', ids)[0]?.picture ?? null;
-  const verdict = verdictOf(logs, election, indices, clashes[0]);
+  const verdict = logVerdict(logs, election, indices, clashes[0]);
   const says = verdict?.text ?? 'Each row is the log of one server.';
   const ink = verdict ? ({ good: 'ok', warn: 'warn', bad: 'bad' } as const)[verdict.tone] : 'ink';
   const [title, top] = sentenceMarks(says, { x: PAD, y: PAD }, width - 2 * PAD, { ink });
@@ -204,9 +216,9 @@ export const logsStill: ViewStill = (sight, width) => {
       box({ x: 0, y: 0, width, height }, 14, { fill: 'panel', stroke: 'link', thick: 1 }),
       ...title,
       ...grid,
-      ...(votes ? [through([PAD, y + 6, width - PAD, y + 6], { stroke: 'line2', thick: 1 })] : []),
-      ...flattened(votes?.marks ?? [], { x: PAD, y: y + 12 }),
+      ...(votes ? [polyline([PAD, y + 6, width - PAD, y + 6], { stroke: 'line2', thick: 1 })] : []),
+      ...flattenMarks(votes?.marks ?? [], { x: PAD, y: y + 12 }),
     ],
-    says: [says, ...(votes?.says ?? []), ...(leader ? [sayLog(leader, null)] : [])],
+    says: [says, ...(votes?.says ?? []), ...(leader ? [describeLog(leader, null)] : [])],
   };
 };

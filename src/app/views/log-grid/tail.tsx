@@ -2,16 +2,16 @@
 import type { ElectionPicture } from '../../../nodes/serving/view';
 import { downLabel } from '../../state/down-words';
 import { useLab } from '../../state/run/store';
-import { useWords } from '../cluster/use-words';
+import { useClusterLabels } from '../cluster/use-cluster-labels';
 import styles from './log-grid.module.css';
 import type { NodeLog } from './logs';
-import type { Measures } from './measure';
+import type { GridSizes } from './measure';
 import { Vote } from './votes';
 
-interface TailProps {
+interface RowStatusProps {
   log: NodeLog;
   election: ElectionPicture | null;
-  sizes: Measures;
+  sizes: GridSizes;
   /** Whether votes are shown. If not, a running server shows only its role. */
   hasVotes: boolean;
   /** The server has skipped entries of its leader. */
@@ -19,24 +19,24 @@ interface TailProps {
 }
 
 /** Shows the server's vote, or else its role and how much it has committed. */
-export function Tail({ log, election, sizes, hasVotes, hasGaps }: TailProps) {
+export function RowStatus({ log, election, sizes, hasVotes, hasGaps }: RowStatusProps) {
   const { id, isUp, epoch, commitIndex, lastIndex, followers } = log;
   const down = useLab(({ summaries }) => downLabel(summaries[id]));
-  const word = useWords(id).epoch;
+  const epochLabel = useClusterLabels(id).epoch;
   const voter = election?.voters.find((one) => one.id === id);
   if (voter && isUp && !hasVotes && voter.instead?.says !== 'no member') {
     const leads = followers.length > 0;
     return (
       <p className={styles.words} data-stacked={sizes.lines > 1 || undefined}>
         <b data-tone={hasGaps ? 'bad' : leads ? 'strong' : 'quiet'}>
-          {hasGaps ? 'skips entries' : leads ? `leads ${word} ${epoch}` : `in ${word} ${epoch}`}
+          {hasGaps ? 'skips entries' : leads ? `leads ${epochLabel} ${epoch}` : `in ${epochLabel} ${epoch}`}
         </b>
       </p>
     );
   }
   if (election && voter && !voter.instead) return <Vote voter={voter} election={election} sizes={sizes} />;
   const { says, why, isAsked } = voter?.instead ?? {
-    says: `${followers.length > 0 ? 'leads ' : ''}${word} ${epoch}`,
+    says: `${followers.length > 0 ? 'leads ' : ''}${epochLabel} ${epoch}`,
     why: `${commitIndex} of ${lastIndex}`,
     isAsked: followers.length > 0,
   };

@@ -1,8 +1,8 @@
 /** Summarises a cluster's logs in one sentence: a safety violation, a lost quorum or a successful failover. Pure. */
 import { counted } from '../../../scenario/wording';
 import type { ElectionPicture } from '../../../nodes/serving/view';
-import type { NodeClash } from '../cluster/use-clashes';
-import { entryOf, leaderOf, rivalOf, type NodeLog } from './logs';
+import type { NodeLogConflict } from '../cluster/use-log-conflicts';
+import { entryOf, leaderOf, findConflictingLog, type NodeLog } from './logs';
 
 export interface LogVerdict {
   text: string;
@@ -12,7 +12,7 @@ export interface LogVerdict {
 /**
  * Describes a safety violation: two entries committed at one index, or a log with its leader's entries out of order.
  */
-function breachOf(logs: readonly NodeLog[], shown: readonly number[]): string | undefined {
+function describeViolation(logs: readonly NodeLog[], shown: readonly number[]): string | undefined {
   const leader = leaderOf(logs);
   const leads = (log: NodeLog): number => Number(log.followers.length > 0);
   const sorted = logs.toSorted((a, b) => leads(b) - leads(a));
@@ -21,13 +21,13 @@ function breachOf(logs: readonly NodeLog[], shown: readonly number[]): string | 
   );
   for (const { log, entry } of held.sort((a, b) => a.entry.index - b.entry.index)) {
     const { index, epoch, short } = entry;
-    const rival = rivalOf(log, entry, sorted);
+    const rival = findConflictingLog(log, entry, sorted);
     if (rival && leads(log) + leads(rival) === 2)
       return `Two leaders committed different entries. Place ${index} has ${short} and ${entryOf(rival, index)?.short ?? ''}.`;
     if (rival) return `${log.id} and ${rival.id} have committed different entries at place ${index}.`;
-    const right = entryOf(leader, index);
-    if (leader && right?.epoch === epoch && right.short !== short)
-      return `${log.id} did not check for gaps: it has ${short} where the leader ${leader.id} has ${right.short}.`;
+    const leaderEntry = entryOf(leader, index);
+    if (leader && leaderEntry?.epoch === epoch && leaderEntry.short !== short)
+      return `${log.id} did not check for gaps: it has ${short} where the leader ${leader.id} has ${leaderEntry.short}.`;
   }
   return undefined;
 }
@@ -36,20 +36,20 @@ function breachOf(logs: readonly NodeLog[], shown: readonly number[]): string | 
  * Null while there is nothing to report.
  * @param shown the visible indices
  */
-export function verdictOf(
+export function logVerdict(
   logs: readonly NodeLog[],
   election: ElectionPicture | null,
   shown: readonly number[],
-  clash?: NodeClash,
+  conflict?: NodeLogConflict,
 ): LogVerdict | null {
   if (!election) return null;
-  if (clash?.skipped) {
-    const { late, count } = clash.skipped;
+  if (conflict?.skipped) {
+    const { late, count } = conflict.skipped;
     const after = counted(count, 'entry', 'entries');
-    return { text: `No check for gaps: ${clash.id} stored ${after} after a gap at ${late}.`, tone: 'bad' };
+    return { text: `No check for gaps: ${conflict.id} stored ${after} after a gap at ${late}.`, tone: 'bad' };
   }
-  const breach = breachOf(logs, clash && shown.includes(clash.at) ? [clash.at] : shown);
-  if (breach) return { text: breach, tone: 'bad' };
+  const violation = describeViolation(logs, conflict && shown.includes(conflict.at) ? [conflict.at] : shown);
+  if (violation) return { text: violation, tone: 'bad' };
   const running = logs.filter(({ isUp }) => isUp).length;
   const needs = election.counts.at(0)?.needs ?? 0;
   if (running < needs) {

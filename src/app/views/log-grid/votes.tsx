@@ -4,23 +4,23 @@ import type { ElectionPicture, VoterView } from '../../../nodes/serving/view';
 import { VoteRow } from '../../diagram/widgets/votes/index';
 import { useLab } from '../../state/run/store';
 import { epochColour } from '../../../ui/epochs';
-import { linesOf, sayAnswers, spelledOut, talliesOf, votesOf } from './answers';
-import type { Tally } from './clash';
+import { voteLines, describeVoteResponses, expandVoteLine, splitTallies, countedVotes } from './vote-lines';
+import type { Tally } from './conflicts';
 import styles from './log-grid.module.css';
-import type { Measures } from './measure';
+import type { GridSizes } from './measure';
 
 interface VoteProps {
   voter: VoterView;
   election: ElectionPicture;
-  sizes: Measures;
+  sizes: GridSizes;
 }
 
 /** A server's responses to vote requests, with their reasons. */
 export function Vote({ voter: { id, answers }, election, sizes }: VoteProps) {
-  const short = linesOf(answers, sizes.isInline ? sizes.lines : 1, election.candidates.length);
-  const lines = short.map((line) => spelledOut(line, id));
+  const short = voteLines(answers, sizes.isInline ? sizes.lines : 1, election.candidates.length);
+  const lines = short.map((line) => expandVoteLine(line, id));
   const isStacked = sizes.lines > 1 && lines.length === 1;
-  const says = sayAnswers(id, answers);
+  const says = describeVoteResponses(id, answers);
   return (
     <div role="img" aria-label={says} title={says}>
       {lines.map(({ marks, why }) => (
@@ -41,11 +41,11 @@ export function Vote({ voter: { id, answers }, election, sizes }: VoteProps) {
 }
 
 /** The width of the text beside the circles, and of the note on the right. */
-const WORDS_W = 150;
+const TEXT_WIDTH = 150;
 /** The width of a circle and its gap, in diameters. */
-const STEP = 1.26;
+const CIRCLE_PITCH = 1.26;
 
-interface CountsProps extends Omit<VoteProps, 'voter'> {
+interface VoteTalliesProps extends Omit<VoteProps, 'voter'> {
   width: number;
   /** The commits of two conflicting leaders, which are shown instead of the election. */
   sides: readonly Tally[];
@@ -54,11 +54,11 @@ interface CountsProps extends Omit<VoteProps, 'voter'> {
 }
 
 /** The votes that the leading candidates have and need. */
-export function Counts({ election, sizes, width, sides, hasVotes }: CountsProps) {
+export function VoteTallies({ election, sizes, width, sides, hasVotes }: VoteTalliesProps) {
   const { note, epoch } = election;
   const { isNarrow, footH, padding, tailW } = sizes;
   const next = useLab(({ step }) => step?.next?.node);
-  const { shown: best, rest } = talliesOf(election, next, isNarrow);
+  const { shown: best, rest } = splitTallies(election, next, isNarrow);
   const shown =
     sides.length > 0
       ? sides
@@ -71,14 +71,14 @@ export function Counts({ election, sizes, width, sides, hasVotes }: CountsProps)
   const others =
     rest.length > 2
       ? `${rest.length} more candidates`
-      : rest.map((count) => `${count.candidate} has ${votesOf(count)}`).join(', ');
+      : rest.map((count) => `${count.candidate} has ${countedVotes(count)}`).join(', ');
   const aside = note.isAlarm || others === '' ? note.says : others;
   const voters = Math.max(1, ...shown.map((count) => count.voters));
-  const room = width - 2 * padding - (isNarrow ? WORDS_W - 10 : WORDS_W + tailW + 10);
+  const circlesWidth = width - 2 * padding - (isNarrow ? TEXT_WIDTH - 10 : TEXT_WIDTH + tailW + 10);
   const largest = shown.length > 1 ? (isLow ? 21 : 27) : isLow ? 32 : 42;
-  const size = Math.floor(Math.min(largest, room / (STEP * voters)));
+  const size = Math.floor(Math.min(largest, circlesWidth / (CIRCLE_PITCH * voters)));
   // A narrow card has no note on the right. An important note replaces the second line instead.
-  const isNews = isNarrow && (note.isAlarm || others !== '');
+  const showsNoteInline = isNarrow && (note.isAlarm || others !== '');
   if (shown.length === 0) return <footer className={styles.counts}>{note.says}</footer>;
   return (
     <footer
@@ -92,7 +92,9 @@ export function Counts({ election, sizes, width, sides, hasVotes }: CountsProps)
           <div key={count.candidate} className={styles.count}>
             <p>
               <b>{count.candidate}</b> {count.says[0]}{' '}
-              <span data-alarm={(isNews && note.isAlarm) || undefined}>{isNews ? aside : count.says[1]}</span>
+              <span data-alarm={(showsNoteInline && note.isAlarm) || undefined}>
+                {showsNoteInline ? aside : count.says[1]}
+              </span>
             </p>
             {size >= 20 && <VoteRow {...count} colour={epochColour(count.epoch)} size={size} />}
           </div>

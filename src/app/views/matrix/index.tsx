@@ -1,28 +1,28 @@
 /** A view of a table that background runs fill, or that an invariant or the nodes supply. */
 import type { Matrix } from '../../../nodes/serving/view';
 import { useLab } from '../../state/run/store';
-import { usePictures } from '../cluster/use-pictures';
+import { useViewData } from '../cluster/use-view-data';
 import { useInvariantView } from '../cluster/use-invariant-view';
 import { Empty, Loading } from '../frame';
-import { Filled } from './filled';
+import { ComputedMatrix } from './computed-matrix';
 import styles from './matrix.module.css';
 import { Table } from './table';
 
 /** Shows the matrix that the lab declares, if any, and otherwise the supplied tables. */
 export function View() {
   const lab = useLab((state) => state.lab);
-  return lab?.matrix ? <Filled lab={lab} matrix={lab.matrix} /> : <Drawn />;
+  return lab?.matrix ? <ComputedMatrix lab={lab} matrix={lab.matrix} /> : <SuppliedTables />;
 }
 
 /** The table that an invariant supplies, or else those of the nodes. */
-function Drawn() {
-  const promised = useInvariantView<Matrix>('matrix');
-  const glances = usePictures<Matrix>('matrix', null, promised ? [] : null);
-  if (!promised && !glances) return <Loading />;
-  const drawn = promised ? [{ id: '', picture: promised }] : (glances ?? []);
-  const tables = drawn.flatMap(({ id, picture }) => (picture ? [{ id, picture }] : []));
+function SuppliedTables() {
+  const invariantView = useInvariantView<Matrix>('matrix');
+  const snapshots = useViewData<Matrix>('matrix', null, invariantView ? [] : null);
+  if (!invariantView && !snapshots) return <Loading />;
+  const sources = invariantView ? [{ id: '', picture: invariantView }] : (snapshots ?? []);
+  const tables = sources.flatMap(({ id, picture }) => (picture ? [{ id, picture }] : []));
   if (tables.length === 0) {
-    const down = glances?.find(({ up }) => !up);
+    const down = snapshots?.find(({ up }) => !up);
     return (
       <Empty label="Matrix">
         {down ? `This table comes from ${down.id}, which is down.` : 'There is nothing to show yet.'}

@@ -41,7 +41,7 @@ export function plansOf(lab: Lab, matrix: LabMatrix, knobs: RunSpec['knobs'], se
   }));
 }
 
-export const WAITING: MatrixCell = { text: 'running', tone: 'muted' };
+export const PENDING_CELL: MatrixCell = { text: 'running', tone: 'muted' };
 
 function shareCell(good: number, bad: number): MatrixCell | null {
   if (good === 0) return null;
@@ -50,14 +50,14 @@ function shareCell(good: number, bad: number): MatrixCell | null {
 }
 
 /** @param results for each column whose run has finished, the counters of `chartsOf` */
-export function pictureOf(matrix: LabMatrix, made: readonly (readonly number[])[]): MatrixPicture {
+export function buildMatrixTable(matrix: LabMatrix, results: readonly (readonly number[])[]): MatrixPicture {
   const { title, columns, rows, price } = matrix;
   const cells = (row: number, cell: (first: number, second: number) => MatrixCell | null) =>
     columns.map((_, column) => {
-      const [first, second] = made[column]?.slice(2 * row) ?? [];
-      return first === undefined || second === undefined ? WAITING : cell(first, second);
+      const [first, second] = results[column]?.slice(2 * row) ?? [];
+      return first === undefined || second === undefined ? PENDING_CELL : cell(first, second);
     });
-  const paid = cells(rows.length, (count, of) => ({
+  const tradeOffCells = cells(rows.length, (count, of) => ({
     text: String(count),
     tone: count > 0 ? 'warn' : 'muted',
     ...(count > 0 && { detail: `of ${of}` }),
@@ -67,7 +67,7 @@ export function pictureOf(matrix: LabMatrix, made: readonly (readonly number[])[
     columns: columns.map((column) => ({ title: column.title })),
     rows: [
       ...rows.map((row, i) => ({ title: row.title, help: row.help, cells: cells(i, shareCell) })),
-      { title: price.title, isApart: true, cells: paid },
+      { title: price.title, isApart: true, cells: tradeOffCells },
     ],
   };
 }

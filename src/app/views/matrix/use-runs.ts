@@ -4,17 +4,17 @@ import type { Lab, LabMatrix } from '../../../scenario/types';
 import { runSweep, type SweepJob } from '../../state/run/sweeps';
 import { currentKnobs, useLab } from '../../state/run/store';
 import { chartsOf, plansOf, sharedKnobs } from './plan';
-import { useMade, type Made, type Maker } from './use-made';
+import { useTableResults, type TableResults, type TableRunner } from './use-table-results';
 
 /** The results of the columns, from the left, for the knobs and the seed of the current run. */
-export function useRuns(lab: Lab, matrix: LabMatrix): Made {
+export function useMatrixRuns(lab: Lab, matrix: LabMatrix): TableResults {
   const settings = useLab((state) =>
     JSON.stringify([sharedKnobs(matrix, currentKnobs(state)), state.spec?.seed ?? 1]),
   );
-  return useMade(lab, settings, makeColumns);
+  return useTableResults(lab, settings, runColumns);
 }
 
-const makeColumns: Maker<Lab> = async (pool, lab, settings, add) => {
+const runColumns: TableRunner<Lab> = async (pool, lab, settings, add) => {
   const { matrix } = lab;
   if (!matrix) return;
   const take: SweepJob['take'] = ({ figures }) => {

@@ -1,17 +1,17 @@
 /** The bar of one operation on the operation timeline. */
 import { widthOf } from '../../../ui/text-width';
 import type { OperationView } from '../../../protocol/messages';
-import type { Window } from '../role-timeline/window';
-import { shareOf } from './placing';
+import type { TimeWindow } from '../role-timeline/window';
+import { fractionOfWindow } from './placing';
 import styles from './operation-timeline.module.css';
-import { shortOf } from './words';
+import { shortLabel } from './words';
 
 /** The bar of an operation with an unknown outcome has no end. It fades out over this distance. */
 const FADES_PX = 26;
 
 /** One operation from its invocation to its response, with a mark at its linearization point. */
 export function Bar({
-  one,
+  one: operation,
   window,
   width,
   nowUs,
@@ -21,7 +21,7 @@ export function Bar({
   onChoose,
 }: {
   one: OperationView;
-  window: Window;
+  window: TimeWindow;
   width: number;
   nowUs: number;
   chosen: boolean;
@@ -29,36 +29,38 @@ export function Bar({
   reached: boolean;
   /** The description of the operation in one sentence. */
   says: string;
-  onChoose: (one: OperationView, go: boolean) => void;
+  onChoose: (operation: OperationView, shouldSeek: boolean) => void;
 }) {
-  const pixels = (us: number): number => shareOf(us, window) * width;
-  const { invokedUs, endedUs, outcome, effectUs, kind } = one;
+  const pixels = (us: number): number => fractionOfWindow(us, window) * width;
+  const { invokedUs, endedUs, outcome, effectUs, kind } = operation;
   const left = pixels(invokedUs);
   const end = pixels(endedUs ?? Math.max(nowUs, invokedUs)) + (outcome === 'unknown' ? FADES_PX : 0);
-  const wide = Math.max(4, end - left);
-  if (left > width || left + wide < 0) return null;
-  const text = shortOf(one);
+  const barWidth = Math.max(4, end - left);
+  if (left > width || left + barWidth < 0) return null;
+  const text = shortLabel(operation);
   return (
     <button
       type="button"
       className={styles.bar}
-      data-request={one.request}
+      data-request={operation.request}
       data-outcome={outcome}
       data-kind={kind === 'read' ? 'read' : 'write'}
-      data-failing={one.failing || undefined}
-      data-misfit={one.misfit || undefined}
+      data-failing={operation.failing || undefined}
+      data-misfit={operation.misfit || undefined}
       data-later={invokedUs > nowUs || undefined}
       aria-pressed={chosen}
       aria-label={says}
       title={says}
       tabIndex={reached ? 0 : -1}
-      style={{ left, width: wide }}
+      style={{ left, width: barWidth }}
       onClick={() => {
-        onChoose(one, true);
+        onChoose(operation, true);
       }}
     >
-      {left >= 0 && widthOf(text, { size: 12, isMono: true }) + 8 <= wide && <span>{text}</span>}
-      {effectUs !== null && <i style={{ left: Math.min(wide - 2, Math.max(0, pixels(effectUs) - left)) }} />}
+      {left >= 0 && widthOf(text, { size: 12, isMono: true }) + 8 <= barWidth && <span>{text}</span>}
+      {effectUs !== null && (
+        <i style={{ left: Math.min(barWidth - 2, Math.max(0, pixels(effectUs) - left)) }} />
+      )}
     </button>
   );
 }

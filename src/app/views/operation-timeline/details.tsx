@@ -5,7 +5,7 @@ import { formatMoment, formatSpan } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
 import { WhyButton } from '../why-button';
 import styles from './operation-timeline.module.css';
-import { sayEnd, sayWhat } from './words';
+import { describeOutcome, describeCall } from './words';
 
 /** The selected operation, with links to its causes. */
 export function Details({ one }: { one: OperationView }) {
@@ -13,7 +13,7 @@ export function Details({ one }: { one: OperationView }) {
   return (
     <div className={styles.details} role="region" aria-label="The chosen operation">
       <p>
-        <strong>{sayWhat(one)}</strong>: {sayEnd(one)}
+        <strong>{describeCall(one)}</strong>: {describeOutcome(one)}
         {endedUs !== null && ` after ${formatSpan(endedUs - invokedUs)}`}.
         {place !== null && ` Number ${place} in the order of its key.`}
         {misfit ? ' It fits in no order.' : failing ? ' It belongs to the part that no order explains.' : ''}

@@ -10,17 +10,17 @@ import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { useWorkerQuery } from '../../state/run/use-worker-query';
 import { Empty, Loading } from '../frame';
-import { firstWidthUs, windowOf, zoomed, type Chosen } from '../role-timeline/window';
+import { initialWidthUs, windowOf, zoomRange, type ChosenRange } from '../role-timeline/window';
 import { Details } from './details';
-import { Key } from './key';
+import { TimelineLegend } from './legend';
 import { Lanes } from './lanes';
-import { lanesOf, type Memory } from './memory';
-import { useMemory } from './use-memory';
+import { lanesOf, type HistoryCache } from './history-cache';
+import { useHistoryCache } from './use-history-cache';
 import styles from './operation-timeline.module.css';
 
 const ZOOM = 2;
 /** The initial zoom factor. Client operations are much shorter than the leader terms that the default range suits. */
-const CLOSER = 12;
+const INITIAL_ZOOM = 12;
 
 export function View() {
   const opened = useLab((state) => state.opened);
@@ -28,29 +28,31 @@ export function View() {
   const pace = useLab((state) => state.lab?.scenario.pace ?? 1);
   const us = useLab((state) => state.position.us);
   const [key, setKey] = useState<number | null>(null);
-  const [view, setView] = useState<{ labId: string; chosen: Chosen } | null>(null);
+  const [view, setView] = useState<{ labId: string; chosen: ChosenRange } | null>(null);
   const [request, setRequest] = useState(0);
-  const chosen = view?.labId === labId ? view.chosen : { widthUs: firstWidthUs(pace) / CLOSER, fromUs: null };
+  const chosen =
+    view?.labId === labId ? view.chosen : { widthUs: initialWidthUs(pace) / INITIAL_ZOOM, fromUs: null };
   const window = windowOf(chosen, us);
   const answer = useWorkerQuery('operations', opened ? { ...window, key } : null);
-  const { operations, broken } = useMemory(answer);
-  const choose = (next: Chosen): void => {
+  const { operations, broken } = useHistoryCache(answer);
+  const choose = (next: ChosenRange): void => {
     setView({ labId, chosen: next });
   };
   if (!opened || !answer) return <Loading />;
-  if (answer.keys.length === 0 && answer.sessions.length === 0) return <Nothing />;
+  if (answer.keys.length === 0 && answer.sessions.length === 0) return <EmptyView />;
   const shown = key === null ? operations : operations.filter((one) => one.key === key);
-  const found = shown.find((one) => one.request === request) ?? null;
-  const onChoose = (one: OperationView, go: boolean): void => {
+  const selectedOperation = shown.find((one) => one.request === request) ?? null;
+  const onChoose = (one: OperationView, shouldSeek: boolean): void => {
     setRequest(one.request);
-    const isInSight = one.invokedUs >= window.fromUs && one.invokedUs <= window.toUs;
-    if (go || !isInSight) choose({ ...chosen, fromUs: Math.max(0, one.invokedUs - chosen.widthUs / 2) });
-    if (go) void controller.seek(one.endedUs ?? one.invokedUs);
+    const isVisible = one.invokedUs >= window.fromUs && one.invokedUs <= window.toUs;
+    if (shouldSeek || !isVisible)
+      choose({ ...chosen, fromUs: Math.max(0, one.invokedUs - chosen.widthUs / 2) });
+    if (shouldSeek) void controller.seek(one.endedUs ?? one.invokedUs);
   };
   const misfit = operations.find((one) => one.misfit);
   return (
     <section className={styles.view} aria-label="Operation timeline">
-      <Tools chosen={chosen} onWindow={choose} keys={answer.keys} chosenKey={key} onKey={setKey} />
+      <Toolbar chosen={chosen} onWindow={choose} keys={answer.keys} chosenKey={key} onKey={setKey} />
       <div className={styles.body} role="region" tabIndex={0} aria-label="Operations by session">
         <VerdictLine
           answer={answer}
@@ -67,19 +69,19 @@ export function View() {
           lanes={lanesOf(answer, shown)}
           operations={shown}
           window={window}
-          chosen={found}
+          chosen={selectedOperation}
           onChoose={onChoose}
           ordered={key !== null || answer.keys.length === 1}
           broken={broken !== null}
         />
-        <Key />
-        {found && <Details one={found} />}
+        <TimelineLegend />
+        {selectedOperation && <Details one={selectedOperation} />}
       </div>
     </section>
   );
 }
 
-function Nothing() {
+function EmptyView() {
   return (
     <Empty label="Operation timeline">
       <p>No client of this lab records its operations.</p>
@@ -88,15 +90,15 @@ function Nothing() {
   );
 }
 
-function Tools({
+function Toolbar({
   chosen,
   onWindow,
   keys,
   chosenKey,
   onKey,
 }: {
-  chosen: Chosen;
-  onWindow: (chosen: Chosen) => void;
+  chosen: ChosenRange;
+  onWindow: (chosen: ChosenRange) => void;
   keys: readonly number[];
   chosenKey: number | null;
   onKey: (key: number | null) => void;
@@ -104,7 +106,7 @@ function Tools({
   const id = useId();
   const follows = chosen.fromUs === null;
   const zoom = (factor: number): void => {
-    onWindow(zoomed(chosen, useLab.getState().position.us, factor, 0.5));
+    onWindow(zoomRange(chosen, useLab.getState().position.us, factor, 0.5));
   };
   const options = useMemo(() => keys.slice(0, 100), [keys]);
   return (
@@ -162,7 +164,7 @@ function VerdictLine({
   onGo,
 }: {
   answer: HistoryView;
-  broken: Memory['broken'];
+  broken: HistoryCache['broken'];
   onGo: (() => void) | null;
 }) {
   if (broken === null) {

@@ -5,11 +5,11 @@ import { useSize } from '../../../ui/use-size';
 import { formatMoment } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
 import { select, useLab } from '../../state/run/store';
-import { tickText, ticksIn, type Window } from '../role-timeline/window';
+import { tickText, ticksIn, type TimeWindow } from '../role-timeline/window';
 import { Bar } from './bar';
 import styles from './operation-timeline.module.css';
-import { shareOf } from './placing';
-import { beside, isStep, sayWhole } from './words';
+import { fractionOfWindow } from './placing';
+import { adjacentOperation, isArrowKey, describeOperation } from './words';
 
 /** The width of a lane's name and the height of a lane, the same as in the style sheet. */
 const NAME_W = 64;
@@ -33,13 +33,13 @@ export function Lanes({
   onChoose,
   ordered,
   broken,
-  says = sayWhole,
+  says = describeOperation,
 }: {
   lanes: readonly LaneHead[];
   operations: readonly OperationView[];
-  window: Window;
+  window: TimeWindow;
   chosen: OperationView | null;
-  onChoose: (one: OperationView, go: boolean) => void;
+  onChoose: (one: OperationView, shouldSeek: boolean) => void;
   /** Only one key is shown, and a line shows the order of its operations. */
   ordered: boolean;
   /** A violation is shown. */
@@ -53,16 +53,16 @@ export function Lanes({
   const headUs = useLab((state) => state.headUs);
   const [hoverUs, setHoverUs] = useState<number | null>(null);
   const ids = lanes.map(({ id }) => id);
-  const reached = chosen ?? operations.at(-1) ?? null;
+  const focusTarget = chosen ?? operations.at(-1) ?? null;
   const timeAt = (event: MouseEvent): number => {
     const { left } = event.currentTarget.getBoundingClientRect();
     return window.fromUs + ((event.clientX - left - NAME_W) * (window.toUs - window.fromUs)) / width;
   };
   const onKey = (event: KeyboardEvent): void => {
-    if (!isStep(event.key) || reached === null) return;
+    if (!isArrowKey(event.key) || focusTarget === null) return;
     event.preventDefault();
     event.stopPropagation();
-    const next = beside(operations, ids, reached, event.key);
+    const next = adjacentOperation(operations, ids, focusTarget, event.key);
     if (next === null) return;
     onChoose(next, false);
     box.current?.querySelector<HTMLElement>(`[data-request='${next.request}']`)?.focus();
@@ -102,7 +102,7 @@ export function Lanes({
                     width={width}
                     nowUs={nowUs}
                     chosen={chosen?.request === one.request}
-                    reached={reached?.request === one.request}
+                    reached={focusTarget?.request === one.request}
                     says={says(one)}
                     onChoose={onChoose}
                   />
@@ -116,7 +116,7 @@ export function Lanes({
       {hoverUs !== null && (
         <div
           className={styles.hover}
-          style={{ left: NAME_W + shareOf(hoverUs, window) * width }}
+          style={{ left: NAME_W + fractionOfWindow(hoverUs, window) * width }}
           aria-hidden="true"
         >
           <span>{formatMoment(hoverUs)}</span>
@@ -143,11 +143,15 @@ function LaneName({ id, node }: LaneHead) {
   );
 }
 
-function Ruler({ window, width }: { window: Window; width: number }) {
+function Ruler({ window, width }: { window: TimeWindow; width: number }) {
   return (
     <div className={styles.ruler} aria-hidden="true">
       {ticksIn(window, width / TICK_EVERY_PX).map((us) => (
-        <span key={us} className={styles.tick} style={{ left: `${(shareOf(us, window) * 100).toFixed(3)}%` }}>
+        <span
+          key={us}
+          className={styles.tick}
+          style={{ left: `${(fractionOfWindow(us, window) * 100).toFixed(3)}%` }}
+        >
           {tickText(us, window)}
         </span>
       ))}
@@ -164,14 +168,14 @@ function OrderLine({
 }: {
   operations: readonly OperationView[];
   lanes: readonly string[];
-  window: Window;
+  window: TimeWindow;
   width: number;
 }) {
   const points = operations
     .flatMap(({ client, effectUs, place }) => {
       const lane = lanes.indexOf(client);
       if (effectUs === null || place === null || lane < 0) return [];
-      return [{ place, x: shareOf(effectUs, window) * width, y: (lane + 0.5) * LANE_H }];
+      return [{ place, x: fractionOfWindow(effectUs, window) * width, y: (lane + 0.5) * LANE_H }];
     })
     .sort((a, b) => a.place - b.place);
   const text = points.map(({ x, y }) => `${x.toFixed(1)},${y.toFixed(1)}`).join(' ');
@@ -183,13 +187,13 @@ function OrderLine({
 }
 
 /** The playhead. It is updated with every frame without a React render. */
-function Playhead({ window: { fromUs, toUs } }: { window: Window }) {
+function Playhead({ window: { fromUs, toUs } }: { window: TimeWindow }) {
   const line = useRef<HTMLDivElement>(null);
   useEffect(
     () =>
       controller.frames.subscribe(({ position }) => {
         if (!line.current) return;
-        const at = shareOf(position.us, { fromUs, toUs });
+        const at = fractionOfWindow(position.us, { fromUs, toUs });
         line.current.style.opacity = at >= 0 && at <= 1 ? '1' : '0';
         line.current.style.left = `calc(var(--name-w) + (100% - var(--name-w)) * ${at.toFixed(5)})`;
       }),

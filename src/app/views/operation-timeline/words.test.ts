@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { OperationView } from '../../../protocol/messages';
-import { beside, sayWhole, shortOf } from './words';
+import { adjacentOperation, describeOperation, shortLabel } from './words';
 
 const read: OperationView = {
   client: 'c1/2',
@@ -20,19 +20,21 @@ const read: OperationView = {
 
 describe('an operation in words', () => {
   it('says what fits into its bar', () => {
-    expect(shortOf(read)).toBe('r 7');
-    expect(shortOf({ ...read, values: [7, 8] })).toBe('r 7|8');
-    expect(shortOf({ ...read, values: [] })).toBe('r –');
-    expect(shortOf({ ...read, outcome: 'open', values: null })).toBe('r');
-    expect(shortOf({ ...read, kind: 'write', outcome: 'unknown' })).toBe('w 7');
-    expect(shortOf({ ...read, kind: 'delete', values: null })).toBe('del');
+    expect(shortLabel(read)).toBe('r 7');
+    expect(shortLabel({ ...read, values: [7, 8] })).toBe('r 7|8');
+    expect(shortLabel({ ...read, values: [] })).toBe('r –');
+    expect(shortLabel({ ...read, outcome: 'open', values: null })).toBe('r');
+    expect(shortLabel({ ...read, kind: 'write', outcome: 'unknown' })).toBe('w 7');
+    expect(shortLabel({ ...read, kind: 'delete', values: null })).toBe('del');
   });
 
   it('says all of it for those who do not see it', () => {
-    expect(sayWhole(read)).toBe(
+    expect(describeOperation(read)).toBe(
       'c1/2 read 7 under key 3, 1.000 s to 1.200 s, answered, number 4 in the order of its key',
     );
-    expect(sayWhole({ ...read, kind: 'delete', values: null })).toMatch(/^c1\/2 deleted key 3, 1\.000 s/);
+    expect(describeOperation({ ...read, kind: 'delete', values: null })).toMatch(
+      /^c1\/2 deleted key 3, 1\.000 s/,
+    );
     const unknown: OperationView = {
       ...read,
       kind: 'write',
@@ -40,7 +42,7 @@ describe('an operation in words', () => {
       place: null,
       failing: true,
     };
-    expect(sayWhole(unknown)).toBe(
+    expect(describeOperation(unknown)).toBe(
       'c1/2 asked to write 7 under key 3, 1.000 s to 1.200 s, no answer: it may take effect now, later or never, belongs to the part that no order explains',
     );
   });
@@ -60,14 +62,14 @@ describe('the operation beside one', () => {
   const from = (request: number): OperationView => all.find((one) => one.request === request) ?? read;
 
   it('is before or after it in its lane', () => {
-    expect(beside(all, lanes, from(3), 'ArrowLeft')?.request).toBe(1);
-    expect(beside(all, lanes, from(3), 'ArrowRight')?.request).toBe(5);
-    expect(beside(all, lanes, from(1), 'ArrowLeft')).toBeNull();
+    expect(adjacentOperation(all, lanes, from(3), 'ArrowLeft')?.request).toBe(1);
+    expect(adjacentOperation(all, lanes, from(3), 'ArrowRight')?.request).toBe(5);
+    expect(adjacentOperation(all, lanes, from(1), 'ArrowLeft')).toBeNull();
   });
 
   it('is the nearest in time in the next lane that has any', () => {
-    expect(beside(all, lanes, from(3), 'ArrowDown')?.request).toBe(2);
-    expect(beside(all, lanes, from(4), 'ArrowUp')?.request).toBe(5);
-    expect(beside(all, lanes, from(1), 'ArrowUp')).toBeNull();
+    expect(adjacentOperation(all, lanes, from(3), 'ArrowDown')?.request).toBe(2);
+    expect(adjacentOperation(all, lanes, from(4), 'ArrowUp')?.request).toBe(5);
+    expect(adjacentOperation(all, lanes, from(1), 'ArrowUp')).toBeNull();
   });
 });

@@ -3,14 +3,14 @@ import type { OperationView } from '../../../protocol/messages';
 import { formatMoment } from '../../../ui/format';
 
 /** The short text of an operation, for a bar: `w 12`, `r 12`, `del`. */
-export function shortOf({ kind, values, outcome }: OperationView): string {
+export function shortLabel({ kind, values, outcome }: OperationView): string {
   const letter = { read: 'r', write: 'w', cas: 'cas', delete: 'del' }[kind];
   const short = values === null ? '' : values.join('|') || '–';
   return short !== '' && (outcome === 'ok' || kind !== 'read') ? `${letter} ${short}` : letter;
 }
 
-const DID = { read: 'read', write: 'wrote', cas: 'compared and set', delete: 'deleted' };
-const ASKED = {
+const COMPLETED_VERBS = { read: 'read', write: 'wrote', cas: 'compared and set', delete: 'deleted' };
+const ATTEMPTED_VERBS = {
   read: 'asked to read',
   write: 'asked to write',
   cas: 'asked to compare and set',
@@ -18,32 +18,32 @@ const ASKED = {
 };
 
 /** An operation in words: `c1/2 read 12 under key 0`. */
-export function sayWhat({ client, kind, values, key, outcome }: OperationView): string {
-  const verb = outcome === 'ok' ? DID[kind] : ASKED[kind];
+export function describeCall({ client, kind, values, key, outcome }: OperationView): string {
+  const verb = outcome === 'ok' ? COMPLETED_VERBS[kind] : ATTEMPTED_VERBS[kind];
   if (kind === 'delete') return `${client} ${verb} key ${key}`;
   const isUnknown = values === null || (kind === 'read' && outcome !== 'ok');
   const what = isUnknown ? '' : ` ${values.join(' and ') || 'nothing'}`;
   return `${client} ${verb}${what} under key ${key}`;
 }
 
-const ENDS: Readonly<Record<OperationView['outcome'], string>> = {
+const OUTCOME_LABELS: Readonly<Record<OperationView['outcome'], string>> = {
   ok: 'answered',
   failed: 'failed: no effect',
   unknown: 'no answer: it may take effect now, later or never',
   open: 'under way',
 };
 
-export function sayEnd({ outcome }: OperationView): string {
-  return ENDS[outcome];
+export function describeOutcome({ outcome }: OperationView): string {
+  return OUTCOME_LABELS[outcome];
 }
 
 /** The complete description of an operation in one sentence, for screen readers. */
-export function sayWhole(one: OperationView): string {
+export function describeOperation(one: OperationView): string {
   const { invokedUs, endedUs, place, failing, misfit } = one;
   const until = endedUs === null ? '' : ` to ${formatMoment(endedUs)}`;
   return [
-    `${sayWhat(one)}, ${formatMoment(invokedUs)}${until}`,
-    sayEnd(one),
+    `${describeCall(one)}, ${formatMoment(invokedUs)}${until}`,
+    describeOutcome(one),
     ...(place === null ? [] : [`number ${place} in the order of its key`]),
     ...(misfit ? ['does not fit'] : failing ? ['belongs to the part that no order explains'] : []),
   ].join(', ');
@@ -51,7 +51,7 @@ export function sayWhole(one: OperationView): string {
 
 export type ArrowKey = 'ArrowLeft' | 'ArrowRight' | 'ArrowUp' | 'ArrowDown';
 
-export function isStep(key: string): key is ArrowKey {
+export function isArrowKey(key: string): key is ArrowKey {
   return key === 'ArrowLeft' || key === 'ArrowRight' || key === 'ArrowUp' || key === 'ArrowDown';
 }
 
@@ -59,7 +59,7 @@ export function isStep(key: string): key is ArrowKey {
  * The operation to which an arrow key moves: the previous or next one in the lane, or the nearest in time in the next
  * lane with operations.
  */
-export function beside(
+export function adjacentOperation(
   operations: readonly OperationView[],
   lanes: readonly string[],
   from: OperationView,
@@ -70,12 +70,16 @@ export function beside(
   if (step === 'ArrowLeft')
     return inLane(from.client).findLast((one) => one.invokedUs < from.invokedUs) ?? null;
   if (step === 'ArrowRight') return inLane(from.client).find((one) => one.invokedUs > from.invokedUs) ?? null;
-  const way = step === 'ArrowUp' ? -1 : 1;
-  for (let lane = lanes.indexOf(from.client) + way; lane >= 0 && lane < lanes.length; lane += way) {
+  const direction = step === 'ArrowUp' ? -1 : 1;
+  for (
+    let lane = lanes.indexOf(from.client) + direction;
+    lane >= 0 && lane < lanes.length;
+    lane += direction
+  ) {
     const there = inLane(lanes[lane]);
-    const away = (one: OperationView): number => Math.abs(one.invokedUs - from.invokedUs);
+    const distanceUs = (one: OperationView): number => Math.abs(one.invokedUs - from.invokedUs);
     const [first, ...others] = there;
-    if (first) return others.reduce((best, one) => (away(one) < away(best) ? one : best), first);
+    if (first) return others.reduce((best, one) => (distanceUs(one) < distanceUs(best) ? one : best), first);
   }
   return null;
 }

@@ -21,20 +21,20 @@ export function barsOf({ sent }: RoundLog, endUs: number): Bar[] {
 }
 
 /** The end of the axis: the request's duration or, while it is pending, the time of its latest event. */
-export function endOf({ tookUs, rounds }: QueryLog): number {
+export function axisEndUs({ tookUs, rounds }: QueryLog): number {
   const times = rounds.flatMap(({ fromUs, sent }) => [fromUs, ...sent.map((one) => one.toUs ?? one.fromUs)]);
   return Math.max(1, tookUs ?? Math.max(...times));
 }
 
-export function sizeOf({ statements }: RoundLog): number {
+export function queriesInRound({ statements }: RoundLog): number {
   return statements.reduce((sum, { count }) => sum + count, 0);
 }
 
 /** The SQL queries of all rounds that have begun. */
-export function countOf(rounds: readonly RoundLog[]): number {
-  return rounds.reduce((sum, round) => sum + sizeOf(round), 0);
+export function totalQueries(rounds: readonly RoundLog[]): number {
+  return rounds.reduce((sum, round) => sum + queriesInRound(round), 0);
 }
 
-export function sqlQueries(count: number): string {
+export function formatQueryCount(count: number): string {
   return `${count} SQL ${count === 1 ? 'query' : 'queries'}`;
 }

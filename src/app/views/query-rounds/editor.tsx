@@ -6,14 +6,16 @@ import { offerToPlay } from '../../state/run/offer-to-play';
 import styles from './query-rounds.module.css';
 
 /** The longest text that a simulator input can carry. */
-const LONGEST = 200;
+const MAX_QUERY_LENGTH = 200;
 
 /** The text of a query. The user can change it, and let the server run it. */
 export function Editor({ server, text, children }: { server: string; text: string; children: ReactNode }) {
   const [draft, setDraft] = useState(text);
   const query = draft.trim().replace(/\s+/g, ' ');
   const refusal =
-    query.length > LONGEST ? `A query has at most ${LONGEST} characters, not ${query.length}.` : null;
+    query.length > MAX_QUERY_LENGTH
+      ? `A query has at most ${MAX_QUERY_LENGTH} characters, not ${query.length}.`
+      : null;
   const run = async (): Promise<void> => {
     if (refusal !== null) return;
     await controller.act({ action: 'do', target: server, args: query === '' ? ['query'] : ['query', query] });

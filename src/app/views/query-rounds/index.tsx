@@ -3,22 +3,22 @@ import { useState } from 'react';
 import type { QueryLog, QueryRounds } from '../../../nodes/graphql/view';
 import { Button } from '../../../ui/button';
 import { formatSpan } from '../../../ui/format';
-import { usePictures } from '../cluster/use-pictures';
+import { useViewData } from '../cluster/use-view-data';
 import { Empty, Loading } from '../frame';
-import { countOf, sqlQueries } from './bars';
+import { totalQueries, formatQueryCount } from './bars';
 import { Editor } from './editor';
 import styles from './query-rounds.module.css';
 import { Rounds } from './rounds';
 
 /** The polling interval. Each request replaces the previous one, so the user needs time to read it. */
-const EVERY_MS = 900;
+const POLL_INTERVAL_MS = 900;
 
 export function View() {
-  const glances = usePictures<QueryRounds>('query-rounds', null, null, EVERY_MS);
+  const snapshots = useViewData<QueryRounds>('query-rounds', null, null, POLL_INTERVAL_MS);
   const [closedAtUs, setClosedAtUs] = useState(-1);
-  if (!glances) return <Loading />;
-  const server = glances.find(({ picture }) => picture);
-  const down = glances.at(0)?.id;
+  if (!snapshots) return <Loading />;
+  const server = snapshots.find(({ picture }) => picture);
+  const down = snapshots.at(0)?.id;
   if (!server?.picture)
     return (
       <Empty label="Query rounds">
@@ -26,34 +26,35 @@ export function View() {
       </Empty>
     );
   const { last, own } = server.picture;
-  const typed = own?.startedAtUs === closedAtUs ? null : own;
-  const log = typed ?? last;
+  const userQuery = own?.startedAtUs === closedAtUs ? null : own;
+  const log = userQuery ?? last;
   return (
     <section className={styles.view} aria-label="Query rounds">
       <Editor key={log?.text} server={server.id} text={log?.text ?? ''}>
-        {typed && (
+        {userQuery && (
           <Button
             onClick={() => {
-              setClosedAtUs(typed.startedAtUs);
+              setClosedAtUs(userQuery.startedAtUs);
             }}
           >
             Close
           </Button>
         )}
       </Editor>
-      {log ? <Log log={log} /> : <p>No request has ended yet.</p>}
+      {log ? <QueryResult log={log} /> : <p>No request has ended yet.</p>}
     </section>
   );
 }
 
-function Log({ log }: { log: QueryLog }) {
+function QueryResult({ log }: { log: QueryLog }) {
   const { from, tookUs, error, answer, viewer, rounds } = log;
   const isWrong = answer.some((line) => line.isWrong);
   return (
     <div className={styles.log}>
       <div className={styles.cost}>
         <h2>
-          {from === null ? 'Your query' : `One request of ${from}`}: <b>{sqlQueries(countOf(rounds))}</b>
+          {from === null ? 'Your query' : `One request of ${from}`}:{' '}
+          <b>{formatQueryCount(totalQueries(rounds))}</b>
           {tookUs === null && ' so far'}
           {tookUs !== null &&
             rounds.length > 0 &&
@@ -68,9 +69,9 @@ function Log({ log }: { log: QueryLog }) {
             {isWrong ? 'Wrong answer' : 'Answer'} for the user {viewer}
           </h2>
           <ol tabIndex={0} aria-label="Answer">
-            {answer.map(({ depth, text, isWrong: isOff }, line) => (
+            {answer.map(({ depth, text, isWrong: isWrongLine }, line) => (
               <li key={line} style={{ paddingLeft: `${depth}ch` }}>
-                {isOff ? <mark title="wrong">{text}</mark> : text}
+                {isWrongLine ? <mark title="wrong">{text}</mark> : text}
               </li>
             ))}
           </ol>

@@ -2,12 +2,12 @@
 import type { CSSProperties } from 'react';
 import type { QueryLog, RoundLog } from '../../../nodes/graphql/view';
 import { KeyList } from '../frame';
-import { barsOf, endOf, sizeOf } from './bars';
+import { barsOf, axisEndUs, queriesInRound } from './bars';
 import styles from './query-rounds.module.css';
 
 /** The rounds of a request on one time axis. Each bar is an SQL query. */
 export function Rounds({ log }: { log: QueryLog }) {
-  const endUs = endOf(log);
+  const endUs = axisEndUs(log);
   const hasFailed = log.error !== '';
   return (
     <>
@@ -45,7 +45,7 @@ export function Rounds({ log }: { log: QueryLog }) {
 function Track({ round, endUs, hasFailed }: { round: RoundLog; endUs: number; hasFailed: boolean }) {
   const bars = barsOf(round, endUs);
   const lanes = Math.max(1, ...bars.map(({ lane }) => lane + 1));
-  const waitedUntilUs = bars.length < sizeOf(round) ? endUs : (bars.at(-1)?.fromUs ?? 0);
+  const waitedUntilUs = bars.length < queriesInRound(round) ? endUs : (bars.at(-1)?.fromUs ?? 0);
   const span = (fromUs: number, toUs: number): CSSProperties => ({
     left: `${(100 * fromUs) / endUs}%`,
     width: `${(100 * (toUs - fromUs)) / endUs}%`,

@@ -1,13 +1,13 @@
 /** The column picker for a list of cache keys that was given as a table. */
 import { Button } from '../../../ui/button';
-import { startRace, type Columned } from './key-race';
+import { startRace, type TabularList } from './key-race';
 import styles from './race.module.css';
-import { columnWords } from './words';
+import { columnChoices } from './words';
 
 /** Shows which column of a list holds the keys, and lets the user change it. When this is unclear, it asks. */
-export function ColumnChoice({ list }: { list: Columned }) {
+export function ColumnChoice({ list }: { list: TabularList }) {
   const { title, from, rules, columns } = list;
-  const choices = columnWords(columns);
+  const choices = columnChoices(columns);
   const choose = (place: number): void => void startRace(title, from, rules, place);
   if (columns.keys === null) {
     const question = `Which column of ${title} holds the keys?`;

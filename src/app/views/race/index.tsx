@@ -6,29 +6,29 @@ import { useEffect, useState } from 'react';
 import type { Race } from '../../../nodes/caching/view';
 import { Button } from '../../../ui/button';
 import { NONE, useLab } from '../../state/run/store';
-import { usePictures } from '../cluster/use-pictures';
+import { useViewData } from '../cluster/use-view-data';
 import { Loading } from '../frame';
-import { leaveLab } from './key-race';
+import { resetForLab } from './key-race';
 import { KeyListRace } from './list';
-import { Live } from './live';
+import { LiveRaceView } from './live';
 import styles from './race.module.css';
-import { raceOf, sayNewest } from './words';
+import { raceOf, describeLatestRead } from './words';
 
 export function View() {
   const labId = useLab((state) => state.labId);
-  const glances = usePictures<Race>('race', null);
-  const [listed, setListed] = useState(false);
-  const live = raceOf(glances ?? NONE);
+  const snapshots = useViewData<Race>('race', null);
+  const [usesKeyList, setUsesKeyList] = useState(false);
+  const live = raceOf(snapshots ?? NONE);
   useEffect(() => {
-    leaveLab(labId);
+    resetForLab(labId);
   }, [labId]);
   const choice = (title: string, chosen: boolean): React.ReactNode => (
     <Button
       size="small"
-      look={listed === chosen ? 'chosen' : 'plain'}
-      aria-pressed={listed === chosen}
+      look={usesKeyList === chosen ? 'chosen' : 'plain'}
+      aria-pressed={usesKeyList === chosen}
       onClick={() => {
-        setListed(chosen);
+        setUsesKeyList(chosen);
       }}
     >
       {title}
@@ -41,14 +41,15 @@ export function View() {
           {choice('This run', false)}
           {choice('A list of keys', true)}
         </div>
-        {!listed && live && <p className={styles.says}>{sayNewest(live.race)}</p>}
+        {!usesKeyList && live && <p className={styles.says}>{describeLatestRead(live.race)}</p>}
       </div>
-      {listed && <KeyListRace places={live?.race.places ?? 0} />}
-      {!listed && (glances === null ? <Loading /> : live ? <Live live={live} /> : <Nothing />)}
+      {usesKeyList && <KeyListRace places={live?.race.places ?? 0} />}
+      {!usesKeyList &&
+        (snapshots === null ? <Loading /> : live ? <LiveRaceView live={live} /> : <EmptyView />)}
     </section>
   );
 }
 
-function Nothing() {
+function EmptyView() {
   return <p className={styles.says}>This run has no race yet.</p>;
 }

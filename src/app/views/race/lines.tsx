@@ -4,7 +4,7 @@ import type { RaceRow } from '../../../nodes/caching/view';
 import { pathOf } from '../../charts/path';
 import { useSize } from '../../../ui/use-size';
 import styles from './race.module.css';
-import { lookOf, spread } from './words';
+import { lineStyleOf, spreadLabels } from './words';
 
 export interface Line {
   id: string;
@@ -14,7 +14,7 @@ export interface Line {
   shares: readonly (number | null)[];
 }
 
-interface LinesProps {
+interface HitRatioChartProps {
   lines: readonly Line[];
   title: string;
   /** The labels at both ends of the axis. */
@@ -34,13 +34,13 @@ const LABEL_GAP = 14;
 const TICKS = [0, 0.25, 0.5, 0.75, 1];
 
 /** Shows hit ratios as lines, each with its name at its end. */
-export function Lines({ lines, title, from, to, lit, onPoint }: LinesProps) {
+export function HitRatioChart({ lines, title, from, to, lit, onPoint }: HitRatioChartProps) {
   const box = useRef<HTMLDivElement>(null);
   const width = useSize(box)?.width ?? 0;
   const right = Math.max(LEFT + 1, width - RIGHT);
   const toY = (share: number): number => TOP + (1 - share) * (HEIGHT - TOP - FOOT);
   const ends = lines.map(({ shares }) => toY(shares.findLast((share) => share !== null) ?? 0));
-  const labels = spread(ends, LABEL_GAP, TOP, HEIGHT - FOOT);
+  const labels = spreadLabels(ends, LABEL_GAP, TOP, HEIGHT - FOOT);
   return (
     <div ref={box} className={styles.plot}>
       <svg width={width} height={HEIGHT} role="img" aria-label={title}>
@@ -58,9 +58,9 @@ export function Lines({ lines, title, from, to, lit, onPoint }: LinesProps) {
         <text className={styles.tick} x={right} y={HEIGHT - 6} textAnchor="end">
           {to}
         </text>
-        {lines.map(({ id, title: name, role, shares }, place) => {
-          const { colour, dash, width: thick } = lookOf(place, role);
-          const places = shares.map((share, i) => ({
+        {lines.map(({ id, title: name, role, shares }, index) => {
+          const { colour, dash, width: thick } = lineStyleOf(index, role);
+          const points = shares.map((share, i) => ({
             x: LEFT + ((right - LEFT) * i) / Math.max(1, shares.length - 1),
             y: share === null ? null : toY(share),
           }));
@@ -76,8 +76,8 @@ export function Lines({ lines, title, from, to, lit, onPoint }: LinesProps) {
                 onPoint('');
               }}
             >
-              <path d={pathOf(places)} stroke={colour} strokeWidth={thick} strokeDasharray={dash} />
-              <text x={right + 8} y={(labels[place] ?? 0) + 4} fill={colour}>
+              <path d={pathOf(points)} stroke={colour} strokeWidth={thick} strokeDasharray={dash} />
+              <text x={right + 8} y={(labels[index] ?? 0) + 4} fill={colour}>
                 {name}
               </text>
             </g>

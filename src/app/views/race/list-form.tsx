@@ -2,16 +2,16 @@
 import { useId, useRef, useState, type ClipboardEvent, type DragEvent } from 'react';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
-import { ANOMALY, refuseList, startRace, stopRace, useKeyRace, type KeySource } from './key-race';
+import { BELADY_ANOMALY, rejectList, startRace, stopRace, useKeyRace, type KeySource } from './key-race';
 import { readersStream } from './readers-stream';
 import styles from './race.module.css';
 
 /** Longer pasted text is used directly, because putting it into the text area would be slow. */
-const FIELD_TAKES = 50_000;
-const MOST_BYTES = 256 * 1024 * 1024;
-const MOST_PLACES = 1_000_000;
+const MAX_FIELD_LENGTH = 50_000;
+const MAX_FILE_BYTES = 256 * 1024 * 1024;
+const MAX_CAPACITY = 1_000_000;
 /** The cache size at which the default list shows Belady's anomaly. */
-const ANOMALY_PLACES = 3;
+const ANOMALY_CAPACITY = 3;
 
 /**
  * The form for a list of keys. The user types or pastes it, drops or selects a file, or generates keys like the reads
@@ -23,17 +23,17 @@ export function ListForm({ places }: { places: number }) {
   const [capacity, setCapacity] = useState<number | null>(null);
   const [ttlReads, setTtlReads] = useState<number | null>(null);
   const [over, setOver] = useState(false);
-  const fits = (value: number): boolean => Number.isInteger(value) && value >= 1 && value <= MOST_PLACES;
+  const fits = (value: number): boolean => Number.isInteger(value) && value >= 1 && value <= MAX_CAPACITY;
   const problem =
     fits(capacity ?? 1) && fits(ttlReads ?? 1) ? null : 'Places and TTL are whole numbers from 1.';
-  const room = capacity ?? (text === ANOMALY ? ANOMALY_PLACES : null);
+  const listCapacity = capacity ?? (text === BELADY_ANOMALY ? ANOMALY_CAPACITY : null);
   const race = (title: string, from: KeySource): void => {
-    const chosen = from === text ? room : capacity;
+    const chosen = from === text ? listCapacity : capacity;
     if (problem === null) void startRace(title, from, { capacity: chosen, ttlReads });
   };
-  const take = (file: File | undefined): void => {
+  const raceFile = (file: File | undefined): void => {
     if (!file) return;
-    if (file.size > MOST_BYTES) refuseList(`${file.name} is larger than 256 MB.`);
+    if (file.size > MAX_FILE_BYTES) rejectList(`${file.name} is larger than 256 MB.`);
     else race(file.name, file);
   };
   return (
@@ -51,7 +51,7 @@ export function ListForm({ places }: { places: number }) {
         setOver(false);
         if (event.dataTransfer.files.length === 0) return;
         event.preventDefault();
-        take(event.dataTransfer.files[0]);
+        raceFile(event.dataTransfer.files[0]);
       }}
       onSubmit={(event) => {
         event.preventDefault();
@@ -65,8 +65,18 @@ export function ListForm({ places }: { places: number }) {
         }}
       />
       <div className={styles.tools}>
-        <Count label="Places" value={room} otherwise="a tenth of the keys" onChange={setCapacity} />
-        <Count label="TTL, in reads" value={ttlReads} otherwise="two for each place" onChange={setTtlReads} />
+        <NumberField
+          label="Places"
+          value={listCapacity}
+          otherwise="a tenth of the keys"
+          onChange={setCapacity}
+        />
+        <NumberField
+          label="TTL, in reads"
+          value={ttlReads}
+          otherwise="two for each place"
+          onChange={setTtlReads}
+        />
         <Button
           type="submit"
           size="small"
@@ -77,7 +87,7 @@ export function ListForm({ places }: { places: number }) {
         </Button>
         {done !== null && <progress className={styles.progress} value={done} aria-label="Race under way" />}
       </div>
-      <Offers places={places} onFile={take} />
+      <SourceButtons places={places} onFile={raceFile} />
     </form>
   );
 }
@@ -87,7 +97,7 @@ function ListField({ onLong }: { onLong: (text: string) => void }) {
   const text = useKeyRace((state) => state.text);
   const onPaste = (event: ClipboardEvent): void => {
     const pasted = event.clipboardData.getData('text/plain');
-    if (pasted.length <= FIELD_TAKES) return;
+    if (pasted.length <= MAX_FIELD_LENGTH) return;
     event.preventDefault();
     onLong(pasted);
   };
@@ -112,13 +122,13 @@ function ListField({ onLong }: { onLong: (text: string) => void }) {
 
 const MILLION = 1_000_000;
 
-interface OffersProps {
+interface SourceButtonsProps {
   places: number;
   onFile: (file: File | undefined) => void;
 }
 
 /** Buttons for lists that the user need not type. */
-function Offers({ places, onFile }: OffersProps) {
+function SourceButtons({ places, onFile }: SourceButtonsProps) {
   const field = useRef<HTMLInputElement>(null);
   const raceLikeThese = async (): Promise<void> => {
     const stream = await readersStream(MILLION);
@@ -148,7 +158,7 @@ function Offers({ places, onFile }: OffersProps) {
   );
 }
 
-interface CountProps {
+interface NumberFieldProps {
   label: string;
   /** The number in the field; null while the field is empty. */
   value: number | null;
@@ -157,7 +167,7 @@ interface CountProps {
   onChange: (value: number | null) => void;
 }
 
-function Count({ label, value, otherwise, onChange }: CountProps) {
+function NumberField({ label, value, otherwise, onChange }: NumberFieldProps) {
   const id = useId();
   return (
     <span className={styles.count}>

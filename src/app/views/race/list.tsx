@@ -4,8 +4,8 @@ import type { RaceRow, RacePicture } from '../../../nodes/caching/view';
 import { Button } from '../../../ui/button';
 import { formatNumber } from '../../../ui/format';
 import { ColumnChoice } from './column-choice';
-import { useKeyRace, type Raced } from './key-race';
-import { Lines } from './lines';
+import { useKeyRace, type FinishedRace } from './key-race';
+import { HitRatioChart } from './lines';
 import { ListForm } from './list-form';
 import styles from './race.module.css';
 import { Stepper } from './stepper';
@@ -16,7 +16,7 @@ import { Table } from './table';
  * @param places the capacity of the cache in the current run
  */
 export function KeyListRace({ places }: { places: number }) {
-  const { raced, problems, columned, choosing, done } = useKeyRace();
+  const { raced, problems, tabularList: columned, choosing, done } = useKeyRace();
   return (
     <>
       {choosing && <ListForm places={places} />}
@@ -37,21 +37,21 @@ export function KeyListRace({ places }: { places: number }) {
 }
 
 /** A key for React that differs between races, even for the same list with another column of keys. */
-function keyOf({ title, opened }: Raced): string {
+function keyOf({ title, opened }: FinishedRace): string {
   return [title, opened.reads, opened.columns?.keys].join(' ');
 }
 
 /** The largest cache whose slots are drawn individually. */
-const PLACES_DRAWN = 24;
+const MAX_DRAWN_SLOTS = 24;
 /** With fewer reads, lines would show only random variation. */
-const LINES_FROM = 1000;
+const MIN_READS_FOR_CHART = 1000;
 
-function Result({ raced }: { raced: Raced }) {
+function Result({ raced }: { raced: FinishedRace }) {
   const { title, opened, rows } = raced;
   const { reads, keys, capacity } = opened;
   const choosing = useKeyRace((state) => state.choosing);
-  const canStep = capacity <= PLACES_DRAWN;
-  const [steps, setSteps] = useState(canStep && reads < LINES_FROM);
+  const canStep = capacity <= MAX_DRAWN_SLOTS;
+  const [isStepping, setStepping] = useState(canStep && reads < MIN_READS_FOR_CHART);
   const [lit, setLit] = useState('');
   return (
     <>
@@ -63,12 +63,12 @@ function Result({ raced }: { raced: Raced }) {
           {canStep && (
             <Button
               size="small"
-              aria-pressed={steps}
+              aria-pressed={isStepping}
               onClick={() => {
-                setSteps(!steps);
+                setStepping(!isStepping);
               }}
             >
-              {steps ? 'Whole list' : 'Read by read'}
+              {isStepping ? 'Whole list' : 'Read by read'}
             </Button>
           )}
           {!choosing && (
@@ -83,12 +83,12 @@ function Result({ raced }: { raced: Raced }) {
           )}
         </div>
       </div>
-      {steps ? (
+      {isStepping ? (
         <Stepper raced={raced} />
       ) : (
         <>
-          {reads >= LINES_FROM && (
-            <Lines
+          {reads >= MIN_READS_FOR_CHART && (
+            <HitRatioChart
               lines={rows.map(({ id, title: name, curve }) => ({
                 id,
                 title: name,
@@ -102,7 +102,12 @@ function Result({ raced }: { raced: Raced }) {
               onPoint={setLit}
             />
           )}
-          <Table race={wholeOf(raced)} coloured={reads >= LINES_FROM} lit={lit} onPoint={setLit} />
+          <Table
+            race={overallResult(raced)}
+            coloured={reads >= MIN_READS_FOR_CHART}
+            lit={lit}
+            onPoint={setLit}
+          />
         </>
       )}
     </>
@@ -121,7 +126,7 @@ const WORDS: RacePicture['words'] = {
 };
 
 /** The result for the whole list, in the format of the table. */
-function wholeOf({ opened, rows }: Raced): RacePicture {
+function overallResult({ opened, rows }: FinishedRace): RacePicture {
   return {
     words: WORDS,
     count: opened.reads,

@@ -6,27 +6,27 @@ import { formatSince } from '../../../ui/format';
 import { useLab } from '../../state/run/store';
 import { useWorkerQuery } from '../../state/run/use-worker-query';
 import { KeyList } from '../frame';
-import { Lines, type Line } from './lines';
+import { HitRatioChart, type Line } from './lines';
 import styles from './race.module.css';
 import { Table } from './table';
 import type { LiveRace } from './words';
 
 /** Shows each cache's slots if the node supplies them, and otherwise a chart of hit ratios. */
-export function Live({ live }: { live: LiveRace }) {
+export function LiveRaceView({ live }: { live: LiveRace }) {
   const { race } = live;
-  const drawn = race.rows.some(({ slots }) => slots !== undefined);
+  const hasSlots = race.rows.some(({ slots }) => slots !== undefined);
   const [lit, setLit] = useState('');
   return (
     <>
-      {!drawn && <LiveLines live={live} lit={lit} onPoint={setLit} />}
-      <Table race={race} coloured={!drawn} lit={lit} onPoint={drawn ? undefined : setLit} />
-      {drawn && <Key />}
+      {!hasSlots && <LiveLines live={live} lit={lit} onPoint={setLit} />}
+      <Table race={race} coloured={!hasSlots} lit={lit} onPoint={hasSlots ? undefined : setLit} />
+      {hasSlots && <RaceLegend />}
     </>
   );
 }
 
 /** The legend. */
-export function Key() {
+export function RaceLegend() {
   return (
     <KeyList>
       <li>
@@ -47,7 +47,7 @@ export function Key() {
 
 /** The period of the run that the chart shows, and the interval between its points. */
 const SPAN_US = 120_000_000;
-const STRETCH_US = 4_000_000;
+const INTERVAL_US = 4_000_000;
 
 interface LiveLinesProps {
   live: LiveRace;
@@ -58,7 +58,7 @@ interface LiveLinesProps {
 /** Shows the hit ratios over time, when the cache has too many slots to draw. */
 function LiveLines({ live: { node, race }, lit, onPoint }: LiveLinesProps) {
   // The data are requested again at the end of each interval.
-  const toUs = useLab((state) => Math.ceil(state.position.us / STRETCH_US) * STRETCH_US);
+  const toUs = useLab((state) => Math.ceil(state.position.us / INTERVAL_US) * INTERVAL_US);
   const fromUs = Math.max(0, toUs - SPAN_US);
   const spec: ChartSpec = {
     id: 'race',
@@ -71,9 +71,9 @@ function LiveLines({ live: { node, race }, lit, onPoint }: LiveLinesProps) {
       stat: 'mean',
     })),
   };
-  const data = useWorkerQuery('charts', { specs: [spec], fromUs, toUs, stepUs: STRETCH_US });
+  const data = useWorkerQuery('charts', { specs: [spec], fromUs, toUs, stepUs: INTERVAL_US });
   return (
-    <Lines
+    <HitRatioChart
       lines={linesOf(race.rows, data?.[0])}
       title={`Share of ${race.words.good[1]} over time`}
       from={formatSince(fromUs)}

@@ -4,26 +4,26 @@ import { ChevronFirst, ChevronLast, ChevronLeft, ChevronRight } from 'lucide-rea
 import type { RacePicture } from '../../../nodes/caching/view';
 import { IconButton } from '../../../ui/button';
 import { Loading } from '../frame';
-import { lookAt, type Raced } from './key-race';
+import { cachesAfterRead, type FinishedRace } from './key-race';
 import styles from './race.module.css';
 import { Table } from './table';
-import { sayNewest } from './words';
+import { describeLatestRead } from './words';
 
 /** Longer lists cannot be followed read by read. */
-const STEPS_MOST = 20_000;
+const MAX_STEPS = 20_000;
 
 /** The state of the race after any read, with the previous and next reads. */
-export function Stepper({ raced }: { raced: Raced }) {
-  const last = Math.min(raced.opened.reads, STEPS_MOST);
+export function Stepper({ raced }: { raced: FinishedRace }) {
+  const last = Math.min(raced.opened.reads, MAX_STEPS);
   const [read, setRead] = useState(() => Math.min(last, raced.opened.capacity + 1));
   const [view, setView] = useState<RacePicture | null>(null);
   useEffect(() => {
-    let wanted = true;
-    void lookAt(read).then((found) => {
-      if (wanted && found) setView(found);
+    let isCurrent = true;
+    void cachesAfterRead(read).then((found) => {
+      if (isCurrent && found) setView(found);
     });
     return () => {
-      wanted = false;
+      isCurrent = false;
     };
   }, [read, raced]);
   const go = (to: number): void => {
@@ -76,9 +76,9 @@ export function Stepper({ raced }: { raced: Raced }) {
           }}
         />
       </div>
-      <Tape view={view} />
+      <NearbyReads view={view} />
       <p className={styles.says} role="status">
-        {sayNewest(view)}
+        {describeLatestRead(view)}
       </p>
       <Table race={view} />
     </>
@@ -86,7 +86,7 @@ export function Stepper({ raced }: { raced: Raced }) {
 }
 
 /** The reads around the current one. */
-function Tape({ view: { latest, coming = [] } }: { view: RacePicture }) {
+function NearbyReads({ view: { latest, coming = [] } }: { view: RacePicture }) {
   return (
     <ol className={styles.tape} aria-label="Reads around this one">
       {latest.map((key, i) => (

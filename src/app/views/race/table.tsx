@@ -2,7 +2,7 @@
 import type { CSSProperties } from 'react';
 import type { RaceRow, RaceSlot, RacePicture } from '../../../nodes/caching/view';
 import styles from './race.module.css';
-import { isGood, keyWidth, lookOf, percent, shortKey } from './words';
+import { isLatestHit, keyWidth, lineStyleOf, percent, shortKey } from './words';
 
 interface TableProps {
   race: RacePicture;
@@ -17,11 +17,11 @@ interface TableProps {
 export function Table({ race, coloured = false, lit = '', onPoint }: TableProps) {
   const { rows, count, words } = race;
   const bound = rows.find(({ role }) => role === 'bound');
-  const most = (bound?.good ?? 0) / Math.max(1, count);
-  const drawn = rows.some(({ slots }) => slots !== undefined);
+  const bestPossible = (bound?.good ?? 0) / Math.max(1, count);
+  const hasSlots = rows.some(({ slots }) => slots !== undefined);
   const style: CSSProperties & Record<'--key', string> = { '--key': keyWidth(rows) };
   return (
-    <table className={styles.table} data-drawn={drawn || undefined} style={style}>
+    <table className={styles.table} data-drawn={hasSlots || undefined} style={style}>
       <thead className="visually-hidden">
         <tr>
           <th scope="col">scheme</th>
@@ -30,7 +30,7 @@ export function Table({ race, coloured = false, lit = '', onPoint }: TableProps)
         </tr>
       </thead>
       <tbody>
-        {rows.map((row, place) => (
+        {rows.map((row, index) => (
           <tr
             key={row.id}
             data-role={row.role || undefined}
@@ -39,7 +39,7 @@ export function Table({ race, coloured = false, lit = '', onPoint }: TableProps)
             onPointerLeave={() => onPoint?.('')}
           >
             <th scope="row" title={`${row.title} evicts ${row.help}.`}>
-              {coloured && <Swatch place={place} role={row.role} />}
+              {coloured && <Swatch place={index} role={row.role} />}
               {row.title}
               {row.role === 'used' && <span className={styles.used}>in use</span>}
             </th>
@@ -53,7 +53,9 @@ export function Table({ race, coloured = false, lit = '', onPoint }: TableProps)
                   className={styles.bar}
                   style={{ width: `${((100 * row.good) / Math.max(1, count)).toFixed(1)}%` }}
                 />
-                {bound && <span className={styles.most} style={{ left: `${(100 * most).toFixed(1)}%` }} />}
+                {bound && (
+                  <span className={styles.most} style={{ left: `${(100 * bestPossible).toFixed(1)}%` }} />
+                )}
               </span>
             </td>
             {row.slots && (
@@ -68,8 +70,8 @@ export function Table({ race, coloured = false, lit = '', onPoint }: TableProps)
   );
 }
 
-function Swatch({ place, role }: { place: number; role: RaceRow['role'] }) {
-  const { colour, dash, width } = lookOf(place, role);
+function Swatch({ place: index, role }: { place: number; role: RaceRow['role'] }) {
+  const { colour, dash, width } = lineStyleOf(index, role);
   return (
     <svg className={styles.swatch} width="18" height="8" aria-hidden="true">
       <line x1="1" x2="17" y1="4" y2="4" stroke={colour} strokeWidth={width} strokeDasharray={dash} />
@@ -82,11 +84,11 @@ function Slots({ row, slots }: { row: RaceRow; slots: readonly (RaceSlot | null)
   const { at, out } = row;
   return (
     <ol className={styles.slots}>
-      {slots.map((slot, place) => {
-        const victim = out?.slot === place ? out : null;
-        const state = place !== at ? undefined : isGood(row) ? 'hit' : 'new';
+      {slots.map((slot, index) => {
+        const victim = out?.slot === index ? out : null;
+        const state = index !== at ? undefined : isLatestHit(row) ? 'hit' : 'new';
         return (
-          <li key={place} data-state={slot === null ? 'free' : state} title={titleOf(slot)}>
+          <li key={index} data-state={slot === null ? 'free' : state} title={titleOf(slot)}>
             <span className={styles.key}>{shortKey(slot?.text ?? '')}</span>
             {victim && (
               <del className={styles.victim} data-now={victim.ago === 0 || undefined}>

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Race, RacePicture, RaceRow } from '../../../nodes/caching/view';
-import { glance } from '../cluster/testing/glance';
-import { keyWidth, lookOf, percent, raceOf, sayNewest, shortKey, spread } from './words';
+import { nodeSnapshot } from '../cluster/testing/node-snapshot';
+import { keyWidth, lineStyleOf, percent, raceOf, describeLatestRead, shortKey, spreadLabels } from './words';
 
 const row: RaceRow = {
   id: 'lru',
@@ -24,8 +24,8 @@ const race: RacePicture = {
 
 describe('the race in words', () => {
   it('says what came last and for how many it went well', () => {
-    expect(sayNewest(race)).toBe('Read 812, key 17: 1 hit, 1 miss.');
-    expect(sayNewest({ ...race, count: 0 })).toBe('The race has not started yet.');
+    expect(describeLatestRead(race)).toBe('Read 812, key 17: 1 hit, 1 miss.');
+    expect(describeLatestRead({ ...race, count: 0 })).toBe('The race has not started yet.');
   });
 
   it('shows the end of a long key, and gives all keys the same room', () => {
@@ -36,7 +36,7 @@ describe('the race in words', () => {
   });
 
   it('finds the node that shows a race', () => {
-    const glances = [glance<Race>('down', null), glance<Race>('shadows', race)];
+    const glances = [nodeSnapshot<Race>('down', null), nodeSnapshot<Race>('shadows', race)];
     expect(raceOf(glances)).toEqual({ node: 'shadows', race });
     expect(raceOf(glances.slice(0, 1))).toBeNull();
   });
@@ -48,16 +48,16 @@ describe('the race in words', () => {
 
 describe('lines', () => {
   it('look different, the bound and the one in use apart from all', () => {
-    const looks = Array.from({ length: 12 }, (_, place) => JSON.stringify(lookOf(place, '')));
-    looks.push(JSON.stringify(lookOf(0, 'used')), JSON.stringify(lookOf(0, 'bound')));
+    const looks = Array.from({ length: 12 }, (_, place) => JSON.stringify(lineStyleOf(place, '')));
+    looks.push(JSON.stringify(lineStyleOf(0, 'used')), JSON.stringify(lineStyleOf(0, 'bound')));
     expect(new Set(looks).size).toBe(looks.length);
   });
 
   it('have labels that do not cover one another, in the order of the lines, within bounds', () => {
-    const placed = spread([50, 52, 10, 51], 14, 0, 100);
+    const placed = spreadLabels([50, 52, 10, 51], 14, 0, 100);
     const order = placed.toSorted((a, b) => a - b);
     expect(order).toEqual([placed[2], placed[0], placed[3], placed[1]]);
     for (const [i, y] of order.entries()) if (i > 0) expect(y - order[i - 1]).toBeGreaterThanOrEqual(14);
-    expect(spread([99, 100], 14, 0, 100)).toEqual([86, 100]);
+    expect(spreadLabels([99, 100], 14, 0, 100)).toEqual([86, 100]);
   });
 });

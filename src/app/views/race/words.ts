@@ -11,32 +11,32 @@ export interface LiveRace {
 }
 
 /** The first node that shows a race; null when none does. */
-export function raceOf(glances: readonly NodeSnapshot<Race>[]): LiveRace | null {
-  for (const { id, picture } of glances) if (picture !== null) return { node: id, race: picture };
+export function raceOf(snapshots: readonly NodeSnapshot<Race>[]): LiveRace | null {
+  for (const { id, picture } of snapshots) if (picture !== null) return { node: id, race: picture };
   return null;
 }
 
 /** Whether the newest item was a hit, or whatever else counts as a success for this node. */
-export function isGood({ recent }: RaceRow): boolean {
+export function isLatestHit({ recent }: RaceRow): boolean {
   return (recent & 1) === 1;
 }
 
 /** `Read 812 is 17: 7 hits, 4 misses.` */
-export function sayNewest({ count, latest, rows, words }: RacePicture): string {
+export function describeLatestRead({ count, latest, rows, words }: RacePicture): string {
   if (count === 0) return 'The race has not started yet.';
-  const well = rows.filter(isGood).length;
+  const hits = rows.filter(isLatestHit).length;
   const newest = `${words.item} ${formatNumber(count)}, ${words.of} ${latest.at(-1) ?? ''}`;
-  return `${newest}: ${counted(well, ...words.good)}, ${counted(rows.length - well, ...words.bad)}.`;
+  return `${newest}: ${counted(hits, ...words.good)}, ${counted(rows.length - hits, ...words.bad)}.`;
 }
 
 /**
  * The maximum number of visible characters of a key. The last characters are shown, because keys differ there most
  * often.
  */
-const KEY_SHOWN = 8;
+const MAX_KEY_CHARS = 8;
 
 export function shortKey(text: string): string {
-  return text.length > KEY_SHOWN ? `…${text.slice(1 - KEY_SHOWN)}` : text;
+  return text.length > MAX_KEY_CHARS ? `…${text.slice(1 - MAX_KEY_CHARS)}` : text;
 }
 
 /** The length of the longest visible key, as a CSS length. */
@@ -54,7 +54,7 @@ export function percent(share: number, count: number): string {
  * The style of a row's line. It depends on the index of the row. The scheme in use and the upper bound have their own
  * colours.
  */
-export interface RowLook {
+export interface LineStyle {
   colour: string;
   dash: string;
   width: number;
@@ -62,7 +62,7 @@ export interface RowLook {
 
 const COLOURS = 8;
 
-export function lookOf(place: number, role: RaceRow['role']): RowLook {
+export function lineStyleOf(place: number, role: RaceRow['role']): LineStyle {
   if (role === 'bound') return { colour: 'var(--ink)', dash: '2 4', width: 2 };
   if (role === 'used') return { colour: 'var(--acc)', dash: '', width: 3 };
   const colour = `var(--r${(place % COLOURS) + 1})`;
@@ -73,7 +73,7 @@ export function lookOf(place: number, role: RaceRow['role']): RowLook {
  * The positions of labels at the ends of lines, moved apart where they would overlap.
  * @param wanted the preferred heights, in any order
  */
-export function spread(wanted: readonly number[], gap: number, low: number, high: number): number[] {
+export function spreadLabels(wanted: readonly number[], gap: number, low: number, high: number): number[] {
   const order = wanted.map((y, index) => ({ y, index })).sort((a, b) => a.y - b.y);
   let above = low - gap;
   for (const one of order) above = one.y = Math.max(one.y, above + gap);
@@ -85,10 +85,10 @@ export function spread(wanted: readonly number[], gap: number, low: number, high
 }
 
 /** The possible sources of keys in a list, in words: each column with some of its values, and the complete lines. */
-export function columnWords({ all }: KeyColumns): { place: number; words: string }[] {
+export function columnChoices({ all }: KeyColumns): { place: number; words: string }[] {
   const columns = all.map(({ title, values }, place) => {
     const shown = values.map((value) =>
-      value.length > VALUE_SHOWN ? `${value.slice(0, VALUE_SHOWN)}…` : value,
+      value.length > MAX_VALUE_CHARS ? `${value.slice(0, MAX_VALUE_CHARS)}…` : value,
     );
     return { place, words: `${title}: ${values.length > 0 ? shown.join(', ') : 'nothing'}` };
   });
@@ -100,4 +100,4 @@ export function columnWords({ all }: KeyColumns): { place: number; words: string
 }
 
 /** The number of characters of a value that are shown. */
-const VALUE_SHOWN = 24;
+const MAX_VALUE_CHARS = 24;

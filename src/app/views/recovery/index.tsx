@@ -4,7 +4,7 @@ import { useInvariantView } from '../cluster/use-invariant-view';
 import { Aside, Empty } from '../frame';
 import styles from './recovery.module.css';
 
-const STEPS = [
+const PHASES = [
   { title: 'Detection', help: 'health checks fail' },
   { title: 'Promotion', help: 'the witness picks a primary' },
   { title: 'Users move', help: 'old addresses expire' },
@@ -12,9 +12,9 @@ const STEPS = [
 ];
 
 /** The bar's full width represents at least this time, so that it visibly grows during a recovery. */
-const LEAST_SEC = 25;
+const MIN_BAR_SEC = 25;
 
-const seconds = (sec: number): string => `${sec.toFixed(1)} s`;
+const formatSeconds = (sec: number): string => `${sec.toFixed(1)} s`;
 
 function titleOf(loss: RegionLoss | null): string {
   if (loss === null) return 'Recovery: no region is lost';
@@ -24,7 +24,7 @@ function titleOf(loss: RegionLoss | null): string {
   return `Recovery: ${loss.region} ${loss.hasCrashed ? 'is lost' : 'fails its checks'}`;
 }
 
-function stateOf(loss: RegionLoss | null, step: number): 'ahead' | 'now' | 'done' {
+function phaseState(loss: RegionLoss | null, step: number): 'ahead' | 'now' | 'done' {
   if (loss === null || step >= loss.stepsSec.length) return 'ahead';
   return !loss.isOver && step === loss.stepsSec.length - 1 ? 'now' : 'done';
 }
@@ -47,23 +47,23 @@ export function View() {
           {steps.map((sec, step) => (
             <span
               key={step}
-              data-state={stateOf(loss, step)}
-              style={{ width: `${(100 * sec) / Math.max(LEAST_SEC, totalSec)}%` }}
+              data-state={phaseState(loss, step)}
+              style={{ width: `${(100 * sec) / Math.max(MIN_BAR_SEC, totalSec)}%` }}
             >
-              {sec > Math.max(LEAST_SEC, totalSec) / 25 && step + 1}
+              {sec > Math.max(MIN_BAR_SEC, totalSec) / 25 && step + 1}
             </span>
           ))}
         </div>
         <ol className={styles.steps}>
-          {STEPS.map(({ title, help }, step) => (
-            <li key={title} data-state={stateOf(loss, step)}>
+          {PHASES.map(({ title, help }, step) => (
+            <li key={title} data-state={phaseState(loss, step)}>
               <i>{step + 1}</i>
               <span>
                 {title}
                 <small>{step === 1 ? (promotionHelp(picture) ?? help) : help}</small>
               </span>
               {step < steps.length && (
-                <b>{step === 1 && loss?.stuck ? 'stuck' : seconds(steps[step] ?? 0)}</b>
+                <b>{step === 1 && loss?.stuck ? 'stuck' : formatSeconds(steps[step] ?? 0)}</b>
               )}
             </li>
           ))}
@@ -100,7 +100,9 @@ function Figures({
     <dl className={styles.figures}>
       <div>
         <dt>Recovery time{loss?.isOver === false && ' so far'}</dt>
-        <dd data-tone={loss?.isOver === false ? 'warn' : undefined}>{loss ? seconds(totalSec) : '–'}</dd>
+        <dd data-tone={loss?.isOver === false ? 'warn' : undefined}>
+          {loss ? formatSeconds(totalSec) : '–'}
+        </dd>
       </div>
       {counts.map(([title, count]) => (
         <div key={title}>

@@ -5,10 +5,10 @@ import { GlyphMark } from '../../../ui/glyph';
 import type { Box } from '../../diagram/canvas/geometry';
 import { downLabel } from '../../state/down-words';
 import { select, useLab } from '../../state/run/store';
-import { useClashes } from '../cluster/use-clashes';
+import { useLogConflicts } from '../cluster/use-log-conflicts';
 import styles from './ring.module.css';
 import { useNodeButton } from './use-node-button';
-import { faultOn, sayClients } from './words';
+import { faultLabel, describeClients } from './words';
 
 interface ClientsProps {
   ids: readonly string[];
@@ -24,7 +24,7 @@ export const Clients = memo(function Clients({ ids, box, hasLeader, apart }: Cli
   const glyph = useLab(({ opened }) => opened?.nodes.find(({ id }) => id === first)?.glyph);
   const { says, tone } = useLab(
     useShallow(({ summaries, step }) =>
-      sayClients(
+      describeClients(
         ids.flatMap((id) => summaries[id] ?? []),
         { hasLeader, isStepping: step !== null },
       ),
@@ -58,7 +58,7 @@ export const Clients = memo(function Clients({ ids, box, hasLeader, apart }: Cli
           };
           return (
             <Client key={id} id={id} style={style}>
-              {own && <Fate id={id} hasLeader={hasLeader} />}
+              {own && <ClientStatus id={id} hasLeader={hasLeader} />}
             </Client>
           );
         })}
@@ -71,11 +71,11 @@ export const Clients = memo(function Clients({ ids, box, hasLeader, apart }: Cli
  * The status of a client on one side of a partition: the conflicting write acknowledged to it, or whether it is
  * waiting.
  */
-function Fate({ id, hasLeader }: { id: string; hasLeader: boolean }) {
-  const write = useClashes().find(({ told }) => told?.client === id)?.told?.write;
+function ClientStatus({ id, hasLeader }: { id: string; hasLeader: boolean }) {
+  const write = useLogConflicts().find(({ told }) => told?.client === id)?.told?.write;
   const { says, tone } = useLab(
     useShallow(({ summaries, step }) =>
-      sayClients(
+      describeClients(
         [id].flatMap((one) => summaries[one] ?? []),
         { hasLeader, isStepping: step !== null },
       ),
@@ -95,7 +95,7 @@ function Client({
   children: ReactNode;
 }) {
   const fault = useLab(({ summaries }) =>
-    summaries[id]?.life === 'down' ? downLabel(summaries[id]) : faultOn(summaries[id]),
+    summaries[id]?.life === 'down' ? downLabel(summaries[id]) : faultLabel(summaries[id]),
   );
   return (
     <button type="button" style={style} {...useNodeButton(id)} data-fault={fault !== '' || undefined}>

@@ -2,8 +2,8 @@
 import { useMemo, useRef, useState, type CSSProperties, type MouseEvent, type RefObject } from 'react';
 import type { Membership, OwnServer } from '../../../nodes/serving/view';
 import type { NodeSnapshot, NodeDescription } from '../../../protocol/messages';
-import { nearestMessage, placeOfMenu, pointIn } from '../../diagram/canvas/hit';
-import { NextLetter } from '../../diagram/canvas/letter';
+import { nearestMessage, menuPosition, toLocalPoint } from '../../diagram/canvas/hit';
+import { NextMessage } from '../../diagram/canvas/letter';
 import { chooseMessage } from '../../diagram/canvas/letter/choose';
 import { openActionMenu } from '../../diagram/canvas/open-menu';
 import { useLongPress } from '../../diagram/canvas/use-long-press';
@@ -13,49 +13,49 @@ import { isNodePresent } from '../../state/run/nodes';
 import { activeClips } from '../../state/run/active-faults';
 import { NONE, select, useLab } from '../../state/run/store';
 import { epochColour, epochToken } from '../../../ui/epochs';
-import { groupOf, largestGroup, memberOf, sayLeaders, type Member } from '../cluster/members';
-import { useClashes } from '../cluster/use-clashes';
-import { usePictures } from '../cluster/use-pictures';
-import { useWords } from '../cluster/use-words';
+import { groupOf, largestGroup, memberOf, describeLeaders, type Member } from '../cluster/members';
+import { useLogConflicts } from '../cluster/use-log-conflicts';
+import { useViewData } from '../cluster/use-view-data';
+import { useClusterLabels } from '../cluster/use-cluster-labels';
 import { useShownViews } from '../use-shown-views';
-import { placeAnswers } from './answers';
+import { placeVotes } from './votes';
 import { Clients } from './clients';
-import { Answers, ArcNote, Copies, Overtaking } from './marks';
+import { VoteBadges, ArcNote, ReplicationArrows, ReorderedMessages } from './annotations';
 import { layoutStage } from './stage';
-import { Tools } from './tools';
-import { Moving } from './moving';
-import type { RingPicture, Spot } from './painter';
+import { RingTools } from './tools';
+import { RingCanvas } from './ring-canvas';
+import type { RingDrawing, PaintedNode } from './painter';
 import { Empty, Loading } from '../frame';
 import styles from './ring.module.css';
-import { linkAt, ringScene, withUse } from './scene';
+import { linkAt, ringScene, styleLinksByRole } from './scene';
 import { Server } from './server';
-import { useSides } from './use-sides';
+import { useReachableServers } from './use-sides';
 
 /**
  * The time between updates, in milliseconds. It is short, because messages move with every frame and the servers must
  * match them.
  */
-const OFTEN_MS = 50;
+const POLL_INTERVAL_MS = 50;
 
 /** A click selects a message or a link within this distance. */
-const REACH_PX = 14;
+const HIT_RADIUS_PX = 14;
 
 export function View() {
   const opened = useLab((state) => state.opened);
-  const there = useLab((state) =>
+  const presentIds = useLab((state) =>
     (state.opened?.nodes ?? []).flatMap(({ id }) => (isNodePresent(state, id) ? [id] : [])).join(' '),
   );
-  const nodes = useMemo(() => (there === '' ? [] : there.split(' ')), [there]);
-  const glances = usePictures<Membership>('membership', null, nodes, OFTEN_MS);
-  const group = useGroup(opened?.nodes ?? NONE, glances);
-  if (!opened || !glances) return <Loading />;
+  const nodes = useMemo(() => (presentIds === '' ? [] : presentIds.split(' ')), [presentIds]);
+  const snapshots = useViewData<Membership>('membership', null, nodes, POLL_INTERVAL_MS);
+  const group = useGroup(opened?.nodes ?? NONE, snapshots);
+  if (!opened || !snapshots) return <Loading />;
   const ids = new Set(opened.nodes.filter((node) => groupOf(node) === group).map(({ id }) => id));
-  const shown = glances.filter(({ id }) => ids.has(id));
-  if (shown.length === 0) return <Nothing />;
+  const shown = snapshots.filter(({ id }) => ids.has(id));
+  if (shown.length === 0) return <EmptyView />;
   return <Ring glances={shown} />;
 }
 
-function Nothing() {
+function EmptyView() {
   return (
     <Empty label="Ring">
       <p>No group of nodes of this lab has modes.</p>
@@ -65,21 +65,21 @@ function Nothing() {
 }
 
 /** The group of nodes to show on the ring. It is remembered, so that it stays when all of its nodes crash. */
-function useGroup(nodes: readonly NodeDescription[], glances: readonly NodeSnapshot[] | null): string {
+function useGroup(nodes: readonly NodeDescription[], snapshots: readonly NodeSnapshot[] | null): string {
   const [known, setKnown] = useState<{ of: readonly NodeDescription[]; group: string }>({
     of: NONE,
     group: '',
   });
-  const found = largestGroup(nodes, glances ?? NONE);
+  const found = largestGroup(nodes, snapshots ?? NONE);
   if (found !== '' && (known.group !== found || known.of !== nodes)) setKnown({ of: nodes, group: found });
   return known.of === nodes ? known.group : found;
 }
 
-function Ring({ glances }: { glances: readonly NodeSnapshot<Membership>[] }) {
+function Ring({ glances: snapshots }: { glances: readonly NodeSnapshot<Membership>[] }) {
   const stage = useRef<HTMLDivElement>(null);
   const size = useSize(stage);
-  const { roles, epoch, leader } = useWords(glances.at(0)?.id);
-  const members = useMemo(() => glances.map((glance) => memberOf(glance, roles)), [glances, roles]);
+  const { roles, epoch, leader } = useClusterLabels(snapshots.at(0)?.id);
+  const members = useMemo(() => snapshots.map((snapshot) => memberOf(snapshot, roles)), [snapshots, roles]);
   const paused = useLab((state) => state.life !== 'running');
   const us = useLab((state) => (state.life === 'running' ? 0 : state.position.us));
   // While stepping, the link is needed to show the next message, so arrows must not replace it.
@@ -87,19 +87,19 @@ function Ring({ glances }: { glances: readonly NodeSnapshot<Membership>[] }) {
     (state) => state.step === null && activeClips(state).some(({ input }) => input.action === 'reorder'),
   );
   // Whether to label the replication arrows. During other faults, the middle of a link is taken by the fault's label.
-  const isTold = useLab(
+  const showsReplication = useLab(
     (state) => paused && state.step === null && (currentLessonStep(state) !== null || isHealthy(state)),
   );
-  const overtaken = useClashes().find(({ skipped }) => isReordered && skipped);
-  const { layout, picture } = usePicture(
+  const overtaken = useLogConflicts().find(({ skipped }) => isReordered && skipped);
+  const { layout, picture } = useRingDrawing(
     members,
     size,
     `${overtaken?.id ?? ''} ${overtaken?.skipped?.leader ?? ''}`,
   );
-  const hands = useHands(stage, picture);
+  const pointerHandlers = usePointerHandlers(stage, picture);
   const hasLogs = useShownViews().open.includes('log-grid');
-  const answers = useMemo(() => (layout ? placeAnswers(members, layout) : []), [members, layout]);
-  const avoid = useMemo(() => answers.map(({ box }) => box), [answers]);
+  const votes = useMemo(() => (layout ? placeVotes(members, layout) : []), [members, layout]);
+  const avoid = useMemo(() => votes.map(({ box }) => box), [votes]);
   const clients = useMemo(() => [...(layout?.sockets.keys() ?? [])], [layout]);
   const hasLeader = members.some(({ mode }) => mode?.id === 'leader');
   // The next message has the colour of its sender's term.
@@ -110,20 +110,20 @@ function Ring({ glances }: { glances: readonly NodeSnapshot<Membership>[] }) {
   };
   return (
     <section className={styles.view} style={style} aria-label="Ring">
-      <div ref={stage} className={styles.stage} {...hands}>
+      <div ref={stage} className={styles.stage} {...pointerHandlers}>
         {layout && (
           <>
-            <Moving picture={picture} />
-            {glances.some(({ dial }) => dial) && <ArcNote id={members.at(0)?.id} box={layout.note} />}
-            <Answers answers={answers} />
+            <RingCanvas picture={picture} />
+            {snapshots.some(({ dial }) => dial) && <ArcNote id={members.at(0)?.id} box={layout.note} />}
+            <VoteBadges answers={votes} />
             {overtaken ? (
-              <Overtaking clash={overtaken} stage={layout} />
+              <ReorderedMessages clash={overtaken} stage={layout} />
             ) : (
-              isTold && <Copies stage={layout} />
+              showsReplication && <ReplicationArrows stage={layout} />
             )}
             {members.map((member, i) => {
               const centre = layout.centres.get(member.id);
-              const dial = glances[i]?.dial ?? null;
+              const dial = snapshots[i]?.dial ?? null;
               const firesInUs = paused && dial ? Math.max(0, dial.dueUs - us) : null;
               return (
                 centre && (
@@ -141,12 +141,12 @@ function Ring({ glances }: { glances: readonly NodeSnapshot<Membership>[] }) {
             {clients.length > 0 && (
               <Clients ids={clients} box={layout.card} hasLeader={hasLeader} apart={layout.apart} />
             )}
-            <NextLetter scene={picture.scene} boxes={layout.boxes} avoid={avoid} />
+            <NextMessage scene={picture.scene} boxes={layout.boxes} avoid={avoid} />
           </>
         )}
       </div>
-      <p className="visually-hidden">{sayLeaders(members, epoch, leader)}</p>
-      {layout && <Tools stage={layout} />}
+      <p className="visually-hidden">{describeLeaders(members, epoch, leader)}</p>
+      {layout && <RingTools stage={layout} />}
     </section>
   );
 }
@@ -156,7 +156,7 @@ function Ring({ glances }: { glances: readonly NodeSnapshot<Membership>[] }) {
  * value and nothing is recomputed until they change.
  * @param replaced the space-separated ids of two servers whose link is replaced by arrows
  */
-function usePicture(
+function useRingDrawing(
   members: readonly Member[],
   size: { width: number; height: number } | null,
   replaced: string,
@@ -164,11 +164,11 @@ function usePicture(
   const opened = useLab((state) => state.opened);
   const [width, height] = [size?.width ?? 0, size?.height ?? 0];
   const ids = members.map(({ id }) => id).join(' ');
-  const looks = members.map(({ epoch, mode }) => `${epoch ?? 0} ${mode?.id ?? ''}`).join('\n');
-  const own = (usePictures<OwnServer>('own-server', null) ?? NONE)
+  const termsAndStates = members.map(({ epoch, mode }) => `${epoch ?? 0} ${mode?.id ?? ''}`).join('\n');
+  const clientServerPairs = (useViewData<OwnServer>('own-server', null) ?? NONE)
     .flatMap(({ id, picture }) => (picture === null ? [] : [`${id} ${picture}`]))
     .join('\n');
-  const sides = useSides(ids.split(' '));
+  const sides = useReachableServers(ids.split(' '));
   const leaders = members.flatMap(({ id, mode }) => (sides && mode?.id === 'leader' ? id : [])).join(' ');
   const layout = useMemo(() => {
     const clients = (opened?.nodes ?? NONE).filter(({ isSource }) => isSource).map(({ id }) => id);
@@ -186,45 +186,45 @@ function usePicture(
       ),
     [layout, opened, replaced],
   );
-  const picture = useMemo((): RingPicture => {
+  const picture = useMemo((): RingDrawing => {
     const all = opened?.nodes ?? NONE;
-    const tokens = looks.split('\n').map((look) => look.split(' '));
-    const spots = ids.split(' ').flatMap((id, i): [number, Spot][] => {
+    const tokens = termsAndStates.split('\n').map((look) => look.split(' '));
+    const spots = ids.split(' ').flatMap((id, i): [number, PaintedNode][] => {
       const centre = layout?.centres.get(id);
       const [epoch, mode] = tokens[i] ?? [];
       if (!centre) return [];
       const at = all.findIndex((node) => node.id === id);
       return [[at, { centre, token: epochToken(Number(epoch)), leads: mode === 'leader' }]];
     });
-    const inMode = (mode: string) => new Set(ids.split(' ').filter((_, i) => tokens[i]?.[1] === mode));
-    const servers = new Map(own.split('\n').map((pair) => pair.split(' ') as [string, string]));
+    const idsInState = (mode: string) => new Set(ids.split(' ').filter((_, i) => tokens[i]?.[1] === mode));
+    const servers = new Map(clientServerPairs.split('\n').map((pair) => pair.split(' ') as [string, string]));
     const roles = {
-      leaders: inMode('leader'),
-      candidates: inMode('candidate'),
-      down: inMode(''),
+      leaders: idsInState('leader'),
+      candidates: idsInState('candidate'),
+      down: idsInState(''),
       servers,
       sides,
     };
     return {
-      ...withUse(scene, new Set(ids.split(' ')), roles),
+      ...styleLinksByRole(scene, new Set(ids.split(' ')), roles),
       nodeR: layout?.nodeR ?? 0,
       spots: new Map(spots),
       down: roles.down,
     };
-  }, [ids, looks, own, sides, layout, scene, opened]);
+  }, [ids, termsAndStates, clientServerPairs, sides, layout, scene, opened]);
   return { layout, picture };
 }
 
 /** Handles clicks on messages, on links and on the background, and opens the menu of the element under the pointer. */
-function useHands(stage: RefObject<HTMLDivElement | null>, { scene }: RingPicture) {
-  const thingAt = (x: number, y: number) => {
+function usePointerHandlers(stage: RefObject<HTMLDivElement | null>, { scene }: RingDrawing) {
+  const targetAt = (x: number, y: number) => {
     if (!stage.current) return null;
-    const at = pointIn(stage.current, { x, y });
-    return nearestMessage(scene, at, REACH_PX) ?? linkAt(scene, at, REACH_PX);
+    const at = toLocalPoint(stage.current, { x, y });
+    return nearestMessage(scene, at, HIT_RADIUS_PX) ?? linkAt(scene, at, HIT_RADIUS_PX);
   };
   const menuAt = (target: Element, x: number, y: number): boolean => {
     const id = target.closest('[data-id]')?.getAttribute('data-id');
-    const about = typeof id === 'string' ? ({ kind: 'node', id } as const) : thingAt(x, y);
+    const about = typeof id === 'string' ? ({ kind: 'node', id } as const) : targetAt(x, y);
     if (about) openActionMenu(about, x, y);
     return about !== null;
   };
@@ -235,13 +235,13 @@ function useHands(stage: RefObject<HTMLDivElement | null>, { scene }: RingPictur
     ...longPress,
     onClick: (event: MouseEvent) => {
       const at = { x: event.clientX, y: event.clientY };
-      const thing = thingAt(at.x, at.y);
-      if (thing?.kind === 'message') void chooseMessage(thing, at);
-      else select(thing);
+      const clicked = targetAt(at.x, at.y);
+      if (clicked?.kind === 'message') void chooseMessage(clicked, at);
+      else select(clicked);
     },
     onContextMenu: (event: MouseEvent) => {
       event.preventDefault();
-      const { x, y } = placeOfMenu(event);
+      const { x, y } = menuPosition(event);
       menuAt(event.target as Element, x, y);
     },
   };

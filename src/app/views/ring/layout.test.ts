@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { curvePoint, trackOf, type Point } from '../../diagram/canvas/geometry';
-import { chord, layoutRing, leftOfDial, voteDots } from './layout';
+import { chord, layoutRing, timerFractionLeft, voteDots } from './layout';
 
 const apart = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
 
@@ -58,8 +58,10 @@ describe('a chord', () => {
 
 describe('a dial', () => {
   it('runs from full to empty and no further', () => {
-    expect([900, 1000, 1100, 1200, 1300].map((now) => leftOfDial(1200, 200, now))).toEqual([1, 1, 0.5, 0, 0]);
-    expect(leftOfDial(5, 0, 1)).toBe(0);
+    expect([900, 1000, 1100, 1200, 1300].map((now) => timerFractionLeft(1200, 200, now))).toEqual([
+      1, 1, 0.5, 0, 0,
+    ]);
+    expect(timerFractionLeft(5, 0, 1)).toBe(0);
   });
 });
 

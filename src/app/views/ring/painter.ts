@@ -1,30 +1,30 @@
 /** Draws the moving parts of a ring with every frame and without React state: links, messages, losses and timers. */
 import { DIAL_STRIDE, MESSAGE_STRIDE, type Flash, type Frame } from '../../../protocol/messages';
-import { drawFlash, drawLinks, drawMessages, type View } from '../../diagram/canvas/draw';
+import { drawFlash, drawLinks, drawMessages, type DrawOptions } from '../../diagram/canvas/draw';
 import { fitCanvas } from '../../../ui/fit-canvas';
-import { placeOnTrack, type Point } from '../../diagram/canvas/geometry';
-import { labelOf, sufferingOf } from '../../diagram/canvas/link-state';
+import { pointOnTrack, type Point } from '../../diagram/canvas/geometry';
+import { labelOf, linkStateOf } from '../../diagram/canvas/link-state';
 import { readPalette, type Palette } from '../../../ui/colours';
 import type { Bundle, Cable, Scene } from '../../diagram/canvas/scene';
-import { shownAge } from '../../diagram/canvas/stillness';
+import { displayedFlashAge } from '../../diagram/canvas/reduced-motion';
 import { useLab } from '../../state/run/store';
 import { useWhy } from '../../state/why/store';
-import { leftOfDial } from './layout';
+import { timerFractionLeft } from './layout';
 
 /** What the painter needs to know about a node. `RingDrawing.spots` holds these by index in `Opened.nodes`. */
-export interface Spot {
+export interface PaintedNode {
   centre: Point;
   /** The CSS variable of the colour of its term. */
   token: string;
   leads: boolean;
 }
 
-export interface RingPicture {
+export interface RingDrawing {
   scene: Scene;
   /** Links that are drawn only while a message is on them. */
   spare: readonly Cable[];
   nodeR: number;
-  spots: ReadonlyMap<number, Spot>;
+  spots: ReadonlyMap<number, PaintedNode>;
   /** Ids of the servers that are not running. */
   down: ReadonlySet<string>;
 }
@@ -34,7 +34,7 @@ const TAU = 2 * Math.PI;
 const NO_RATES = new Float64Array(0);
 
 export class RingPainter {
-  picture: RingPicture = {
+  picture: RingDrawing = {
     scene: { cables: [], bundles: [], tracks: [] },
     spare: [],
     nodeR: 0,
@@ -45,14 +45,14 @@ export class RingPainter {
   private palette: Palette = readPalette();
   private colours = new Map<string, string>();
   private flashes: (Flash & { sinceMs: number })[] = [];
-  private asked = 0;
+  private animationRequest = 0;
   private frame: Frame | null = null;
 
   constructor(canvas: HTMLCanvasElement) {
     this.canvas = canvas;
   }
 
-  take(frame: Frame): void {
+  showFrame(frame: Frame): void {
     const sinceMs = performance.now();
     this.frame = frame;
     this.flashes.push(...frame.flashes.map((flash) => ({ ...flash, sinceMs })));
@@ -68,15 +68,15 @@ export class RingPainter {
 
   /** Requests one redraw in the next animation frame. */
   repaint(): void {
-    if (this.asked !== 0) return;
-    this.asked = requestAnimationFrame(() => {
-      this.asked = 0;
+    if (this.animationRequest !== 0) return;
+    this.animationRequest = requestAnimationFrame(() => {
+      this.animationRequest = 0;
       this.paint();
     });
   }
 
   stop(): void {
-    cancelAnimationFrame(this.asked);
+    cancelAnimationFrame(this.animationRequest);
   }
 
   private paint(): void {
@@ -86,23 +86,28 @@ export class RingPainter {
     if (!fitted || !frame || frame.links.length === 0) return;
     const { context } = fitted;
     const view = this.view();
-    drawLinks(context, { ...scene, bundles: [...this.busySpares(frame), ...scene.bundles] }, frame, view);
-    this.paintDials(context, frame);
+    drawLinks(
+      context,
+      { ...scene, bundles: [...this.activeSpareLinks(frame), ...scene.bundles] },
+      frame,
+      view,
+    );
+    this.paintTimers(context, frame);
     drawMessages(context, scene, frame, view);
     // The label of a fault lies above the messages.
-    const labelled = scene.bundles.filter((one) => labelOf(sufferingOf(one, frame, NO_RATES), false) !== '');
+    const labelled = scene.bundles.filter((one) => labelOf(linkStateOf(one, frame, NO_RATES), false) !== '');
     drawLinks(context, { ...scene, bundles: labelled }, frame, view);
     this.paintFlashes(context, scene);
   }
 
-  private busySpares({ messages }: Frame): Bundle[] {
+  private activeSpareLinks({ messages }: Frame): Bundle[] {
     const busy = new Set(messages.filter((_, at) => at % MESSAGE_STRIDE === 0));
     return this.picture.spare.flatMap((cable) =>
       busy.has(cable.there) || busy.has(cable.back) ? [[cable]] : [],
     );
   }
 
-  private view(): View {
+  private view(): DrawOptions {
     const { selection, life } = useLab.getState();
     return {
       palette: this.palette,
@@ -116,7 +121,7 @@ export class RingPainter {
   }
 
   /** Draws each node's timer as an arc that shrinks towards the top. Leaders get none, as they wait for nobody. */
-  private paintDials(context: CanvasRenderingContext2D, frame: Frame): void {
+  private paintTimers(context: CanvasRenderingContext2D, frame: Frame): void {
     const { spots, nodeR } = this.picture;
     for (let at = 0; at < frame.dials.length; at += DIAL_STRIDE) {
       const spot = spots.get(frame.dials[at] ?? -1);
@@ -125,7 +130,7 @@ export class RingPainter {
       // At speeds at which single messages cannot be followed, the timer is always drawn full, because it would
       // flicker.
       const flows = frame.detail === 'flow';
-      const left = flows ? 1 : leftOfDial(dueUs, frame.dials[at + 2] ?? 0, frame.position.us);
+      const left = flows ? 1 : timerFractionLeft(dueUs, frame.dials[at + 2] ?? 0, frame.position.us);
       const { x, y } = spot.centre;
       const radius = nodeR + 7;
       context.lineWidth = 5;
@@ -157,8 +162,8 @@ export class RingPainter {
     for (const { kind, link, along, sinceMs } of this.flashes) {
       const track = tracks[link];
       if (!track) continue;
-      const at = placeOnTrack(track, along, { x: 0, y: 0 });
-      drawFlash(context, { kind, at, age: shownAge((nowMs - sinceMs) / FLASH_MS) }, this.palette);
+      const at = pointOnTrack(track, along, { x: 0, y: 0 });
+      drawFlash(context, { kind, at, age: displayedFlashAge((nowMs - sinceMs) / FLASH_MS) }, this.palette);
     }
     if (this.flashes.length > 0) this.repaint();
   }

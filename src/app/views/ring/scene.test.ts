@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { placeOnTrack } from '../../diagram/canvas/geometry';
-import { linkAt, ringScene, withUse } from './scene';
+import { pointOnTrack } from '../../diagram/canvas/geometry';
+import { linkAt, ringScene, styleLinksByRole } from './scene';
 
 const centres = new Map([
   ['s1', { x: 0, y: 0 }],
@@ -23,7 +23,7 @@ describe('the links of a ring', () => {
   it('have a lane for each way, from the sender on', () => {
     const at = (track: number, share: number) => {
       const found = tracks[track];
-      return found && placeOnTrack(found, share, { x: 0, y: 0 });
+      return found && pointOnTrack(found, share, { x: 0, y: 0 });
     };
     expect(at(0, 0)?.x).toBeCloseTo(50);
     expect(at(0, 1)?.x).toBeCloseTo(350);
@@ -55,10 +55,13 @@ it('a client has a line to the leader, and its other links are spare', () => {
     sides: null,
     servers: new Map<string, string>(),
   };
-  const used = withUse(scene, new Set(centres.keys()), roles);
+  const used = styleLinksByRole(scene, new Set(centres.keys()), roles);
   expect(used.scene.bundles.map(([{ a, b }]) => `${a} ${b}`)).toEqual(['s1 s2', 'c1 s2']);
   expect(used.spare.map(({ a, b }) => `${a} ${b}`)).toEqual(['c1 s1']);
   expect(used.scene.tracks).not.toContain(null);
-  const split = withUse(scene, new Set(centres.keys()), { ...roles, sides: new Map([['c1', ['s1']]]) });
+  const split = styleLinksByRole(scene, new Set(centres.keys()), {
+    ...roles,
+    sides: new Map([['c1', ['s1']]]),
+  });
   expect(split.spare).toHaveLength(2);
 });

@@ -1,39 +1,45 @@
 /** Builds the scene of links for a ring, in the canvas's format, and decides which links to emphasise or hide. Pure. */
 import { curvePoint, type Curve, type Point } from '../../diagram/canvas/geometry';
 import { makeScene, type Cable, type Scene } from '../../diagram/canvas/scene';
-import { chord, SOCKET } from './layout';
+import { chord, LINK_GAP } from './layout';
 
 /** How far the link of a client may bend to pass other servers, the straightest first. */
 const BENDS = [0, 40, -40, 80, -80, 120, -120, 170, -170, 230, -230];
 /** The number of `BENDS` that count as gentle. */
-const GENTLE = 5;
+const GENTLE_BENDS = 5;
 const SAMPLES = Array.from({ length: 40 }, (_, i) => i / 40);
 
-function between(a: Point, b: Point, share: number): Point {
+function interpolate(a: Point, b: Point, share: number): Point {
   return { x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share };
 }
 
-function apart(a: Point, b: Point): number {
+function distanceBetween(a: Point, b: Point): number {
   return Math.hypot(a.x - b.x, a.y - b.y) || 1;
 }
 
 /** The curve from a client to a server, bent around the other servers where possible. */
-function approach(from: Point, server: Point, all: readonly Point[], r: number): Curve {
+function clientCurve(from: Point, server: Point, all: readonly Point[], r: number): Curve {
   const bent = (by: number): Curve => {
-    const { x, y } = between(from, server, 0.5);
-    const share = by / apart(from, server);
-    const pull = { x: x - (server.y - from.y) * share, y: y + (server.x - from.x) * share };
-    const to = between(server, pull, r / apart(server, pull));
-    return { from, controlA: between(from, pull, 2 / 3), controlB: between(to, pull, 2 / 3), to };
+    const { x, y } = interpolate(from, server, 0.5);
+    const share = by / distanceBetween(from, server);
+    const controlPoint = { x: x - (server.y - from.y) * share, y: y + (server.x - from.x) * share };
+    const to = interpolate(server, controlPoint, r / distanceBetween(server, controlPoint));
+    return {
+      from,
+      controlA: interpolate(from, controlPoint, 2 / 3),
+      controlB: interpolate(to, controlPoint, 2 / 3),
+      to,
+    };
   };
   const isClear = (curve: Curve, by: number): boolean =>
     all.every(
-      (other) => other === server || SAMPLES.every((t) => apart(curvePoint(curve, t), other) > r + by),
+      (other) =>
+        other === server || SAMPLES.every((t) => distanceBetween(curvePoint(curve, t), other) > r + by),
     );
   const curves = BENDS.map(bent);
   // A line that passes close to a server seems to end there, but a wide bend may leave the visible area.
   return (
-    curves.slice(0, GENTLE).find((curve) => isClear(curve, 20)) ??
+    curves.slice(0, GENTLE_BENDS).find((curve) => isClear(curve, 20)) ??
     curves.find((curve) => isClear(curve, 4)) ??
     bent(0)
   );
@@ -51,19 +57,19 @@ export function ringScene(
   sockets: ReadonlyMap<string, Point> = new Map(),
   replaced: readonly string[] = [],
 ): Scene {
-  const ways = links.map(({ from, to }) => {
+  const paths = links.map(({ from, to }) => {
     const [a, b] = [centres.get(from), centres.get(to)];
     if (a && b) return replaced.includes(from) && replaced.includes(to) ? null : [chord(a, b, nodeR)];
     const [socket, server] = [sockets.get(a ? to : from), a ?? b];
     if (!socket || !server) return null;
-    const way = approach(socket, server, [...centres.values()], nodeR + SOCKET);
-    return [b ? way : { from: way.to, controlA: way.controlB, controlB: way.controlA, to: way.from }];
+    const path = clientCurve(socket, server, [...centres.values()], nodeR + LINK_GAP);
+    return [b ? path : { from: path.to, controlA: path.controlB, controlB: path.controlA, to: path.from }];
   });
-  return makeScene([...links], ways);
+  return makeScene([...links], paths);
 }
 
 /** The servers that each client can reach. */
-export type Sides = ReadonlyMap<string, readonly string[]>;
+export type ReachableServers = ReadonlyMap<string, readonly string[]>;
 
 export interface Roles {
   leaders: ReadonlySet<string>;
@@ -72,14 +78,14 @@ export interface Roles {
   /** The server of each client that does not follow the leader. */
   servers: ReadonlyMap<string, string>;
   /** While clients are on different sides of a partition, each has lines only on its own side. */
-  sides: Sides | null;
+  sides: ReachableServers | null;
 }
 
 /**
  * Emphasises the links of leaders and candidates, and dims those between other servers. A client has a line to the
  * leader, or to its assigned server. Its other links are `spare`: they appear only while they carry a message.
  */
-export function withUse(scene: Scene, ring: ReadonlySet<string>, roles: Roles) {
+export function styleLinksByRole(scene: Scene, ring: ReadonlySet<string>, roles: Roles) {
   const { leaders, candidates, down, servers, sides } = roles;
   const isInRing = ({ a, b }: Cable): boolean => ring.has(a) && ring.has(b);
   const isUsed = (cable: Cable): boolean => {
@@ -93,10 +99,10 @@ export function withUse(scene: Scene, ring: ReadonlySet<string>, roles: Roles) {
     isInRing(cable) && !isUsed(cable) && !down.has(cable.a) && !down.has(cable.b);
   const all = scene.cables.map((cable) => ({ ...cable, isInMesh: isIdle(cable) }));
   // The partition line replaces the links that it cuts.
-  const isParted = ({ a, b }: Cable): boolean =>
+  const isPartitioned = ({ a, b }: Cable): boolean =>
     [...(sides?.values() ?? [])].some((side) => side.includes(a) !== side.includes(b));
   // Partitioned clients are drawn between the servers, where idle links would cross them.
-  const isKept = (cable: Cable): boolean => !isParted(cable) && !(sides && isIdle(cable));
+  const isKept = (cable: Cable): boolean => !isPartitioned(cable) && !(sides && isIdle(cable));
   const cables = all.filter((cable) => (isInRing(cable) ? isKept(cable) : isUsed(cable)));
   const shown: Scene = { ...scene, cables, bundles: cables.map((cable) => [cable]) };
   return { scene: shown, spare: all.filter((cable) => !isInRing(cable) && !cables.includes(cable)) };
@@ -108,7 +114,7 @@ export function linkAt({ cables }: Scene, at: Point, reach: number) {
   let least = reach;
   for (const { a, b, curves } of cables) {
     const distance = Math.min(
-      ...curves.flatMap((curve) => SAMPLES.map((t) => apart(curvePoint(curve, t), at))),
+      ...curves.flatMap((curve) => SAMPLES.map((t) => distanceBetween(curvePoint(curve, t), at))),
     );
     if (distance < least) [found, least] = [{ kind: 'link', from: a, to: b }, distance];
   }

@@ -5,20 +5,20 @@ import type { Point } from '../../diagram/canvas/geometry';
 import { formatSpan } from '../../../ui/format';
 import { useLab } from '../../state/run/store';
 import { epochColour } from '../../../ui/epochs';
-import { sayVotes, type Member } from '../cluster/members';
-import { useWords } from '../cluster/use-words';
+import { describeVotes, type Member } from '../cluster/members';
+import { useClusterLabels } from '../cluster/use-cluster-labels';
 import { downLabel } from '../../state/down-words';
-import { faultOn } from './words';
+import { faultLabel } from './words';
 import { voteDots } from './layout';
 import { useNodeButton } from './use-node-button';
 import styles from './ring.module.css';
 
 /** From this radius on, a node has space for a third line. */
-const ROOMY = 33;
+const MEDIUM_RADIUS = 33;
 /** From this radius on, a node has larger text and space for a fourth line. */
-const LARGE = 42;
+const LARGE_RADIUS = 42;
 
-const DOTS = ['granted', 'asked', 'refused'] as const;
+const VOTE_ORDER = ['granted', 'asked', 'refused'] as const;
 
 /** One node of the ring: its name, role and term, and the votes of the election in which it is a candidate. */
 export const Server = memo(function Server({
@@ -39,11 +39,11 @@ export const Server = memo(function Server({
   const { id, mode, epoch } = member;
   const summary = useLab((state) => state.summaries[id]);
   const button = useNodeButton(id);
-  const counted = `${useWords(id).epoch} ${String(epoch)}`;
+  const termLabel = `${useClusterLabels(id).epoch} ${String(epoch)}`;
   const next = useLab((state) => state.step?.next?.node === id);
-  const sentence = useLab(({ step }) => ['acts', 'sender'][step?.nodes?.indexOf(id) ?? -1]);
+  const narratedRole = useLab(({ step }) => ['acts', 'sender'][step?.nodes?.indexOf(id) ?? -1]);
   const down = summary?.life === 'down';
-  const fault = faultOn(summary);
+  const fault = faultLabel(summary);
   const style: CSSProperties & Record<'--term', string> = {
     left: centre.x - nodeR,
     top: centre.y - nodeR,
@@ -53,20 +53,21 @@ export const Server = memo(function Server({
   };
   const role = down ? downLabel(summary) : (mode?.title.toLowerCase() ?? 'not running');
   const hasDots = member.votes.length > 0 && !down;
-  const hasTerm = epoch !== null && !down && (hasDots ? nodeR >= LARGE && !hasLogs : nodeR >= ROOMY);
+  const hasTerm =
+    epoch !== null && !down && (hasDots ? nodeR >= LARGE_RADIUS && !hasLogs : nodeR >= MEDIUM_RADIUS);
   return (
     <button
       type="button"
       className={styles.server}
       style={style}
       {...button}
-      data-small={nodeR < ROOMY || undefined}
-      data-large={nodeR >= LARGE || undefined}
+      data-small={nodeR < MEDIUM_RADIUS || undefined}
+      data-large={nodeR >= LARGE_RADIUS || undefined}
       data-mode={down || mode === null ? 'down' : mode.id}
       data-next={next || undefined}
-      data-told={sentence}
+      data-told={narratedRole}
       data-fault={fault !== '' || undefined}
-      aria-label={inWords(member, counted, role, fault, firesInUs)}
+      aria-label={describeServer(member, termLabel, role, fault, firesInUs)}
       title={firesInUs === null ? undefined : `Its timer fires in ${formatSpan(firesInUs)}`}
     >
       <span className={styles.name}>
@@ -74,15 +75,15 @@ export const Server = memo(function Server({
         {!down && mode?.id === 'leader' && <Crown size="0.7em" />}
       </span>
       <span className={styles.role}>{fault === '' ? role : fault}</span>
-      {hasTerm && <span className={styles.term}>{counted}</span>}
+      {hasTerm && <span className={styles.term}>{termLabel}</span>}
       {hasDots && <Votes member={member} nodeR={nodeR} />}
     </button>
   );
 });
 
-function inWords(
+function describeServer(
   member: Member,
-  counted: string,
+  termLabel: string,
   role: string,
   fault: string,
   firesInUs: number | null,
@@ -90,9 +91,9 @@ function inWords(
   const { id, epoch } = member;
   return [
     `${id}: ${role}`,
-    epoch === null ? '' : counted,
+    epoch === null ? '' : termLabel,
     fault,
-    sayVotes(member),
+    describeVotes(member),
     firesInUs === null ? '' : `its timer fires in ${formatSpan(firesInUs)}`,
   ]
     .filter((part) => part !== '')
@@ -104,9 +105,11 @@ function Votes({ member, nodeR }: { member: Member; nodeR: number }) {
   const { size, gap } = voteDots(member.votes.length, nodeR);
   return (
     <span className={styles.votes} style={{ gap }}>
-      {DOTS.flatMap((kind) => member.votes.filter(({ vote }) => vote === kind)).map(({ voter, vote }) => (
-        <i key={voter} style={{ width: size, height: size }} data-vote={vote} />
-      ))}
+      {VOTE_ORDER.flatMap((kind) => member.votes.filter(({ vote }) => vote === kind)).map(
+        ({ voter, vote }) => (
+          <i key={voter} style={{ width: size, height: size }} data-vote={vote} />
+        ),
+      )}
     </span>
   );
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Member } from '../cluster/members';
-import { placeAnswers } from './answers';
-import { SOCKET } from './layout';
-import { barAt, layoutStage, overlap, touches } from './stage';
+import { placeVotes } from './votes';
+import { LINK_GAP } from './layout';
+import { actionBarBox, layoutStage, overlap, touchesCircle } from './stage';
 
 const named = (count: number): string[] => Array.from({ length: count }, (_, i) => `s${i + 1}`);
 const CLIENTS = ['c1', 'c2'];
@@ -34,12 +34,12 @@ function election(count: number, candidates: number): Member[] {
 describe.each(ROOMS)('the stage of a ring at %i × %i', (width, height) => {
   it.each(COUNTS)('keeps %i servers in sight, apart, and off the clients and the note', (count) => {
     const { centres, nodeR, card, note } = layoutStage(named(count), CLIENTS, width, height);
-    const [places, r] = [[...centres.values()], nodeR + SOCKET];
+    const [places, r] = [[...centres.values()], nodeR + LINK_GAP];
     expect(nodeR).toBeGreaterThanOrEqual(count <= 5 ? 33 : 24);
     expect(overlap(card, note)).toBe(false);
     for (const [i, place] of places.entries()) {
       const { x, y } = place;
-      expect(touches(card, place, r) || touches(note, place, r)).toBe(false);
+      expect(touchesCircle(card, place, r) || touchesCircle(note, place, r)).toBe(false);
       expect(Math.min(x, y, width - x, height - y)).toBeGreaterThanOrEqual(r);
       for (const other of places.slice(i + 1))
         expect(Math.hypot(x - other.x, y - other.y)).toBeGreaterThan(2 * r);
@@ -50,7 +50,7 @@ describe.each(ROOMS)('the stage of a ring at %i × %i', (width, height) => {
     for (const count of COUNTS) {
       const stage = layoutStage(named(count), CLIENTS, width, height);
       for (let candidates = 1; candidates <= count; candidates++) {
-        const boxes = placeAnswers(election(count, candidates), stage).map(({ box }) => box);
+        const boxes = placeVotes(election(count, candidates), stage).map(({ box }) => box);
         expect(boxes.filter((box, i) => boxes.slice(i + 1).some((other) => overlap(box, other)))).toEqual([]);
         if (count <= 5 && candidates === 1) expect(boxes).toHaveLength(count - 1);
       }
@@ -60,12 +60,12 @@ describe.each(ROOMS)('the stage of a ring at %i × %i', (width, height) => {
 
 it('the action bar has a place at every node on a laptop, and none on a phone', () => {
   const stage = layoutStage(named(5), CLIENTS, 1216, 460);
-  for (const id of stage.boxes.keys()) expect(barAt(stage, id), id).not.toBeNull();
+  for (const id of stage.boxes.keys()) expect(actionBarBox(stage, id), id).not.toBeNull();
   for (const [width, height] of ROOMS.slice(0, 2)) {
     const beside = layoutStage(named(5), CLIENTS, width, height);
-    for (const id of named(5)) expect(barAt(beside, id), `${id} at ${width}`).not.toBeNull();
+    for (const id of named(5)) expect(actionBarBox(beside, id), `${id} at ${width}`).not.toBeNull();
   }
-  expect(barAt(layoutStage(named(5), CLIENTS, 343, 380), 's1')).toBeNull();
+  expect(actionBarBox(layoutStage(named(5), CLIENTS, 343, 380), 's1')).toBeNull();
 });
 
 it('clients that a partition parts stand on their own sides', () => {
@@ -78,6 +78,6 @@ it('clients that a partition parts stand on their own sides', () => {
     const [left, right] = [...(apart?.values() ?? [])];
     expect([left.x, right.x + right.width]).toEqual([2, width - 2]);
     for (const centre of centres.values())
-      expect([left, right].some((box) => touches(box, centre, nodeR + SOCKET))).toBe(false);
+      expect([left, right].some((box) => touchesCircle(box, centre, nodeR + LINK_GAP))).toBe(false);
   }
 });

@@ -1,7 +1,7 @@
 /** Lays out the whole ring view: the servers, their clients, the note on timers and the action bar. Pure. */
 import type { Box, Point } from '../../diagram/canvas/geometry';
-import { layoutRing, SOCKET } from './layout';
-import type { Sides } from './scene';
+import { layoutRing, LINK_GAP } from './layout';
+import type { ReachableServers } from './scene';
 
 export interface Stage {
   width: number;
@@ -22,30 +22,30 @@ export interface Stage {
 /** Below either of these sizes, the clients' card and the margins shrink. */
 const SMALL = { width: 480, height: 400 };
 /** The minimum width at which the action bar is shown next to a node. */
-const BAR_FROM = 420;
+const MIN_WIDTH_FOR_BAR = 420;
 const BAR = { width: 264, height: 36 };
 /** The button of a single client. */
-const EACH = { width: 38, height: 24 };
+const CLIENT_BUTTON = { width: 38, height: 24 };
 const NOTE = { width: 104, height: 32 };
 /** The maximum width of the ring, including the cards in its corners. */
-const WIDEST = 760;
+const MAX_WIDTH = 760;
 
 export function layoutStage(
   servers: readonly string[],
   clients: readonly string[],
   width: number,
   height: number,
-  sides: Sides | null = null,
+  sides: ReachableServers | null = null,
   leaders: readonly string[] = [],
 ): Stage {
   const isSmall = width < SMALL.width || height < SMALL.height;
-  const [margin, side] = [isSmall ? 3 : 10, Math.max(0, (width - WIDEST) / 2)];
+  const [margin, side] = [isSmall ? 3 : 10, Math.max(0, (width - MAX_WIDTH) / 2)];
   const size = isSmall ? { width: 100, height: 46 } : { width: 124, height: 60 };
   const card = { x: side + 2, y: isSmall ? 8 : 16, ...size };
   const note = { x: width - side - NOTE.width, y: card.y, ...NOTE };
   const corners = clients.length > 0 ? [card, note] : [note];
   // The ring moves down, or in from both sides, until the corners are free.
-  const tries = Array.from({ length: 11 }, (_, i) => [
+  const insets = Array.from({ length: 11 }, (_, i) => [
     { left: 2, top: margin + (i / 10) * (card.y + card.height) },
     { left: 2 + (i / 10) * (side + card.width), top: margin },
   ]).flat();
@@ -53,15 +53,15 @@ export function layoutStage(
     const { nodeR, centres } = layoutRing(servers.length, width - 2 * left, height - top - margin);
     return { nodeR, places: centres.map(({ x, y }) => ({ x: x + left, y: y + top })) };
   };
-  const free = tries
+  const free = insets
     .map(ringAt)
     .filter(({ nodeR, places }) =>
-      places.every((place) => !corners.some((box) => touches(box, place, nodeR + SOCKET + 2))),
+      places.every((place) => !corners.some((box) => touchesCircle(box, place, nodeR + LINK_GAP + 2))),
     );
   const { nodeR, places } =
     free.toSorted((a, b) => b.nodeR - a.nodeR).at(0) ?? ringAt({ left: 2, top: margin });
   const centres = new Map(places.map((place, i) => [servers[i] ?? '', place]));
-  const apart = sides && placesFor(sides, centres, { width, height, card, nodeR }, leaders);
+  const apart = sides && placePartitionedClients(sides, centres, { width, height, card, nodeR }, leaders);
   const slice = card.width / clients.length;
   const boxes = new Map(
     apart ?? clients.map((id, i) => [id, { ...card, x: card.x + i * slice, width: slice }]),
@@ -69,7 +69,7 @@ export function layoutStage(
   const sockets = new Map(
     [...boxes].map(([id, box]) => [id, apart ? middleOf([box], box) : middleOf([card], card)]),
   );
-  const r = nodeR + SOCKET;
+  const r = nodeR + LINK_GAP;
   for (const [id, { x, y }] of centres) boxes.set(id, { x: x - r, y: y - r, width: 2 * r, height: 2 * r });
   return { width, height, nodeR, centres, sockets, boxes, card, note, apart };
 }
@@ -82,14 +82,14 @@ function middleOf(points: readonly Point[], { width, height } = { width: 0, heig
 }
 
 /** Penalties for a client's position, in the same unit as its score: pixels of distance from the other side. */
-const COSTS = { offEdge: 200, onLink: 400, onOtherSide: 800 };
+const PENALTIES = { offEdge: 200, onLink: 400, onOtherSide: 800 };
 
 /**
  * Gives each client the free position that is furthest from the unreachable servers relative to its own. It prefers an
  * edge, unless it would cover a leader's link there.
  */
-function placesFor(
-  sides: Sides,
+function placePartitionedClients(
+  sides: ReachableServers,
   centres: Stage['centres'],
   { width, height, card, nodeR }: Pick<Stage, 'width' | 'height' | 'card' | 'nodeR'>,
   leaders: readonly string[],
@@ -100,26 +100,30 @@ function placesFor(
   const xs = Array.from({ length: (width - 2 * card.x - size.width) / 12 }, (_, i) => card.x + 12 * i);
   let free = [...edges, ...xs]
     .flatMap((x) => ys.map((y) => ({ x, y, ...size })))
-    .filter((box) => ![...centres.values()].some((centre) => touches(box, centre, nodeR + SOCKET + 2)));
+    .filter(
+      (box) => ![...centres.values()].some((centre) => touchesCircle(box, centre, nodeR + LINK_GAP + 2)),
+    );
   const places = new Map<string, Box>();
   for (const [id, reached] of sides) {
-    const of = (isIn: (server: string) => boolean): Point[] =>
+    const centresWhere = (isIn: (server: string) => boolean): Point[] =>
       [...centres].flatMap(([server, centre]) => (isIn(server) ? [centre] : []));
-    const [near, far] = [true, false].map((isOwn) => of((server) => reached.includes(server) === isOwn));
-    const [own, others] = [middleOf(near ?? []), middleOf((far?.length ? far : near) ?? [])];
-    const links = of((server) => reached.includes(server) && leaders.includes(server)).flatMap((leader) =>
-      (near ?? []).flatMap((centre) => pointsBetween(leader, centre)),
+    const [near, far] = [true, false].map((isOwn) =>
+      centresWhere((server) => reached.includes(server) === isOwn),
     );
-    const lead = ({ x, y }: Point): number =>
+    const [own, others] = [middleOf(near ?? []), middleOf((far?.length ? far : near) ?? [])];
+    const links = centresWhere((server) => reached.includes(server) && leaders.includes(server)).flatMap(
+      (leader) => (near ?? []).flatMap((centre) => pointsBetween(leader, centre)),
+    );
+    const distanceAdvantage = ({ x, y }: Point): number =>
       Math.hypot(x - others.x, y - others.y) - Math.hypot(x - own.x, y - own.y);
-    const worth = (box: Box): number =>
-      lead(middleOf([box], box)) -
-      COSTS.offEdge * Number(!edges.includes(box.x)) -
-      COSTS.onLink * Number(links.some((point) => touches(box, point, 14))) -
-      COSTS.onOtherSide * Number(lead(middleOf([box], box)) < size.width);
+    const score = (box: Box): number =>
+      distanceAdvantage(middleOf([box], box)) -
+      PENALTIES.offEdge * Number(!edges.includes(box.x)) -
+      PENALTIES.onLink * Number(links.some((point) => touchesCircle(box, point, 14))) -
+      PENALTIES.onOtherSide * Number(distanceAdvantage(middleOf([box], box)) < size.width);
     const place =
       free
-        .map((box) => ({ box, worth: worth(box) }))
+        .map((box) => ({ box, worth: score(box) }))
         .sort((a, b) => b.worth - a.worth)
         .at(0)?.box ?? card;
     places.set(id, place);
@@ -136,7 +140,7 @@ function pointsBetween(a: Point, b: Point): Point[] {
 }
 
 /** Whether a box intersects a circle. */
-export function touches({ x, y, width, height }: Box, centre: Point, r: number): boolean {
+export function touchesCircle({ x, y, width, height }: Box, centre: Point, r: number): boolean {
   const across = Math.max(x - centre.x, 0, centre.x - x - width);
   return Math.hypot(across, Math.max(y - centre.y, 0, centre.y - y - height)) < r;
 }
@@ -146,11 +150,14 @@ export function overlap(a: Box, b: Box): boolean {
 }
 
 /** A position for the action bar next to a node, where it covers no other node; null when there is none. */
-export function barAt({ boxes, width, height, centres, nodeR, card, apart }: Stage, id: string): Box | null {
+export function actionBarBox(
+  { boxes, width, height, centres, nodeR, card, apart }: Stage,
+  id: string,
+): Box | null {
   // The buttons of single clients hang below their card.
   const isInCard = boxes.has(id) && !centres.has(id) && !apart;
-  const box = isInCard ? { ...card, height: card.height + EACH.height + 6 } : boxes.get(id);
-  if (!box || width < BAR_FROM) return null;
+  const box = isInCard ? { ...card, height: card.height + CLIENT_BUTTON.height + 6 } : boxes.get(id);
+  if (!box || width < MIN_WIDTH_FOR_BAR) return null;
   const [right, bottom] = [box.x + box.width, box.y + box.height];
   const middle = (width - BAR.width) / 2;
   const xs = [box.x + (box.width - BAR.width) / 2, box.x, right - BAR.width, middle].filter(
@@ -165,7 +172,8 @@ export function barAt({ boxes, width, height, centres, nodeR, card, apart }: Sta
   const isInside = ({ x, y }: Box): boolean =>
     x >= 0 && y >= 0 && x + BAR.width <= width && y + BAR.height <= height;
   const isFree = (bar: Box): boolean =>
-    !overlap(bar, card) && ![...centres.values()].some((centre) => touches(bar, centre, nodeR + SOCKET - 4));
+    !overlap(bar, card) &&
+    ![...centres.values()].some((centre) => touchesCircle(bar, centre, nodeR + LINK_GAP - 4));
   return (
     places
       .map((place) => ({ ...place, ...BAR }))

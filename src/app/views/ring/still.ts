@@ -4,13 +4,13 @@ import type { NodeSnapshot, SummaryView } from '../../../protocol/messages';
 import type { Point } from '../../diagram/canvas/geometry';
 import { around, disc, text, type Mark } from '../../diagram/widgets/marks';
 import { cross } from '../../diagram/widgets/signs';
-import { fitted } from '../../diagram/widgets/type';
+import { fitText } from '../../diagram/widgets/text';
 import { bodyMarks } from '../../diagram/still/condition';
-import { splitOf, through, type Sight, type ViewStill } from '../../diagram/still/part';
+import { partitionSides, polyline, type RunSnapshot, type ViewStill } from '../../diagram/still/part';
 import { downLabel } from '../../state/down-words';
 import { epochInk } from '../../../ui/epochs';
 import { chord, layoutRing } from './layout';
-import { faultOn, sayClients } from './words';
+import { faultLabel, describeClients } from './words';
 
 interface Server extends NodeSnapshot<Membership> {
   summary: SummaryView;
@@ -21,15 +21,17 @@ const HEIGHT = { wide: 330, narrow: 270 };
 const NARROW = 350;
 
 /** The cluster's word for a term, such as "ballot" or "epoch". */
-export function epochWord({ opened }: Sight): string {
+export function epochLabelOf({ opened }: RunSnapshot): string {
   return opened.nodes.find(({ cluster }) => cluster)?.cluster?.epoch ?? 'term';
 }
 
 function roleOf({ summary, mode }: Server): string {
-  return summary.life === 'down' ? downLabel(summary) : faultOn(summary) || (mode?.title.toLowerCase() ?? '');
+  return summary.life === 'down'
+    ? downLabel(summary)
+    : faultLabel(summary) || (mode?.title.toLowerCase() ?? '');
 }
 
-function serverMarks(server: Server, radius: number, word: string): Mark[] {
+function serverMarks(server: Server, radius: number, epochLabel: string): Mark[] {
   const { id, summary, picture, centre } = server;
   const [isUp, ink] = [summary.life === 'up', epochInk(picture?.epoch ?? 0)];
   const leads = isUp && summary.leads === true;
@@ -39,21 +41,21 @@ function serverMarks(server: Server, radius: number, word: string): Mark[] {
     align: 'middle',
     ...(leads && ({ ink: 'on-acc', isBold: true } as const)),
   } as const;
-  const isHit = !isUp || faultOn(summary) !== '';
+  const hasFault = !isUp || faultLabel(summary) !== '';
   const body = leads
     ? [disc(centre, radius, { fill: ink })]
     : bodyMarks(around(centre, 2 * radius), radius, summary, { fill: 'raised', stroke: ink, thick: 2 });
   return [
     ...body,
     text(id, at(isUp ? -17 : -9), { ink: 'ink', ...type, size: 17, isBold: true }),
-    ...fitted(
+    ...fitText(
       [roleOf(server)],
       at(isUp ? 1 : 10),
       2 * radius - 6,
-      isHit && !leads ? { ...type, ink: 'you', isBold: true } : type,
+      hasFault && !leads ? { ...type, ink: 'you', isBold: true } : type,
     ),
     ...(isUp && picture
-      ? fitted([`${word} ${picture.epoch}`], at(16), 1.7 * radius, { ink, isBold: true, ...type })
+      ? fitText([`${epochLabel} ${picture.epoch}`], at(16), 1.7 * radius, { ink, isBold: true, ...type })
       : []),
   ];
 }
@@ -62,19 +64,19 @@ function serverMarks(server: Server, radius: number, word: string): Mark[] {
 function linkMarks(a: Server, b: Server, radius: number, sides: readonly string[][]): Mark[] {
   const { from, to } = chord(a.centre, b.centre, radius - 6);
   const places = [from.x, from.y, to.x, to.y];
-  if (!a.up || !b.up) return [through(places, { stroke: 'line2', dash: [3, 6] })];
+  if (!a.up || !b.up) return [polyline(places, { stroke: 'line2', dash: [3, 6] })];
   const [sideA, sideB] = [a, b].map(({ id }) => sides.findIndex((side) => side.includes(id)));
   if (sideA !== sideB && sideA !== -1 && sideB !== -1) {
     const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
     return [
-      through(places, { stroke: 'line2', dash: [5, 6] }),
+      polyline(places, { stroke: 'line2', dash: [5, 6] }),
       disc(middle, 8, { fill: 'ground' }),
       ...cross(middle, 4.5, 'you'),
     ];
   }
   const leader = [a, b].find(({ summary }) => summary.leads);
   return [
-    through(
+    polyline(
       places,
       leader ? { stroke: epochInk(leader.picture?.epoch ?? 0), thick: 3 } : { stroke: 'link', thick: 1 },
     ),
@@ -82,17 +84,17 @@ function linkMarks(a: Server, b: Server, radius: number, sides: readonly string[
 }
 
 export const ringStill: ViewStill = (sight, width) => {
-  const members = sight.pictures<Membership>('membership', null).flatMap((glance) => {
-    const summary = sight.summaries.find(({ id, life }) => id === glance.id && life !== 'absent');
-    return summary ? [{ ...glance, summary }] : [];
+  const members = sight.pictures<Membership>('membership', null).flatMap((snapshot) => {
+    const summary = sight.summaries.find(({ id, life }) => id === snapshot.id && life !== 'absent');
+    return summary ? [{ ...snapshot, summary }] : [];
   });
   if (members.length === 0) return null;
   const height = width < NARROW ? HEIGHT.narrow : HEIGHT.wide;
   const { centres, nodeR } = layoutRing(members.length, width, height);
   const servers = members.map((member, i): Server => ({ ...member, centre: centres[i] ?? { x: 0, y: 0 } }));
-  const [radius, word, sides] = [nodeR + 6, epochWord(sight), splitOf(sight)];
+  const [radius, epochLabel, sides] = [nodeR + 6, epochLabelOf(sight), partitionSides(sight)];
   const hasLeader = servers.some(({ up, summary }) => up && summary.leads);
-  const clients = sayClients(
+  const clients = describeClients(
     sight.summaries.filter(({ signals }) => signals),
     { hasLeader, isStepping: false },
   );
@@ -108,7 +110,7 @@ export const ringStill: ViewStill = (sight, width) => {
         text(one, { x: 4, y: 32 + 16 * i }, tone === 'calm' ? {} : { ink: tone, isBold: true }),
       ),
       ...servers.flatMap((a, i) => servers.slice(i + 1).flatMap((b) => linkMarks(a, b, radius, sides))),
-      ...servers.flatMap((server) => serverMarks(server, radius, word)),
+      ...servers.flatMap((server) => serverMarks(server, radius, epochLabel)),
     ],
     says: [
       servers.map((server) => `${server.id}: ${roleOf(server)}`).join(', '),

@@ -3,42 +3,42 @@ import { ReactFlowProvider } from '@xyflow/react';
 import { memo, useEffect } from 'react';
 import { ActionButtons } from '../../diagram/canvas/action-buttons';
 import { useBarPlace } from '../../diagram/canvas/bar-place';
-import { PartitionTool, PartitionVeils } from '../../diagram/canvas/partition';
+import { PartitionTool, PartitionLines } from '../../diagram/canvas/partition';
 import { useLab } from '../../state/run/store';
 import { TOUCH_SCREEN } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
 import { TOPOLOGY } from '../../state/view-choice';
 import { useShownViews } from '../use-shown-views';
 import styles from './ring.module.css';
-import { barAt, type Stage } from './stage';
+import { actionBarBox, type Stage } from './stage';
 
 /** The partition tool and the action bar. If the main diagram is open too, it shows the action bar instead. */
-export const Tools = memo(function Tools({ stage }: { stage: Stage }) {
+export const RingTools = memo(function RingTools({ stage }: { stage: Stage }) {
   const { open } = useShownViews();
   // Only the servers determine the partition line, because partitioned clients are drawn in the corners.
-  const parted = stage.apart
+  const partitionBoxes = stage.apart
     ? new Map([...stage.boxes].filter(([id]) => stage.centres.has(id)))
     : stage.boxes;
   return (
     // These components read the pan and zoom from React Flow, so they need a provider even though the ring has neither.
     <ReactFlowProvider>
-      {!open.includes(TOPOLOGY) && <Bar stage={stage} />}
-      <PartitionVeils boxes={parted} isNamed={stage.apart !== null} />
+      {!open.includes(TOPOLOGY) && <NodeActionBar stage={stage} />}
+      <PartitionLines boxes={partitionBoxes} isNamed={stage.apart !== null} />
       <PartitionTool boxes={stage.boxes} />
     </ReactFlowProvider>
   );
 });
 
-function Bar({ stage }: { stage: Stage }) {
+function NodeActionBar({ stage }: { stage: Stage }) {
   const node = useLab(({ selection }) => (selection?.kind === 'node' ? selection : null));
   // While stepping, the middle of the ring is reserved for the next message.
   const isStepping = useLab(({ step }) => step !== null);
-  const place = useMedia(TOUCH_SCREEN) || isStepping ? null : node && barAt(stage, node.id);
+  const place = useMedia(TOUCH_SCREEN) || isStepping ? null : node && actionBarBox(stage, node.id);
   const isAtThing = place !== null;
   useEffect(() => {
-    useBarPlace.setState({ isAtThing });
+    useBarPlace.setState({ isAtSelection: isAtThing });
     return () => {
-      useBarPlace.setState({ isAtThing: false });
+      useBarPlace.setState({ isAtSelection: false });
     };
   }, [isAtThing]);
   if (!node || !place) return null;

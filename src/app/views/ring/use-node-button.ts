@@ -1,6 +1,6 @@
 /** A hook for buttons that represent a node outside the main diagram. */
 import type { MouseEvent } from 'react';
-import { useAimed } from '../../diagram/canvas/aimed';
+import { usePreviewedTarget } from '../../diagram/canvas/previewed-target';
 import { useIsPointed } from '../../state/pointed';
 import { select, useLab } from '../../state/run/store';
 import { useWhy } from '../../state/why/store';
@@ -10,7 +10,7 @@ export function useNodeButton(id: string) {
   const isSelected = useLab(({ selection }) => selection?.kind === 'node' && selection.id === id);
   const isPointed = useIsPointed(id);
   const isLit = useWhy(({ lit }) => lit?.nodes.has(id) === true);
-  const isAimed = useAimed(({ target }) => target === id);
+  const isAimed = usePreviewedTarget(({ target }) => target === id);
   return {
     'data-aimed': isAimed || undefined,
     'data-id': id,

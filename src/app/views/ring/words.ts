@@ -2,14 +2,14 @@
 import type { SummaryView } from '../../../protocol/messages';
 import { formatNumber } from '../../../ui/format';
 import {
-  errorWords,
+  errorRateLabel,
   inFlightWhileStuck,
-  signalsOfAll,
-  throughputWords,
+  combineSignals,
+  throughputLabel,
 } from '../../diagram/canvas/client-words';
 
 /** A label for the fault on a node that is up: paused, isolated or slow. Empty for none. */
-export function faultOn(summary: SummaryView | undefined): string {
+export function faultLabel(summary: SummaryView | undefined): string {
   if (!summary || summary.life === 'down') return '';
   if (summary.paused) return 'paused';
   if (summary.isolated) return 'cut off';
@@ -21,18 +21,18 @@ export function faultOn(summary: SummaryView | undefined): string {
  * or throughput.
  * @param isStepping counts every pending request as waiting
  */
-export function sayClients(
+export function describeClients(
   summaries: readonly SummaryView[],
   { hasLeader, isStepping }: Record<'hasLeader' | 'isStepping', boolean>,
 ): { says: string; tone: 'calm' | 'warn' | 'bad' } {
   const sum = (of: (summary: SummaryView) => number | undefined): number =>
     summaries.reduce((all, summary) => all + (of(summary) ?? 0), 0);
   const open = sum(({ meters }) => Number(meters.find(({ label }) => label === 'in progress')?.text ?? 0));
-  const signals = signalsOfAll(summaries);
+  const signals = combineSignals(summaries);
   const waiting = hasLeader && !isStepping ? inFlightWhileStuck(signals) : open;
   if (waiting > 0)
     return { says: `${formatNumber(waiting)} ${waiting === 1 ? 'waits' : 'wait'}`, tone: 'warn' };
   if (!signals) return { says: '', tone: 'calm' };
-  if (signals.errors > 0) return { says: errorWords(signals), tone: 'bad' };
-  return { says: hasLeader ? throughputWords(signals) : 'no leader', tone: 'calm' };
+  if (signals.errors > 0) return { says: errorRateLabel(signals), tone: 'bad' };
+  return { says: hasLeader ? throughputLabel(signals) : 'no leader', tone: 'calm' };
 }

@@ -1,16 +1,16 @@
 /** The list of elections below the role timeline. */
 import { formatMoment } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
-import { sayElection, type Election } from './elections';
+import { describeElection, type Election } from './elections';
 import styles from './role-timeline.module.css';
 
-const MOST_ROWS = 40;
+const MAX_ROWS = 40;
 
 /** All elections in words, newest first. A click on a row goes to its time. */
 export function Elections({ elections }: { elections: readonly Election[] }) {
   if (elections.length === 0) return null;
   const split = elections.filter(({ outcome }) => outcome === 'split').length;
-  const earlier = elections.length - MOST_ROWS;
+  const earlier = elections.length - MAX_ROWS;
   return (
     <section className={styles.elections} aria-label="Elections">
       <h3>
@@ -19,7 +19,7 @@ export function Elections({ elections }: { elections: readonly Election[] }) {
       </h3>
       <ol>
         {elections
-          .slice(-MOST_ROWS)
+          .slice(-MAX_ROWS)
           .reverse()
           .map((election) => (
             <li key={election.epoch}>
@@ -30,7 +30,7 @@ export function Elections({ elections }: { elections: readonly Election[] }) {
                 onClick={() => void controller.seek(election.atUs, election.event)}
               >
                 <span className={styles.moment}>{formatMoment(election.atUs)}</span>
-                <span>{sayElection(election)}</span>
+                <span>{describeElection(election)}</span>
               </button>
             </li>
           ))}

@@ -22,13 +22,13 @@ export interface Election {
 /** All elections with a candidate, by term. */
 export function electionsOf(marks: readonly Mark[]): Election[] {
   const found = new Map<number, { atUs: number; event: number; candidates: string[]; winner: string }>();
-  const modes = new Map<string, string>();
+  const states = new Map<string, string>();
   for (const { node, moved, kind, epoch, atUs, event } of marks) {
-    if (moved?.machine === '') modes.set(node, moved.change.to);
+    if (moved?.machine === '') states.set(node, moved.change.to);
     if (epoch === undefined) continue;
-    const mode = modes.get(node);
-    const stands = (moved?.machine === '' || kind === 'epoch') && mode === 'candidate';
-    if (stands) {
+    const state = states.get(node);
+    const isCandidacy = (moved?.machine === '' || kind === 'epoch') && state === 'candidate';
+    if (isCandidacy) {
       const known = found.get(epoch);
       if (!known) found.set(epoch, { atUs, event, candidates: [node], winner: '' });
       else if (!known.candidates.includes(node)) known.candidates.push(node);
@@ -52,21 +52,22 @@ function outcomeOf(
 }
 
 /** `s1, s2 and s4`. */
-function listed(names: readonly string[]): string {
+function joinNames(names: readonly string[]): string {
   const last = names.at(-1) ?? '';
   return names.length < 2 ? last : `${names.slice(0, -1).join(', ')} and ${last}`;
 }
 
 /** The result of an election in words. */
-export function sayElection({ epoch, word = 'term', candidates, winner, outcome }: Election): string {
-  const stood = `${listed(candidates)} stood`;
-  const how = {
-    won: candidates.length === 1 && candidates[0] === winner ? `${winner} won` : `${stood}, ${winner} won`,
-    split: `${stood}, the votes were split`,
-    failed: `${stood} and did not win`,
-    open: stood,
+export function describeElection({ epoch, word = 'term', candidates, winner, outcome }: Election): string {
+  const candidacy = `${joinNames(candidates)} stood`;
+  const outcomeTexts = {
+    won:
+      candidates.length === 1 && candidates[0] === winner ? `${winner} won` : `${candidacy}, ${winner} won`,
+    split: `${candidacy}, the votes were split`,
+    failed: `${candidacy} and did not win`,
+    open: candidacy,
   };
-  return `${word.charAt(0).toUpperCase()}${word.slice(1)} ${epoch}: ${how[outcome]}`;
+  return `${word.charAt(0).toUpperCase()}${word.slice(1)} ${epoch}: ${outcomeTexts[outcome]}`;
 }
 
 /** The SVG path of an election's mark, centred at 0. It is a diamond, which is split when the votes were split. */

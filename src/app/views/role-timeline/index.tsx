@@ -6,14 +6,14 @@ import { NONE, useLab } from '../../state/run/store';
 import { useWorkerQuery } from '../../state/run/use-worker-query';
 import { Elections } from './election-list';
 import { electionsOf } from './elections';
-import { Key } from './key';
+import { RoleLegend } from './key';
 import { Lanes } from './lanes';
 import { Empty, Loading } from '../frame';
 import styles from './role-timeline.module.css';
 import { lanesOf, type Lane } from '../../charts/roles/spans';
-import { firstWidthUs, zoomed, type Chosen } from './window';
+import { initialWidthUs, zoomRange, type ChosenRange } from './window';
 
-const ZOOM = 2;
+const ZOOM_FACTOR = 2;
 
 export function View() {
   const opened = useLab((state) => state.opened);
@@ -29,16 +29,16 @@ export function View() {
       })),
     [marks, opened],
   );
-  const [view, setView] = useState<{ labId: string; chosen: Chosen } | null>(null);
-  const chosen = view?.labId === labId ? view.chosen : { widthUs: firstWidthUs(pace), fromUs: null };
-  const choose = (next: Chosen): void => {
+  const [view, setView] = useState<{ labId: string; chosen: ChosenRange } | null>(null);
+  const chosen = view?.labId === labId ? view.chosen : { widthUs: initialWidthUs(pace), fromUs: null };
+  const choose = (next: ChosenRange): void => {
     setView({ labId, chosen: next });
   };
   const zoom = (factor: number): void => {
-    choose(zoomed(chosen, useLab.getState().position.us, factor, 0.5));
+    choose(zoomRange(chosen, useLab.getState().position.us, factor, 0.5));
   };
   if (!opened || !lanes) return <Loading />;
-  if (lanes.length === 0) return <Nothing />;
+  if (lanes.length === 0) return <NoStateMachines />;
   return (
     <section className={styles.view} aria-label="Role timeline">
       <div className={styles.tools}>
@@ -46,14 +46,14 @@ export function View() {
           label="Show more time"
           icon={<Minus size={15} />}
           onClick={() => {
-            zoom(1 / ZOOM);
+            zoom(1 / ZOOM_FACTOR);
           }}
         />
         <IconButton
           label="Show less time"
           icon={<Plus size={15} />}
           onClick={() => {
-            zoom(ZOOM);
+            zoom(ZOOM_FACTOR);
           }}
         />
         <Button
@@ -72,14 +72,14 @@ export function View() {
       </div>
       <div className={styles.body}>
         <Lanes lanes={lanes} elections={elections} chosen={chosen} onChoose={choose} />
-        <Key lanes={lanes} />
+        <RoleLegend lanes={lanes} />
         <Elections elections={elections} />
       </div>
     </section>
   );
 }
 
-function Nothing() {
+function NoStateMachines() {
   return (
     <Empty label="Role timeline">
       <p>No node of this lab has modes.</p>
@@ -93,17 +93,21 @@ function useLanes(): Lane[] | null {
   const opened = useLab((state) => state.opened);
   const marks = useLab((state) => state.marks);
   const nodes = useMemo(() => opened?.nodes.map(({ id }) => id) ?? NONE, [opened]);
-  const glances = useWorkerQuery('glances', nodes.length > 0 ? { nodes, of: null } : null);
+  const snapshots = useWorkerQuery('glances', nodes.length > 0 ? { nodes, of: null } : null);
   // The states are serialised, so that the lanes are recomputed only when a state has changed.
-  const modes = glances && JSON.stringify(glances.map(({ mode }) => mode?.id ?? ''));
+  const statesJson = snapshots && JSON.stringify(snapshots.map(({ mode }) => mode?.id ?? ''));
   return useMemo(() => {
-    if (!opened || modes === null) return null;
-    const now = JSON.parse(modes) as string[];
-    const seeds = opened.nodes.map(({ id, mode }, index) => ({ id, first: mode, mode: now[index] ?? '' }));
+    if (!opened || statesJson === null) return null;
+    const now = JSON.parse(statesJson) as string[];
+    const nodeStates = opened.nodes.map(({ id, mode }, index) => ({
+      id,
+      first: mode,
+      mode: now[index] ?? '',
+    }));
     return lanesOf(
       nodes,
       marks,
-      seeds.filter(({ first, mode }) => first !== '' || mode !== ''),
+      nodeStates.filter(({ first, mode }) => first !== '' || mode !== ''),
     ).map((lane) => ({ ...lane, words: opened.nodes.find(({ id }) => id === lane.node)?.cluster }));
-  }, [opened, nodes, marks, modes]);
+  }, [opened, nodes, marks, statesJson]);
 }

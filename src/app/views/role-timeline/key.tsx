@@ -1,15 +1,15 @@
 /** The legend of the role timeline. */
 import { KeyList } from '../frame';
-import { familyOf, lookOf } from '../../charts/roles/roles';
+import { familyOf, roleStyleOf } from '../../charts/roles/roles';
 import styles from './role-timeline.module.css';
 import type { Lane } from '../../charts/roles/spans';
 import { electionPath } from './elections';
 
 /** The meaning of the bars and marks for the roles in these lanes. */
-export function Key({ lanes }: { lanes: readonly Lane[] }) {
+export function RoleLegend({ lanes }: { lanes: readonly Lane[] }) {
   const families = new Set(lanes.map(familyOf).filter((family) => family !== null));
   const spans = lanes.flatMap((lane) => lane.spans);
-  const looks = new Set(lanes.flatMap((lane) => lane.spans.map((span) => lookOf(span, familyOf(lane)))));
+  const looks = new Set(lanes.flatMap((lane) => lane.spans.map((span) => roleStyleOf(span, familyOf(lane)))));
   if (families.size === 0) return null;
   return (
     <KeyList>

@@ -1,14 +1,14 @@
 /** One lane of the role timeline: the name of a state machine, and a bar for each role that it has held. */
 import type { CSSProperties } from 'react';
 import { widthOf } from '../../../ui/text-width';
-import { placeOfMenu } from '../../diagram/canvas/hit';
+import { menuPosition } from '../../diagram/canvas/hit';
 import { openActionMenu } from '../../diagram/canvas/open-menu';
 import { select, useLab } from '../../state/run/store';
 import { epochColour } from '../../../ui/epochs';
-import { epochOf, familyOf, lookOf, saySpan, type Family } from '../../charts/roles/roles';
+import { epochOf, familyOf, roleStyleOf, describeSpan, type Family } from '../../charts/roles/roles';
 import styles from './role-timeline.module.css';
 import { laneName, type Lane, type Span } from '../../charts/roles/spans';
-import type { Window } from './window';
+import type { TimeWindow } from './window';
 
 /** One machine over time. */
 export function LaneRow({
@@ -20,7 +20,7 @@ export function LaneRow({
 }: {
   lane: Lane;
   spans: readonly Span[];
-  window: Window;
+  window: TimeWindow;
   width: number;
   nowUs: number;
 }) {
@@ -40,7 +40,7 @@ export function LaneRow({
         }}
         onContextMenu={(event) => {
           event.preventDefault();
-          const { x, y } = placeOfMenu(event);
+          const { x, y } = menuPosition(event);
           openActionMenu({ kind: 'node', id: node }, x, y);
         }}
       >
@@ -53,11 +53,11 @@ export function LaneRow({
             <span
               key={`${span.event} ${span.fromUs}`}
               className={styles.span}
-              data-mode={lookOf(span, family)}
+              data-mode={roleStyleOf(span, family)}
               data-paused={span.paused || undefined}
               data-later={span.fromUs > nowUs || undefined}
               style={spanStyle(epochOf(span, family), pixels(span.fromUs), w)}
-              title={saySpan(span, family)}
+              title={describeSpan(span, family)}
             >
               {labelOf(span, w, family)}
             </span>
@@ -81,7 +81,8 @@ function labelOf(span: Span, width: number, family: Family | null): string {
   const epoch = epochOf(span, family);
   const short = span.paused ? 'paused' : epoch === null ? '' : `${family?.epoch.charAt(0) ?? 't'}${epoch}`;
   return (
-    [saySpan(span, family), short].find((text) => widthOf(text, { size: 12, isBold: true }) + 8 <= width) ??
-    ''
+    [describeSpan(span, family), short].find(
+      (text) => widthOf(text, { size: 12, isBold: true }) + 8 <= width,
+    ) ?? ''
   );
 }

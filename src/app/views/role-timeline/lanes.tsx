@@ -4,17 +4,25 @@ import { useSize } from '../../../ui/use-size';
 import { formatMoment } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
-import { electionPath, sayElection, type Election } from './elections';
+import { electionPath, describeElection, type Election } from './elections';
 import { LaneRow } from './lane-row';
-import { familyOf, saySpan } from '../../charts/roles/roles';
+import { familyOf, describeSpan } from '../../charts/roles/roles';
 import styles from './role-timeline.module.css';
-import { changeBeside, laneName, spansIn, type Lane } from '../../charts/roles/spans';
-import { panned, tickText, ticksIn, windowOf, zoomed, type Chosen, type Window } from './window';
+import { adjacentTransition, laneName, spansIn, type Lane } from '../../charts/roles/spans';
+import {
+  panRange,
+  tickText,
+  ticksIn,
+  windowOf,
+  zoomRange,
+  type ChosenRange,
+  type TimeWindow,
+} from './window';
 
 /** The width of the name column. It must match the style sheet. */
-const NAME_W = 64;
+const NAME_WIDTH_PX = 64;
 const TICK_EVERY_PX = 90;
-const WHEEL = 0.0016;
+const WHEEL_ZOOM_RATE = 0.0016;
 
 /** The lanes, with election markers above them. A click seeks to the time under the pointer. */
 export function Lanes({
@@ -25,19 +33,19 @@ export function Lanes({
 }: {
   lanes: readonly Lane[];
   elections: readonly Election[];
-  chosen: Chosen;
-  onChoose: (chosen: Chosen) => void;
+  chosen: ChosenRange;
+  onChoose: (chosen: ChosenRange) => void;
 }) {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const us = useLab((state) => state.position.us);
   const headUs = useLab((state) => state.headUs);
   const window = windowOf(chosen, us);
-  const width = Math.max(1, (size?.width ?? 1) - NAME_W);
+  const width = Math.max(1, (size?.width ?? 1) - NAME_WIDTH_PX);
   const [hoverUs, setHoverUs] = useState<number | null>(null);
   const timeAt = (event: MouseEvent): number => {
     const { left } = event.currentTarget.getBoundingClientRect();
-    return window.fromUs + ((event.clientX - left - NAME_W) * (window.toUs - window.fromUs)) / width;
+    return window.fromUs + ((event.clientX - left - NAME_WIDTH_PX) * (window.toUs - window.fromUs)) / width;
   };
   useWheel(box, chosen, width, onChoose);
   return (
@@ -77,11 +85,11 @@ export function Lanes({
 }
 
 /** The roles of all machines at a moment. */
-function saySpans(lanes: readonly Lane[], us: number): string {
+function describeRolesAt(lanes: readonly Lane[], us: number): string {
   return lanes
     .map((lane) => {
       const span = lane.spans.findLast(({ fromUs }) => fromUs <= us);
-      return `${laneName(lane)} ${span ? saySpan(span, familyOf(lane)) : ''}`;
+      return `${laneName(lane)} ${span ? describeSpan(span, familyOf(lane)) : ''}`;
     })
     .join('; ');
 }
@@ -91,28 +99,39 @@ function onKey(event: KeyboardEvent, lanes: readonly Lane[]): void {
   event.preventDefault();
   event.stopPropagation();
   const { us, events } = useLab.getState().position;
-  const found = changeBeside(lanes, { us, event: events }, event.key === 'ArrowLeft' ? 'before' : 'after');
+  const found = adjacentTransition(
+    lanes,
+    { us, event: events },
+    event.key === 'ArrowLeft' ? 'before' : 'after',
+  );
   if (found) void controller.seek(found.us, found.event);
 }
 
 /** The mouse wheel zooms together with Ctrl or ⌘. Scrolling sideways moves the time range. */
 function useWheel(
   box: RefObject<HTMLDivElement | null>,
-  chosen: Chosen,
+  chosen: ChosenRange,
   width: number,
-  onChoose: (chosen: Chosen) => void,
+  onChoose: (chosen: ChosenRange) => void,
 ): void {
   useEffect(() => {
     const element = box.current;
     if (!element) return;
     const onWheel = (event: WheelEvent): void => {
       const { us } = useLab.getState().position;
-      const aside = event.shiftKey && event.deltaX === 0 ? event.deltaY : event.deltaX;
+      const horizontalDelta = event.shiftKey && event.deltaX === 0 ? event.deltaY : event.deltaX;
       if (event.ctrlKey || event.metaKey) {
-        const share = (event.clientX - element.getBoundingClientRect().left - NAME_W) / width;
-        onChoose(zoomed(chosen, us, Math.exp(-event.deltaY * WHEEL * 2), Math.min(1, Math.max(0, share))));
-      } else if (Math.abs(aside) > Math.abs(event.shiftKey ? 0 : event.deltaY)) {
-        onChoose(panned(chosen, us, aside / width));
+        const share = (event.clientX - element.getBoundingClientRect().left - NAME_WIDTH_PX) / width;
+        onChoose(
+          zoomRange(
+            chosen,
+            us,
+            Math.exp(-event.deltaY * WHEEL_ZOOM_RATE * 2),
+            Math.min(1, Math.max(0, share)),
+          ),
+        );
+      } else if (Math.abs(horizontalDelta) > Math.abs(event.shiftKey ? 0 : event.deltaY)) {
+        onChoose(panRange(chosen, us, horizontalDelta / width));
       } else return;
       event.preventDefault();
     };
@@ -123,7 +142,7 @@ function useWheel(
   }, [box, chosen, width, onChoose]);
 }
 
-function placeOf(us: number, { fromUs, toUs }: Window): string {
+function cssLeftOf(us: number, { fromUs, toUs }: TimeWindow): string {
   return `${(((us - fromUs) / (toUs - fromUs)) * 100).toFixed(3)}%`;
 }
 
@@ -136,27 +155,27 @@ function Ruler({
   width,
   elections,
 }: {
-  window: Window;
+  window: TimeWindow;
   width: number;
   elections: readonly Election[];
 }) {
-  const seen = elections.filter(({ atUs }) => atUs >= window.fromUs && atUs <= window.toUs);
+  const visible = elections.filter(({ atUs }) => atUs >= window.fromUs && atUs <= window.toUs);
   return (
     <div className={styles.ruler}>
       {ticksIn(window, width / TICK_EVERY_PX).map((us) => (
-        <span key={us} className={styles.tick} style={{ left: placeOf(us, window) }}>
+        <span key={us} className={styles.tick} style={{ left: cssLeftOf(us, window) }}>
           {tickText(us, window)}
         </span>
       ))}
-      {seen.map((election) => (
+      {visible.map((election) => (
         <button
           key={election.epoch}
           type="button"
           className={styles.election}
           data-outcome={election.outcome}
-          style={{ left: placeOf(election.atUs, window) }}
-          aria-label={`${sayElection(election)}. Go there.`}
-          title={sayElection(election)}
+          style={{ left: cssLeftOf(election.atUs, window) }}
+          aria-label={`${describeElection(election)}. Go there.`}
+          title={describeElection(election)}
           onClick={() => void controller.seek(election.atUs, election.event)}
         >
           <svg width="14" height="14" viewBox="-7 -7 14 14" aria-hidden="true">
@@ -169,7 +188,7 @@ function Ruler({
 }
 
 /** The playhead. It is updated with every frame without a React render. Keys move it from change to change. */
-function Playhead({ window: { fromUs, toUs }, lanes }: { window: Window; lanes: readonly Lane[] }) {
+function Playhead({ window: { fromUs, toUs }, lanes }: { window: TimeWindow; lanes: readonly Lane[] }) {
   const line = useRef<HTMLDivElement>(null);
   const us = useLab((state) => state.position.us);
   const headUs = useLab((state) => state.headUs);
@@ -193,7 +212,7 @@ function Playhead({ window: { fromUs, toUs }, lanes }: { window: Window; lanes: 
       aria-valuemin={0}
       aria-valuemax={Math.round(headUs / 1000)}
       aria-valuenow={Math.round(us / 1000)}
-      aria-valuetext={`${formatMoment(us)}: ${saySpans(lanes, us)}`}
+      aria-valuetext={`${formatMoment(us)}: ${describeRolesAt(lanes, us)}`}
       onKeyDown={(event) => {
         onKey(event, lanes);
       }}
@@ -201,12 +220,12 @@ function Playhead({ window: { fromUs, toUs }, lanes }: { window: Window; lanes: 
   );
 }
 
-function Hover({ us, window, width }: { us: number; window: Window; width: number }) {
+function Hover({ us, window, width }: { us: number; window: TimeWindow; width: number }) {
   const x = ((us - window.fromUs) / (window.toUs - window.fromUs)) * width;
   return (
     <div
       className={styles.hover}
-      style={{ left: NAME_W + x }}
+      style={{ left: NAME_WIDTH_PX + x }}
       data-left={x > width / 2 || undefined}
       aria-hidden="true"
     >

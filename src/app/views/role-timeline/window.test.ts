@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { firstWidthUs, panned, tickText, ticksIn, windowOf, zoomed } from './window';
+import { initialWidthUs, panRange, tickText, ticksIn, windowOf, zoomRange } from './window';
 
 describe('the window', () => {
   it('keeps the playhead in sight while it is followed, and does not crawl', () => {
@@ -18,20 +18,20 @@ describe('the window', () => {
 
   it('zooms about a time, which stays where it is', () => {
     const chosen = { widthUs: 100_000, fromUs: 400_000 };
-    const near = zoomed(chosen, 0, 2, 0.25);
+    const near = zoomRange(chosen, 0, 2, 0.25);
     expect(near).toEqual({ widthUs: 50_000, fromUs: 412_500 });
-    expect(zoomed(near, 0, 0.5, 0.25)).toEqual(chosen);
-    expect(zoomed({ widthUs: 5_000, fromUs: null }, 0, 10, 0.5)).toEqual({ widthUs: 5_000, fromUs: null });
+    expect(zoomRange(near, 0, 0.5, 0.25)).toEqual(chosen);
+    expect(zoomRange({ widthUs: 5_000, fromUs: null }, 0, 10, 0.5)).toEqual({ widthUs: 5_000, fromUs: null });
   });
 
   it('stays where it was moved to, not before the start', () => {
-    expect(panned({ widthUs: 1_000, fromUs: null }, 0, 0.5)).toEqual({ widthUs: 1_000, fromUs: 500 });
-    expect(panned({ widthUs: 1_000, fromUs: 200 }, 0, -0.5)).toEqual({ widthUs: 1_000, fromUs: 0 });
+    expect(panRange({ widthUs: 1_000, fromUs: null }, 0, 0.5)).toEqual({ widthUs: 1_000, fromUs: 500 });
+    expect(panRange({ widthUs: 1_000, fromUs: 200 }, 0, -0.5)).toEqual({ widthUs: 1_000, fromUs: 0 });
   });
 
   it('begins as wide as a while of the run at its pace', () => {
-    expect(firstWidthUs(1)).toBe(20_000_000);
-    expect(firstWidthUs(0.05)).toBe(1_000_000);
+    expect(initialWidthUs(1)).toBe(20_000_000);
+    expect(initialWidthUs(0.05)).toBe(1_000_000);
   });
 });
 

@@ -1,6 +1,6 @@
 /** Computes the visible time range of the role timeline: zoom, pan and axis ticks. Pure. */
 
-export interface Window {
+export interface TimeWindow {
   fromUs: number;
   toUs: number;
 }
@@ -8,7 +8,7 @@ export interface Window {
 /**
  * The time range that the user has chosen: its length and its start. With null as its start, it follows the playhead.
  */
-export interface Chosen {
+export interface ChosenRange {
   widthUs: number;
   fromUs: number | null;
 }
@@ -16,30 +16,35 @@ export interface Chosen {
 const NARROWEST_US = 5_000;
 const WIDEST_US = 3_600_000_000;
 /** While the range follows the playhead, it moves in steps of this share of its length. */
-const STRIDE = 1 / 8;
+const SCROLL_STEP = 1 / 8;
 /** The range moves when the playhead has reached this share of it. */
-const REACH = 0.9;
+const SCROLL_THRESHOLD = 0.9;
 /** The initial length of the range, in seconds of real time. */
-const FIRST_SEC = 20;
+const INITIAL_WIDTH_SEC = 20;
 
 /** The initial length for a speed in simulated seconds per real second. */
-export function firstWidthUs(pace: number): number {
-  return clampWidth(FIRST_SEC * 1e6 * pace);
+export function initialWidthUs(pace: number): number {
+  return clampWidth(INITIAL_WIDTH_SEC * 1e6 * pace);
 }
 
 function clampWidth(us: number): number {
   return Math.min(WIDEST_US, Math.max(NARROWEST_US, us));
 }
 
-export function windowOf({ widthUs, fromUs }: Chosen, playheadUs: number): Window {
+export function windowOf({ widthUs, fromUs }: ChosenRange, playheadUs: number): TimeWindow {
   if (fromUs !== null) return { fromUs, toUs: fromUs + widthUs };
-  const stride = widthUs * STRIDE;
-  const from = Math.max(0, Math.ceil((playheadUs - widthUs * REACH) / stride) * stride);
+  const stride = widthUs * SCROLL_STEP;
+  const from = Math.max(0, Math.ceil((playheadUs - widthUs * SCROLL_THRESHOLD) / stride) * stride);
   return { fromUs: from, toUs: from + widthUs };
 }
 
 /** Zooms by a factor; above 1, less time is visible. The time at the given share of the width keeps its position. */
-export function zoomed(chosen: Chosen, playheadUs: number, factor: number, share: number): Chosen {
+export function zoomRange(
+  chosen: ChosenRange,
+  playheadUs: number,
+  factor: number,
+  share: number,
+): ChosenRange {
   const widthUs = clampWidth(chosen.widthUs / factor);
   if (chosen.fromUs === null) return { widthUs, fromUs: null };
   const { fromUs } = windowOf(chosen, playheadUs);
@@ -47,25 +52,25 @@ export function zoomed(chosen: Chosen, playheadUs: number, factor: number, share
 }
 
 /** Moves the range by a share of its length. Afterwards it no longer follows the playhead. */
-export function panned(chosen: Chosen, playheadUs: number, share: number): Chosen {
+export function panRange(chosen: ChosenRange, playheadUs: number, share: number): ChosenRange {
   const { fromUs } = windowOf(chosen, playheadUs);
   return { widthUs: chosen.widthUs, fromUs: Math.max(0, fromUs + share * chosen.widthUs) };
 }
 
-const STEPS = [1, 2, 5];
+const TICK_STEPS = [1, 2, 5];
 
 /** Round times within the range, about `targetCount` of them. */
-export function ticksIn({ fromUs, toUs }: Window, about: number): number[] {
-  const wanted = (toUs - fromUs) / Math.max(1, about);
+export function ticksIn({ fromUs, toUs }: TimeWindow, targetCount: number): number[] {
+  const wanted = (toUs - fromUs) / Math.max(1, targetCount);
   const power = 10 ** Math.floor(Math.log10(wanted));
-  const step = Math.max(1, (STEPS.find((one) => one * power >= wanted) ?? 10) * power);
+  const step = Math.max(1, (TICK_STEPS.find((one) => one * power >= wanted) ?? 10) * power);
   const ticks: number[] = [];
   for (let i = Math.ceil(fromUs / step); i * step <= toUs; i++) ticks.push(Math.round(i * step));
   return ticks;
 }
 
 /** The text of a time on the axis, as precise as the distance to its neighbours requires. */
-export function tickText(us: number, { fromUs, toUs }: Window): string {
+export function tickText(us: number, { fromUs, toUs }: TimeWindow): string {
   const width = toUs - fromUs;
   if (us === 0) return '0 s';
   const digits = width >= 8e6 ? 0 : width >= 8e5 ? 1 : width >= 8e4 ? 2 : 3;

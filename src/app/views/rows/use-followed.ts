@@ -26,7 +26,7 @@ export function useFollowed(noun: string): Followed {
 }
 
 /** Scrolls to the top when the followed operation changes, because it is always the first row. */
-export function useFollowedInSight(scroller: RefObject<HTMLElement | null>, id: number | null): void {
+export function useScrollToFollowed(scroller: RefObject<HTMLElement | null>, id: number | null): void {
   useEffect(() => {
     if (id !== null) scroller.current?.scrollTo({ top: 0 });
   }, [scroller, id]);

@@ -3,7 +3,7 @@ import { useLab } from '../../state/run/store';
 import styles from './rows.module.css';
 
 /** The simulated seconds since `sinceUs` as a large number, followed by a label. */
-export function Waited({ sinceUs, children }: { sinceUs: number; children: string }) {
+export function ElapsedTime({ sinceUs, children }: { sinceUs: number; children: string }) {
   const tenths = useLab(({ position }) => Math.max(0, Math.round((position.us - sinceUs) / 100_000)));
   return (
     <span className={styles.waited}>

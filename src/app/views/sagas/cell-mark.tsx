@@ -3,7 +3,7 @@ import type { CellState } from './rows';
 import styles from './sagas.module.css';
 
 /** The SVG path of each state's icon, so that colour is not the only cue. */
-const MARKS: Readonly<Record<CellState, string>> = {
+const ICON_PATHS: Readonly<Record<CellState, string>> = {
   waiting: '',
   running: '',
   still: 'M-2 -3.5v7M2 -3.5v7',
@@ -15,7 +15,7 @@ const MARKS: Readonly<Record<CellState, string>> = {
   stuck: 'M0 -3.6v4.4M0 3.5v.1',
 };
 
-const WORDS: Readonly<Partial<Record<CellState, string>>> = {
+const LABELS: Readonly<Partial<Record<CellState, string>>> = {
   refused: 'refused',
   unknown: 'no reply',
   undoing: 'undoing',
@@ -27,12 +27,12 @@ const WORDS: Readonly<Partial<Record<CellState, string>>> = {
 export function CellMark({ state }: { state: CellState }) {
   return (
     <span className={styles.mark} data-state={state} aria-hidden="true">
-      {MARKS[state] !== '' && (
+      {ICON_PATHS[state] !== '' && (
         <svg viewBox="-6 -6 12 12">
-          <path d={MARKS[state]} />
+          <path d={ICON_PATHS[state]} />
         </svg>
       )}
-      {WORDS[state] !== undefined && <span>{WORDS[state]}</span>}
+      {LABELS[state] !== undefined && <span>{LABELS[state]}</span>}
     </span>
   );
 }

@@ -3,20 +3,20 @@ import { useEffect, useRef, useState, type CSSProperties, type KeyboardEvent } f
 import type { StepView } from '../../../nodes/saga/view';
 import { useSize } from '../../../ui/use-size';
 import { controller } from '../../state/run/controller';
-import { useFollowedInSight, type Followed } from '../rows/use-followed';
+import { useScrollToFollowed, type Followed } from '../rows/use-followed';
 import { Row } from './row';
-import { momentOf, type SagaRow } from './rows';
+import { seekTimeOf, type SagaRow } from './rows';
 import styles from './sagas.module.css';
 
 /** The minimum height of a row. Rows grow so that a whole number of them fills the grid. */
-const LEAST_ROW = 27;
+const MIN_ROW_PX = 27;
 /** The number of additional rows before and after the visible ones. */
-const BEYOND = 3;
+const OVERSCAN_ROWS = 3;
 /** How long new rows are held back after the pointer moves. A pointer at rest does not hold them back. */
-const AIMING_MS = 1200;
+const POINTER_HOLD_MS = 1200;
 
 /** The focused cell: a saga and a column. */
-interface Place {
+interface CellPosition {
   saga: number;
   column: number;
 }
@@ -40,39 +40,39 @@ export function Grid({
   onHold: (held: boolean) => void;
 }) {
   const box = useRef<HTMLDivElement>(null);
-  useFollowedInSight(box, followed.id);
+  useScrollToFollowed(box, followed.id);
   const height = useSize(box)?.height ?? 0;
-  const rowHeight = Math.max(LEAST_ROW, Math.floor(height / Math.max(1, Math.floor(height / LEAST_ROW))));
+  const rowHeight = Math.max(MIN_ROW_PX, Math.floor(height / Math.max(1, Math.floor(height / MIN_ROW_PX))));
   const [scrollTop, setScrollTop] = useState(0);
-  const [place, setPlace] = useState<Place | null>(null);
-  const release = useRef<ReturnType<typeof setTimeout>>(undefined);
-  const wanted = useRef(false);
+  const [place, setPlace] = useState<CellPosition | null>(null);
+  const releaseTimer = useRef<ReturnType<typeof setTimeout>>(undefined);
+  const shouldFocus = useRef(false);
   useEffect(() => {
-    if (!wanted.current || place === null) return;
-    wanted.current = false;
+    if (!shouldFocus.current || place === null) return;
+    shouldFocus.current = false;
     const cell = `[data-saga="${place.saga}"] [data-column="${place.column}"]`;
     box.current?.querySelector<HTMLElement>(cell)?.focus();
   });
-  const first = Math.max(0, Math.floor(scrollTop / rowHeight) - BEYOND);
-  const seen = rows.slice(first, Math.ceil((scrollTop + height) / rowHeight) + BEYOND);
-  const known = place !== null && seen.some(({ id }) => id === place.saga);
-  const focus = known ? place : { saga: seen[0]?.id ?? -1, column: 0 };
+  const first = Math.max(0, Math.floor(scrollTop / rowHeight) - OVERSCAN_ROWS);
+  const renderedRows = rows.slice(first, Math.ceil((scrollTop + height) / rowHeight) + OVERSCAN_ROWS);
+  const known = place !== null && renderedRows.some(({ id }) => id === place.saga);
+  const focus = known ? place : { saga: renderedRows[0]?.id ?? -1, column: 0 };
   const goTo = (target: EventTarget): void => {
-    const found = placeAt(target);
+    const found = cellPositionOf(target);
     if (found === null) return;
     setPlace(found);
     const row = rows.find(({ id }) => id === found.saga);
-    const us = row === undefined ? -1 : momentOf(row, found.column);
+    const us = row === undefined ? -1 : seekTimeOf(row, found.column);
     if (us >= 0) void controller.seek(us);
   };
   const onKey = (event: KeyboardEvent): void => {
     if (event.key === 'Enter' || event.key === ' ') goTo(event.target);
     else {
-      const next = moved(event.key, placeAt(event.target) ?? focus, rows, plan.length + 1);
+      const next = cellAfterKey(event.key, cellPositionOf(event.target) ?? focus, rows, plan.length + 1);
       if (next === null) return;
-      wanted.current = true;
+      shouldFocus.current = true;
       setPlace(next);
-      showRow(
+      scrollRowIntoView(
         box.current,
         rows.findIndex(({ id }) => id === next.saga),
         rowHeight,
@@ -97,10 +97,10 @@ export function Grid({
       }}
       onPointerMove={() => {
         onHold(true);
-        clearTimeout(release.current);
-        release.current = setTimeout(() => {
+        clearTimeout(releaseTimer.current);
+        releaseTimer.current = setTimeout(() => {
           if (box.current?.scrollTop === 0) onHold(false);
-        }, AIMING_MS);
+        }, POINTER_HOLD_MS);
       }}
       onFocus={({ target }) => {
         if (target.matches(':focus-visible')) onHold(true);
@@ -114,7 +114,7 @@ export function Grid({
       onKeyDown={onKey}
     >
       <div className={styles.rows} role="rowgroup" style={{ height: rows.length * rowHeight }}>
-        {seen.map((row, i) => (
+        {renderedRows.map((row, i) => (
           <Row
             key={`${row.id} ${String(row.choreographed)}`}
             row={row}
@@ -131,7 +131,7 @@ export function Grid({
 }
 
 /** The cell to which an element of the page belongs. */
-function placeAt(target: EventTarget): Place | null {
+function cellPositionOf(target: EventTarget): CellPosition | null {
   if (!(target instanceof Element)) return null;
   const cell = target.closest<HTMLElement>('[data-column]');
   const row = cell?.closest<HTMLElement>('[data-saga]');
@@ -139,7 +139,12 @@ function placeAt(target: EventTarget): Place | null {
 }
 
 /** The cell to which a key moves the focus; null for other keys. */
-function moved(key: string, { saga, column }: Place, rows: readonly SagaRow[], last: number): Place | null {
+function cellAfterKey(
+  key: string,
+  { saga, column }: CellPosition,
+  rows: readonly SagaRow[],
+  last: number,
+): CellPosition | null {
   const at = rows.findIndex(({ id }) => id === saga);
   const inRow = { ArrowLeft: column - 1, ArrowRight: column + 1, Home: 0, End: last }[key];
   if (inRow !== undefined) return { saga, column: Math.min(last, Math.max(0, inRow)) };
@@ -149,10 +154,10 @@ function moved(key: string, { saga, column }: Place, rows: readonly SagaRow[], l
   return row === undefined ? null : { saga: row.id, column };
 }
 
-function showRow(box: HTMLDivElement | null, row: number, rowHeight: number): void {
+function scrollRowIntoView(box: HTMLDivElement | null, row: number, rowHeight: number): void {
   if (box === null || row < 0) return;
   const top = row * rowHeight;
-  const room = box.clientHeight - rowHeight;
+  const maxOffset = box.clientHeight - rowHeight;
   if (top < box.scrollTop) box.scrollTop = top;
-  else if (top > box.scrollTop + room) box.scrollTop = top - room;
+  else if (top > box.scrollTop + maxOffset) box.scrollTop = top - maxOffset;
 }

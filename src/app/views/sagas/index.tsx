@@ -2,29 +2,29 @@
 import { useMemo, useState, type CSSProperties } from 'react';
 import type { Sagas as Shown } from '../../../nodes/saga/view';
 import { useLab } from '../../state/run/store';
-import { useGivers, usePictures } from '../cluster/use-pictures';
+import { useViewProviders, useViewData } from '../cluster/use-view-data';
 import { Empty, Loading } from '../frame';
 import { NodeName } from '../rows/node-name';
 import { useFollowed } from '../rows/use-followed';
 import { Grid } from './grid';
-import { isStuck, sagasOf, shownRows, type Filter, type Sagas } from './rows';
+import { isStuck, sagasOf, filterRows, type Filter, type Sagas } from './rows';
 import styles from './sagas.module.css';
 
 export function View() {
   const opened = useLab((state) => state.opened);
-  const nodes = useGivers<Shown>('sagas');
-  const glances = usePictures<Shown>('sagas', null, nodes);
+  const nodes = useViewProviders<Shown>('sagas');
+  const snapshots = useViewData<Shown>('sagas', null, nodes);
   const sagas = useMemo(
-    () => (glances === null ? null : sagasOf(glances, useLab.getState().position.us)),
-    [glances],
+    () => (snapshots === null ? null : sagasOf(snapshots, useLab.getState().position.us)),
+    [snapshots],
   );
-  if (opened && nodes.length === 0) return <Nothing>No node of this lab takes part in sagas.</Nothing>;
-  if (glances === null) return <Loading />;
-  if (sagas === null) return <Nothing>All nodes that know of sagas are down.</Nothing>;
-  return <Listed sagas={sagas} />;
+  if (opened && nodes.length === 0) return <NoSagas>No node of this lab takes part in sagas.</NoSagas>;
+  if (snapshots === null) return <Loading />;
+  if (sagas === null) return <NoSagas>All nodes that know of sagas are down.</NoSagas>;
+  return <SagaTable sagas={sagas} />;
 }
 
-function Nothing({ children }: { children: string }) {
+function NoSagas({ children }: { children: string }) {
   return (
     <Empty label="Sagas">
       <p>{children}</p>
@@ -40,14 +40,14 @@ const FILTERS: readonly { id: Filter; title: string }[] = [
 ];
 
 /** The noun that follows a step's verb in the column header, by service. */
-const OBJECTS: Readonly<Record<string, string>> = {
+const NOUN_BY_SERVICE: Readonly<Record<string, string>> = {
   orders: 'order',
   payments: 'money',
   inventory: 'goods',
   shipping: 'delivery',
 };
 
-function Listed({ sagas: { plan, rows } }: { sagas: Sagas }) {
+function SagaTable({ sagas: { plan, rows } }: { sagas: Sagas }) {
   const [filter, setFilter] = useState<Filter>('all');
   const style: CSSProperties & Record<'--steps', number> = { '--steps': plan.length };
   const afterPivot = plan.findIndex(({ nature }) => nature === 'pivot') + 3;
@@ -58,7 +58,7 @@ function Listed({ sagas: { plan, rows } }: { sagas: Sagas }) {
         {plan.map(({ id, at }) => (
           <div key={id} className={styles.step}>
             <strong>
-              {id} <span>{OBJECTS[at]}</span>
+              {id} <span>{NOUN_BY_SERVICE[at]}</span>
             </strong>
             <NodeName id={at} />
           </div>
@@ -72,7 +72,7 @@ function Listed({ sagas: { plan, rows } }: { sagas: Sagas }) {
         >
           {FILTERS.map(({ id, title }) => (
             <option key={id} value={id}>
-              {id === 'all' ? title : `${title}: ${shownRows(rows, id, null).length}`}
+              {id === 'all' ? title : `${title}: ${filterRows(rows, id, null).length}`}
             </option>
           ))}
         </select>
@@ -95,10 +95,10 @@ function Listed({ sagas: { plan, rows } }: { sagas: Sagas }) {
 
 /** The clients that send their orders to a node with this role. */
 function useClientsOf(role: Shown['picture']['role']): string {
-  const takers = useGivers<Shown>('sagas', role);
+  const receivers = useViewProviders<Shown>('sagas', role);
   return useLab(({ lab }) => {
     const clients = (lab?.scenario.nodes ?? []).filter(({ params }) =>
-      takers.some((id) => id === params?.to),
+      receivers.some((id) => id === params?.to),
     );
     return clients.map(({ id }) => id).join(', ') || 'clients';
   });
@@ -114,9 +114,9 @@ function Orders({
   const title = `Orders from ${useClientsOf(isChoreographed ? 'participant' : 'orchestrator')}`;
   const followed = useFollowed('order');
   const others = rows.filter(({ id }) => id !== followed.id);
-  const listed = shownRows(others, filter, pinned);
+  const listed = filterRows(others, filter, pinned);
   const shown = [...rows.filter(({ id }) => id === followed.id), ...listed];
-  const hidden = shownRows(others, filter, null).length - listed.length;
+  const hidden = filterRows(others, filter, null).length - listed.length;
   const stuck = rows.filter(isStuck).length;
   return (
     <>

@@ -3,9 +3,9 @@ import { memo } from 'react';
 import type { StepView } from '../../../nodes/saga/view';
 import { formatMoment } from '../../../ui/format';
 import type { Followed } from '../rows/use-followed';
-import { Waited } from '../rows/waited';
+import { ElapsedTime } from '../rows/waited';
 import { CellMark } from './cell-mark';
-import { isStuck, momentOf, nextColumn, sayCell, sayRow, type SagaRow } from './rows';
+import { isStuck, seekTimeOf, nextColumn, describeCell, describeRow, type SagaRow } from './rows';
 import styles from './sagas.module.css';
 
 /** One saga: its number, its steps, and its state. */
@@ -28,11 +28,11 @@ export const Row = memo(
     /** Null unless the user steps through this saga. */
     followed: Followed | null;
   }) {
-    const at = (one: number) => ({
+    const cellProps = (one: number) => ({
       role: 'gridcell',
       tabIndex: one === column ? 0 : -1,
       'data-column': one,
-      'data-nowhere': momentOf(row, one) < 0 || undefined,
+      'data-nowhere': seekTimeOf(row, one) < 0 || undefined,
     });
     const name = `order ${row.id}`;
     const nextStep = followed?.nextNode ? nextColumn(row, plan, followed.nextNode) : -1;
@@ -47,35 +47,45 @@ export const Row = memo(
         data-state={row.state}
         data-stuck={isStuck(row) || undefined}
       >
-        <div {...at(0)} className={styles.name} aria-label={`${name}, ${sayKind(row)}`} title={sayKind(row)}>
+        <div
+          {...cellProps(0)}
+          className={styles.name}
+          aria-label={`${name}, ${coordinationOf(row)}`}
+          title={coordinationOf(row)}
+        >
           #{row.id}
         </div>
         {plan.map(({ id, nature }, step) => {
           const { state, atUs } = row.cells[step] ?? { state: 'waiting' as const, atUs: -1 };
           const when = state === 'waiting' || atUs < 0 ? '' : `, ${formatMoment(atUs)}`;
-          const words = `${id}: ${sayCell(state)}${when}`;
+          const label = `${id}: ${describeCell(state)}${when}`;
           return (
             <div
               key={id}
-              {...at(step + 1)}
+              {...cellProps(step + 1)}
               className={styles.cell}
               data-nature={nature}
               data-next={step === nextStep || undefined}
-              aria-label={words}
-              title={words}
+              aria-label={label}
+              title={label}
             >
               <CellMark state={state} />
             </div>
           );
         })}
-        <div {...at(plan.length + 1)} className={styles.state} aria-label={sayRow(row)} title={sayRow(row)}>
+        <div
+          {...cellProps(plan.length + 1)}
+          className={styles.state}
+          aria-label={describeRow(row)}
+          title={describeRow(row)}
+        >
           {row.still ? (
             <>
-              <Waited sinceUs={row.still.sinceUs}>stuck</Waited>
+              <ElapsedTime sinceUs={row.still.sinceUs}>stuck</ElapsedTime>
               <span className={styles.holds}>{row.still.holds}</span>
             </>
           ) : (
-            sayRow(row)
+            describeRow(row)
           )}
         </div>
       </div>
@@ -90,6 +100,6 @@ export const Row = memo(
     JSON.stringify(before.row) === JSON.stringify(after.row),
 );
 
-function sayKind({ choreographed }: SagaRow): string {
+function coordinationOf({ choreographed }: SagaRow): string {
   return choreographed ? 'choreographed' : 'orchestrated';
 }

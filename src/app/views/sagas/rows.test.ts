@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { ParticipantPicture, Sagas, HoldingView, SagaView, StepView } from '../../../nodes/saga/view';
 import type { NodeSnapshot } from '../../../protocol/messages';
-import { glance } from '../cluster/testing/glance';
-import { momentOf, nextColumn, sagasOf, sayRow, shownRows, type SagaRow } from './rows';
+import { nodeSnapshot } from '../cluster/testing/node-snapshot';
+import { seekTimeOf, nextColumn, sagasOf, describeRow, filterRows, type SagaRow } from './rows';
 
 const plan: readonly StepView[] = [
   { id: 'open', at: 'orders', nature: 'compensable', does: 'reserve' },
@@ -35,7 +35,7 @@ function part(
     parked: [],
     ...more,
   } as const;
-  return glance<Sagas>(service, picture);
+  return nodeSnapshot<Sagas>(service, picture);
 }
 
 const states = (row: SagaRow | undefined) => row?.cells.map(({ state }) => state);
@@ -51,11 +51,12 @@ describe('orchestrated sagas', () => {
       endedAtUs: -1,
       left: ['undo open', 'undo hold'],
     };
-    const row = sagasOf([glance<Sagas>('lead', { role: 'orchestrator', plan, sagas: [saga] })], 100)?.rows[0];
+    const row = sagasOf([nodeSnapshot<Sagas>('lead', { role: 'orchestrator', plan, sagas: [saga] })], 100)
+      ?.rows[0];
     expect(row).toMatchObject({ id: 3, choreographed: false, state: 'person' });
     if (!row) return;
-    expect(sayRow(row)).toBe('needs a person: undo open, undo hold');
-    expect([0, 1, 3, 4, 5].map((column) => momentOf(row, column))).toEqual([0, 1, 3, -1, -1]);
+    expect(describeRow(row)).toBe('needs a person: undo open, undo hold');
+    expect([0, 1, 3, 4, 5].map((column) => seekTimeOf(row, column))).toEqual([0, 1, 3, -1, -1]);
   });
 });
 
@@ -119,7 +120,7 @@ describe('choreographed sagas', () => {
 });
 
 it('nobody may tell of any', () => {
-  expect(sagasOf([glance<Sagas>('down', null)], 100)).toBeNull();
+  expect(sagasOf([nodeSnapshot<Sagas>('down', null)], 100)).toBeNull();
 });
 
 it('rows can be filtered and held still', () => {
@@ -139,8 +140,8 @@ it('rows can be filtered and held still', () => {
     row(2, 'person'),
     row(1, 'done'),
   ];
-  const ids = (...given: Parameters<typeof shownRows> extends [unknown, ...infer R] ? R : never) =>
-    shownRows(rows, ...given).map(({ id }) => id);
+  const ids = (...given: Parameters<typeof filterRows> extends [unknown, ...infer R] ? R : never) =>
+    filterRows(rows, ...given).map(({ id }) => id);
   expect(ids('all', null)).toEqual([5, 4, 3, 2, 1]);
   expect(ids('open', null)).toEqual([5, 4]);
   expect(ids('back', null)).toEqual([4, 3]);
@@ -161,7 +162,7 @@ it('sagas stand still on top, at once without their orchestrator and else after 
   const first = (up: boolean, nowUs: number) =>
     sagasOf(
       [
-        glance<Sagas>('lead', { role: 'orchestrator', plan, sagas: [saga] }, { up }),
+        nodeSnapshot<Sagas>('lead', { role: 'orchestrator', plan, sagas: [saga] }, { up }),
         part('orders', [holding(4, 'taken', [30, 90, -1])], { held: [3] }),
         part('payments', [], { held: [3] }),
       ],

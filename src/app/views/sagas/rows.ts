@@ -32,7 +32,7 @@ export interface SagaRow {
   still?: { sinceUs: number; holds: string };
 }
 
-const MODES: Readonly<Partial<Record<SagaView['mode'], RowState>>> = {
+const ROW_STATES: Readonly<Partial<Record<SagaView['mode'], RowState>>> = {
   compensating: 'compensating',
   needsPerson: 'person',
   done: 'done',
@@ -46,44 +46,49 @@ export interface Sagas {
 }
 
 /** All known sagas; null when no node has data about sagas. */
-export function sagasOf(glances: readonly NodeSnapshot<Shown>[], nowUs: number): Sagas | null {
-  const pictures = glances.flatMap(({ picture }) => picture ?? []);
-  const leads = pictures.filter((one) => one.role === 'orchestrator');
-  const parts = pictures.filter((one) => one.role === 'participant');
-  const plan = leads[0]?.plan ?? parts[0]?.plan;
+export function sagasOf(snapshots: readonly NodeSnapshot<Shown>[], nowUs: number): Sagas | null {
+  const nodeData = snapshots.flatMap(({ picture }) => picture ?? []);
+  const orchestrators = nodeData.filter((one) => one.role === 'orchestrator');
+  const participants = nodeData.filter((one) => one.role === 'participant');
+  const plan = orchestrators[0]?.plan ?? participants[0]?.plan;
   if (plan === undefined) return null;
-  const isLeadDown = glances.some(({ up, picture }) => !up && picture?.role === 'orchestrator');
-  const rows = [...leads.flatMap(orchestratedRows), ...choreographedRows(plan, parts)]
+  const isOrchestratorDown = snapshots.some(({ up, picture }) => !up && picture?.role === 'orchestrator');
+  const rows = [...orchestrators.flatMap(orchestratedRows), ...choreographedRows(plan, participants)]
     .map((row) => {
       if (!FILTERS.open(row.state)) return row;
       const isAbandoned =
-        row.state === 'compensating' && (row.choreographed ? parts : leads).every(({ abandons }) => abandons);
-      const standsStill =
-        isAbandoned || (isLeadDown && !row.choreographed) || nowUs - progressUs(row) > STILL_US;
-      return standsStill ? stopped(row, parts) : row;
+        row.state === 'compensating' &&
+        (row.choreographed ? participants : orchestrators).every(({ abandons }) => abandons);
+      const isStalled =
+        isAbandoned ||
+        (isOrchestratorDown && !row.choreographed) ||
+        nowUs - lastProgressUs(row) > STALLED_AFTER_US;
+      return isStalled ? markStalled(row, participants) : row;
     })
     .sort((a, b) => b.beganAtUs - a.beganAtUs || b.id - a.id);
   return { plan, rows: [...rows.filter(isStuck).reverse(), ...rows.filter((row) => !isStuck(row))] };
 }
 
 /** A saga counts as stalled when none of its steps has ended for this long. */
-const STILL_US = 1_000_000;
-const HELD: Readonly<Record<string, string>> = { payments: 'money', inventory: 'goods' };
+const STALLED_AFTER_US = 1_000_000;
+const RESOURCE_BY_SERVICE: Readonly<Record<string, string>> = { payments: 'money', inventory: 'goods' };
 
 export function isStuck({ still, state }: SagaRow): boolean {
   return still !== undefined || state === 'person';
 }
 
 /** The time at which its last step ended. */
-function progressUs({ beganAtUs, cells }: SagaRow): number {
+function lastProgressUs({ beganAtUs, cells }: SagaRow): number {
   const ended = cells.filter(({ state }) => ['done', 'refused', 'undone'].includes(state));
   return Math.max(beganAtUs, ...ended.map(({ atUs }) => atUs));
 }
 
 /** Marks a saga as stalled. If it is running forwards, its next step gets the state `still`. */
-function stopped(row: SagaRow, parts: readonly ParticipantPicture[]): SagaRow {
-  const sinceUs = progressUs(row);
-  const held = parts.flatMap(({ service, held: ids }) => (ids.includes(row.id) ? (HELD[service] ?? []) : []));
+function markStalled(row: SagaRow, participants: readonly ParticipantPicture[]): SagaRow {
+  const sinceUs = lastProgressUs(row);
+  const held = participants.flatMap(({ service, held: ids }) =>
+    ids.includes(row.id) ? (RESOURCE_BY_SERVICE[service] ?? []) : [],
+  );
   const next = row.state === 'running' ? row.cells.findIndex(({ state }) => state !== 'done') : -1;
   return {
     ...row,
@@ -96,7 +101,7 @@ function orchestratedRows({ sagas }: OrchestratorPicture): SagaRow[] {
   return sagas.map(({ id, mode, steps, stepAtUs, beganAtUs, endedAtUs, left }) => ({
     id,
     choreographed: false,
-    state: MODES[mode] ?? 'running',
+    state: ROW_STATES[mode] ?? 'running',
     beganAtUs,
     endedAtUs,
     cells: steps.map((state, i) => ({ state, atUs: stepAtUs[i] ?? -1 })),
@@ -108,20 +113,23 @@ function orchestratedRows({ sagas }: OrchestratorPicture): SagaRow[] {
  * The rows of choreographed sagas. No node knows such a saga completely, so its row combines the data of all
  * participants.
  */
-function choreographedRows(plan: readonly StepView[], parts: readonly ParticipantPicture[]): SagaRow[] {
-  const books = new Map(
-    parts.map(({ service, holdings }) => [service, new Map(holdings.map((one) => [one.saga, one]))]),
+function choreographedRows(
+  plan: readonly StepView[],
+  participants: readonly ParticipantPicture[],
+): SagaRow[] {
+  const holdingsByService = new Map(
+    participants.map(({ service, holdings }) => [service, new Map(holdings.map((one) => [one.saga, one]))]),
   );
-  const first = books.get(plan[0]?.at ?? '') ?? new Map<number, HoldingView>();
-  const under = bySaga(parts.flatMap(({ outbox }) => outbox));
-  const parked = bySaga(parts.flatMap((part) => part.parked));
+  const first = holdingsByService.get(plan[0]?.at ?? '') ?? new Map<number, HoldingView>();
+  const unsentBySaga = groupBySaga(participants.flatMap(({ outbox }) => outbox));
+  const parked = groupBySaga(participants.flatMap((part) => part.parked));
   return [...first.values()].map((begun) => {
-    const cells = plan.map((step): Cell => cellOf(step, books.get(step.at)?.get(begun.saga)));
-    for (const { step, undo } of under.get(begun.saga) ?? [])
-      markOpen(cells, step, undo ? 'undoing' : 'running');
+    const cells = plan.map((step): Cell => cellOf(step, holdingsByService.get(step.at)?.get(begun.saga)));
+    for (const { step, undo } of unsentBySaga.get(begun.saga) ?? [])
+      markPending(cells, step, undo ? 'undoing' : 'running');
     // A participant may list a saga as parked although it has continued, because only the response was lost.
     const stuck = begun.state === 'held' ? (parked.get(begun.saga) ?? []) : [];
-    for (const { step } of stuck) markOpen(cells, step, 'stuck');
+    for (const { step } of stuck) markPending(cells, step, 'stuck');
     const state = stuck.length > 0 ? 'person' : stateOf(begun, cells);
     const ended = state === 'done' || state === 'compensated';
     return {
@@ -136,18 +144,18 @@ function choreographedRows(plan: readonly StepView[], parts: readonly Participan
   });
 }
 
-function bySaga<T extends { saga: number }>(all: readonly T[]): Map<number, T[]> {
+function groupBySaga<T extends { saga: number }>(all: readonly T[]): Map<number, T[]> {
   const found = new Map<number, T[]>();
-  for (const news of all) {
-    const known = found.get(news.saga);
-    if (known) known.push(news);
-    else found.set(news.saga, [news]);
+  for (const item of all) {
+    const known = found.get(item.saga);
+    if (known) known.push(item);
+    else found.set(item.saga, [item]);
   }
   return found;
 }
 
 /** Sets the state of a step whose event is still on its way, if nothing else is known about the step. */
-function markOpen(cells: Cell[], step: number, state: CellState): void {
+function markPending(cells: Cell[], step: number, state: CellState): void {
   const before = cells[step];
   if (before === undefined || before.state === 'undone' || before.state === 'refused') return;
   if (before.state === 'done' && state === 'running') return;
@@ -200,7 +208,7 @@ export function nextColumn(
 }
 
 /** The rows that match a filter. `pinned` freezes the set of ids, so that no rows appear while the user reads. */
-export function shownRows(
+export function filterRows(
   rows: readonly SagaRow[],
   filter: Filter,
   pinned: ReadonlySet<number> | null,
@@ -208,7 +216,7 @@ export function shownRows(
   return rows.filter(({ id, state }) => FILTERS[filter](state) && (pinned === null || pinned.has(id)));
 }
 
-const ROW_WORDS: Readonly<Record<RowState, string>> = {
+const ROW_LABELS: Readonly<Record<RowState, string>> = {
   running: 'under way',
   compensating: 'being undone',
   done: 'done',
@@ -217,13 +225,13 @@ const ROW_WORDS: Readonly<Record<RowState, string>> = {
 };
 
 /** The state of a saga in words. */
-export function sayRow({ state, left, still, beganAtUs, endedAtUs }: SagaRow): string {
+export function describeRow({ state, left, still, beganAtUs, endedAtUs }: SagaRow): string {
   if (still) return still.holds === '' ? 'stands still' : `stands still, ${still.holds}`;
   if (state === 'done') return `done in ${((endedAtUs - beganAtUs) / 1_000_000).toFixed(1)} s`;
-  return left.length > 0 ? `${ROW_WORDS[state]}: ${left.join(', ')}` : ROW_WORDS[state];
+  return left.length > 0 ? `${ROW_LABELS[state]}: ${left.join(', ')}` : ROW_LABELS[state];
 }
 
-const CELL_WORDS: Readonly<Record<CellState, string>> = {
+const CELL_LABELS: Readonly<Record<CellState, string>> = {
   waiting: 'not started',
   running: 'under way',
   done: 'done',
@@ -235,12 +243,12 @@ const CELL_WORDS: Readonly<Record<CellState, string>> = {
   stuck: 'needs a person',
 };
 
-export function sayCell(state: CellState): string {
-  return CELL_WORDS[state];
+export function describeCell(state: CellState): string {
+  return CELL_LABELS[state];
 }
 
 /** The time to which a click on a column goes: the start of the saga, a step, or the end; −1 for none. */
-export function momentOf({ beganAtUs, endedAtUs, cells }: SagaRow, column: number): number {
+export function seekTimeOf({ beganAtUs, endedAtUs, cells }: SagaRow, column: number): number {
   if (column === 0) return beganAtUs;
   const cell = cells[column - 1];
   if (cell === undefined) return endedAtUs;

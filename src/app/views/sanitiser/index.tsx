@@ -5,7 +5,7 @@
 import purify from 'dompurify';
 import { useState } from 'react';
 import { encodeHtml, SCRIPTS } from '../../../patterns/web-defences/index';
-import { Bench, Side } from '../bench/bench';
+import { Bench, ResultPanel } from '../bench/bench';
 
 const SAMPLES = [
   ...SCRIPTS.map(({ text }) => text),
@@ -15,21 +15,21 @@ const SAMPLES = [
 
 export function View() {
   const [text, setText] = useState(SCRIPTS[1]?.text ?? '');
-  const left = purify.sanitize(text);
+  const sanitised = purify.sanitize(text);
   return (
     <Bench label="Sanitiser" asks="Somebody posts the comment" samples={SAMPLES} text={text} onText={setText}>
-      <Side title="Encoded">
+      <ResultPanel title="Encoded">
         <code>{encodeHtml(text)}</code>
         <p>The reader sees the comment as it was typed. Nothing in it is HTML any more.</p>
-      </Side>
-      <Side title="Sanitised by DOMPurify">
-        <code>{left}</code>
+      </ResultPanel>
+      <ResultPanel title="Sanitised by DOMPurify">
+        <code>{sanitised}</code>
         <p>
-          {left === ''
+          {sanitised === ''
             ? 'Nothing is left.'
             : 'Harmless HTML stays, such as bold text. Everything that could run a script is removed.'}
         </p>
-      </Side>
+      </ResultPanel>
     </Bench>
   );
 }

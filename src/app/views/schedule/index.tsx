@@ -7,7 +7,7 @@ import { counted } from '../../../scenario/wording';
 import { useInvariantView } from '../cluster/use-invariant-view';
 import { Aside, Empty } from '../frame';
 import styles from './schedule.module.css';
-import { bracketsOf, CATCH_UP, FATES, leadSpans, sayDaily } from './words';
+import { bracketsOf, CATCH_UP_LABELS, OUTCOME_LABELS, leaderSpans, describeDailyJobs } from './labels';
 
 export function View() {
   const board = useInvariantView<Schedule>('schedule');
@@ -16,7 +16,7 @@ export function View() {
   return (
     <Aside
       label="Schedule"
-      title={`It is ${clock.slice(0, 5)} in Berlin. A minute passes in a second. ${sayDaily(board)}`}
+      title={`It is ${clock.slice(0, 5)} in Berlin. A minute passes in a second. ${describeDailyJobs(board)}`}
     >
       <div className={styles.board} style={{ '--minutes': minutes.length } as CSSProperties}>
         <div className={styles.row} aria-hidden>
@@ -29,7 +29,7 @@ export function View() {
         </div>
         <div className={styles.row}>
           <span className={styles.name}>leader</span>
-          {leadSpans(board).map(({ leader, length }, index) => (
+          {leaderSpans(board).map(({ leader, length }, index) => (
             <span
               key={index}
               className={styles.lead}
@@ -51,7 +51,7 @@ export function View() {
             <span
               key={bracket.from}
               className={styles.bracket}
-              data-harm={bracket.isDamage || undefined}
+              data-harm={bracket.isFailure || undefined}
               style={{ gridColumn: `${bracket.from + 2} / ${bracket.to + 3}` }}
             >
               {bracket.says}
@@ -60,7 +60,7 @@ export function View() {
           ))}
         </div>
         <p className={styles.rule} data-off={catchUp === 'none' || undefined}>
-          <b>{CATCH_UP[catchUp][0]}:</b> {CATCH_UP[catchUp][1]}
+          <b>{CATCH_UP_LABELS[catchUp][0]}:</b> {CATCH_UP_LABELS[catchUp][1]}
         </p>
       </div>
     </Aside>
@@ -78,7 +78,7 @@ function Row({ row, minutes, now }: { row: ScheduleRow } & Pick<Schedule['pictur
         const refusal = cell?.wasRefused ? ', old leader refused' : '';
         const many = cell && cell.runs > 1 ? `, the worst of ${counted(cell.runs, 'run')}` : '';
         const label = cell
-          ? `${minutes[index]?.time ?? ''}${many}: ${FATES[cell.fate].says}${refusal}`
+          ? `${minutes[index]?.time ?? ''}${many}: ${OUTCOME_LABELS[cell.fate].says}${refusal}`
           : undefined;
         return (
           <span
@@ -98,7 +98,7 @@ function Row({ row, minutes, now }: { row: ScheduleRow } & Pick<Schedule['pictur
 }
 
 function Mark({ fate, lateMin, wasRefused }: NonNullable<ScheduleRow['cells'][number]>) {
-  const { word, sign } = FATES[fate];
+  const { word, sign } = OUTCOME_LABELS[fate];
   const isLate = fate === 'late' && lateMin > 0;
   return (
     <i className={styles.mark} data-fate={fate} aria-hidden>

@@ -4,11 +4,11 @@ import { widthOf } from '../../../ui/text-width';
 import type { Box } from '../../diagram/canvas/geometry';
 import { cellOf, type Entry } from '../../diagram/widgets/log/cell';
 import { text, type Mark } from '../../diagram/widgets/marks';
-import { fitted } from '../../diagram/widgets/type';
+import { fitText } from '../../diagram/widgets/text';
 import { sentenceMarks, type ViewStill } from '../../diagram/still/part';
-import { bracketsOf, CATCH_UP, FATES, leadSpans } from './words';
+import { bracketsOf, CATCH_UP_LABELS, OUTCOME_LABELS, leaderSpans } from './labels';
 
-const LOOKS: Readonly<Record<Fate, Entry['state']>> = {
+const CELL_STYLES: Readonly<Record<Fate, Entry['state']>> = {
   ahead: 'due',
   waits: 'due',
   onTime: 'late',
@@ -20,20 +20,20 @@ const LOOKS: Readonly<Record<Fate, Entry['state']>> = {
   lost: 'harm',
   double: 'harm',
 };
-const PITCH = 36;
-const NAME = { size: 13, ink: 'ink', isBold: true } as const;
+const ROW_PITCH_PX = 36;
+const NAME_STYLE = { size: 13, ink: 'ink', isBold: true } as const;
 
 function cellMarks(state: Entry['state'], wordings: readonly string[], place: Box): Mark[] {
   const { marks, ink } = cellOf({ state }, place);
   const middle = { x: place.x + place.width / 2, y: place.y + place.height / 2 };
   return [
     ...marks,
-    ...fitted(wordings, middle, place.width, { size: 12, ink, isBold: true, align: 'middle' }),
+    ...fitText(wordings, middle, place.width, { size: 12, ink, isBold: true, align: 'middle' }),
   ];
 }
 
-function wordsOf({ fate, lateMin }: NonNullable<ScheduleRow['cells'][number]>): string[] {
-  const { word = '', sign = '' } = FATES[fate];
+function cellLabelsOf({ fate, lateMin }: NonNullable<ScheduleRow['cells'][number]>): string[] {
+  const { word = '', sign = '' } = OUTCOME_LABELS[fate];
   return [word, fate === 'late' && lateMin > 0 ? String(lateMin) : sign];
 }
 
@@ -41,17 +41,18 @@ export const scheduleStill: ViewStill = (sight, width) => {
   const board = sight.invariantView<Schedule>('schedule');
   if (!board) return null;
   const rows = board.rows.filter(({ cells }) => cells.some(Boolean));
-  const left = Math.max(50, ...rows.map(({ job }) => widthOf(job, NAME))) + 8;
-  const pitch = (width - left) / board.minutes.length;
+  const left = Math.max(50, ...rows.map(({ job }) => widthOf(job, NAME_STYLE))) + 8;
+  const columnPitch = (width - left) / board.minutes.length;
   const place = (column: number, row: number, count = 1): Box => ({
-    x: left + column * pitch + 1,
-    y: row * PITCH,
-    width: count * pitch - 2,
-    height: PITCH - 6,
+    x: left + column * columnPitch + 1,
+    y: row * ROW_PITCH_PX,
+    width: count * columnPitch - 2,
+    height: ROW_PITCH_PX - 6,
   });
-  const name = (words: string, row: number): Mark => text(words, { x: 0, y: (row + 0.5) * PITCH - 3 }, NAME);
+  const name = (words: string, row: number): Mark =>
+    text(words, { x: 0, y: (row + 0.5) * ROW_PITCH_PX - 3 }, NAME_STYLE);
   let column = 0;
-  const leads = leadSpans(board).flatMap(({ leader, length }) => {
+  const leaderMarks = leaderSpans(board).flatMap(({ leader, length }) => {
     const wordings = leader === '' ? ['no leader', 'none'] : [`${leader} launches the jobs`, leader];
     return cellMarks(
       leader === '' ? 'gap' : 'fresh',
@@ -61,33 +62,48 @@ export const scheduleStill: ViewStill = (sight, width) => {
   });
   const times = board.minutes.flatMap(({ time }, i) =>
     /[05]$/.test(time)
-      ? fitted([time], { x: place(i, 0).x, y: -12 }, width - place(i, 0).x, { size: 12 })
+      ? fitText([time], { x: place(i, 0).x, y: -12 }, width - place(i, 0).x, { size: 12 })
       : [],
   );
   const cells = rows.flatMap(({ job, cells: own }, row) => [
     name(job, row + 1),
-    ...own.flatMap((cell, i) => (cell ? cellMarks(LOOKS[cell.fate], wordsOf(cell), place(i, row + 1)) : [])),
+    ...own.flatMap((cell, i) =>
+      cell ? cellMarks(CELL_STYLES[cell.fate], cellLabelsOf(cell), place(i, row + 1)) : [],
+    ),
   ]);
   const brackets = bracketsOf(board);
-  const [fates, rule] = [
+  const [outcomes, rule] = [
     brackets.map(({ says, more }) => `${says}${more}.`).join(' '),
-    `${CATCH_UP[board.catchUp].join(': ')}.`,
+    `${CATCH_UP_LABELS[board.catchUp].join(': ')}.`,
   ];
-  const ink = brackets.some(({ isDamage }) => isDamage) ? 'bad' : 'warn';
-  const [told, y] = sentenceMarks(fates, { x: 0, y: (rows.length + 1) * PITCH + 4 }, width, { ink });
-  const [ruled, bottom] = sentenceMarks(rule, { x: 0, y: y + 4 }, width, {
+  const ink = brackets.some(({ isFailure: isDamage }) => isDamage) ? 'bad' : 'warn';
+  const [outcomeMarks, y] = sentenceMarks(
+    outcomes,
+    { x: 0, y: (rows.length + 1) * ROW_PITCH_PX + 4 },
+    width,
+    { ink },
+  );
+  const [ruleMarks, bottom] = sentenceMarks(rule, { x: 0, y: y + 4 }, width, {
     size: 13,
     ink: board.catchUp === 'none' ? 'you' : 'ink2',
   });
   const hasMinutes = cells.some((mark) => mark.is === 'text' && /^\d+$/.test(mark.text));
-  const [key] = sentenceMarks(
+  const [legendMarks] = sentenceMarks(
     hasMinutes ? 'A number tells how many minutes a run was late.' : '',
     { x: 0, y: bottom + 2 },
     width,
     { size: 12, ink: 'ink2', isBold: false },
   );
   return {
-    marks: [...times, name('leader', 0), ...leads, ...cells, ...told, ...ruled, ...key],
-    says: ['A row for each job, and a column for each minute', fates, rule],
+    marks: [
+      ...times,
+      name('leader', 0),
+      ...leaderMarks,
+      ...cells,
+      ...outcomeMarks,
+      ...ruleMarks,
+      ...legendMarks,
+    ],
+    says: ['A row for each job, and a column for each minute', outcomes, rule],
   };
 };

@@ -10,9 +10,16 @@ import { NONE, useLab } from '../../state/run/store';
 import { useInvariantView } from '../cluster/use-invariant-view';
 import { Empty, Loading } from '../frame';
 import styles from './scoreboard.module.css';
-import { sayAvailable, sayConsistent, sayCount, saySide, wasSplit, type ScoreCell } from './scores';
+import {
+  availabilityCell,
+  consistencyCell,
+  countCell,
+  successRateCell,
+  wasPartitioned,
+  type ScoreCell,
+} from './scores';
 
-const MARKS = { good: Check, bad: X, warn: null, muted: null };
+const TONE_ICONS = { good: Check, bad: X, warn: null, muted: null };
 
 export function View() {
   const nodes = useLab((state) => state.opened?.nodes);
@@ -35,27 +42,27 @@ export function View() {
   );
 }
 
-function sayNetwork(stores: readonly StoreScore[]): string {
-  return stores.some((store) => store.split || wasSplit(store))
+function partitionCaption(stores: readonly StoreScore[]): string {
+  return stores.some((store) => store.split || wasPartitioned(store))
     ? 'All splits so far'
     : 'Split the network to fill this table';
 }
 
 function Table({ stores }: { stores: readonly StoreScore[] }) {
   const sides = [...new Set(stores.flatMap((one) => one.sides.map(({ side }) => side)))];
-  const about = useLessonStepNodes();
-  const isMarking = stores.some(({ marked }) => marked > 0);
+  const lessonNodes = useLessonStepNodes();
+  const flagsStaleReads = stores.some(({ marked }) => marked > 0);
   return (
     <table className={styles.table}>
       <colgroup>
         <col />
         {stores.map(({ store }) => (
-          <col key={store} className={about.includes(store) ? styles.about : undefined} />
+          <col key={store} className={lessonNodes.includes(store) ? styles.about : undefined} />
         ))}
       </colgroup>
       <thead>
         <tr>
-          <td>{sayNetwork(stores)}</td>
+          <td>{partitionCaption(stores)}</td>
           {stores.map(({ store }) => (
             <th key={store} scope="col">
               {store.toUpperCase()}
@@ -68,37 +75,37 @@ function Table({ stores }: { stores: readonly StoreScore[] }) {
           title="Consistent"
           help="no answer contradicts another"
           stores={stores}
-          says={sayConsistent}
+          says={consistencyCell}
           strong
         />
-        <Row title="Available" help="both sides get answers" stores={stores} says={sayAvailable} strong />
+        <Row title="Available" help="both sides get answers" stores={stores} says={availabilityCell} strong />
         {sides.map((side) => (
           <Row
             key={side}
             title={`Answered in the ${side}`}
             stores={stores}
-            says={(one) => saySide(one.sides.find((other) => other.side === side))}
+            says={(one) => successRateCell(one.sides.find((other) => other.side === side))}
           />
         ))}
         <Row
           title="Contradictions"
           help="old values; rare without a split"
           stores={stores}
-          says={({ anomalies }) => sayCount(anomalies)}
+          says={({ anomalies }) => countCell(anomalies)}
         />
-        {isMarking && (
+        {flagsStaleReads && (
           <Row
             title="Marked as possibly old"
             help="and how many really were old"
             stores={stores}
-            says={({ marked, markedOld }) => sayCount(marked, `${markedOld} old`)}
+            says={({ marked, markedOld }) => countCell(marked, `${markedOld} old`)}
           />
         )}
         <Row
           title="Conflicts"
           help="found after a split; rare without one"
           stores={stores}
-          says={({ conflicts, settled }) => sayCount(conflicts, `${settled} settled`)}
+          says={({ conflicts, settled }) => countCell(conflicts, `${settled} settled`)}
         />
       </tbody>
     </table>
@@ -126,7 +133,7 @@ function Row({
       </th>
       {stores.map((score) => {
         const { text, tone, detail } = says(score);
-        const Mark = strong && MARKS[tone];
+        const Mark = strong && TONE_ICONS[tone];
         return (
           <td key={score.store} data-tone={tone}>
             {Mark && <Mark size={20} strokeWidth={2.75} aria-hidden="true" />}

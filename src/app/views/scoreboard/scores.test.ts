@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { SideScore, StoreScore } from '../../../nodes/quorum/view';
-import { sayAvailable, sayConsistent, saySide, wasSplit } from './scores';
+import { availabilityCell, consistencyCell, successRateCell, wasPartitioned } from './scores';
 
 function side(name: string, askedSplit: number, answeredSplit: number): SideScore {
   return { side: name, asked: 50, answered: 40, askedSplit, answeredSplit };
@@ -16,13 +16,13 @@ const ap = store('ap', 3, side('north', 20, 20), side('south', 10, 10));
 const ca = store('ca', 0, side('north', 0, 0));
 
 it('says what a partition took from each, and nothing of one that met none', () => {
-  expect([cp, ap, ca].map((one) => sayConsistent(one).text)).toEqual(['yes', 'no', '–']);
-  expect([cp, ap, ca].map((one) => sayAvailable(one).text)).toEqual(['no', 'yes', '–']);
-  expect(sayAvailable(cp).detail).toBe('south only');
-  expect(cp.sides.map((one) => saySide(one))).toEqual([
+  expect([cp, ap, ca].map((one) => consistencyCell(one).text)).toEqual(['yes', 'no', '–']);
+  expect([cp, ap, ca].map((one) => availabilityCell(one).text)).toEqual(['no', 'yes', '–']);
+  expect(availabilityCell(cp).detail).toBe('south only');
+  expect(cp.sides.map((one) => successRateCell(one))).toEqual([
     { text: '5 %', detail: '1 of 20', tone: 'bad' },
     { text: '100 %', detail: '10 of 10', tone: 'good' },
   ]);
-  expect([cp, ap, ca].map(wasSplit)).toEqual([true, true, false]);
-  expect(sayAvailable({ ...cp, sides: [cp.sides[0]] }).text).toBe('no');
+  expect([cp, ap, ca].map(wasPartitioned)).toEqual([true, true, false]);
+  expect(availabilityCell({ ...cp, sides: [cp.sides[0]] }).text).toBe('no');
 });

@@ -15,37 +15,37 @@ const NOT_YET: ScoreCell = { text: '–', tone: 'muted' };
  * A side of the partition counts as available if at least this share of its requests succeeded. A few responses that
  * were in flight when the partition began are not sufficient.
  */
-const AVAILABLE = 0.9;
+const MIN_SUCCESS_RATE = 0.9;
 
-const FEWEST = 8;
+const MIN_REQUESTS = 8;
 
 function isAvailable({ askedSplit, answeredSplit }: SideScore): boolean {
-  return answeredSplit >= AVAILABLE * askedSplit;
+  return answeredSplit >= MIN_SUCCESS_RATE * askedSplit;
 }
 
-export function wasSplit({ sides }: StoreScore): boolean {
+export function wasPartitioned({ sides }: StoreScore): boolean {
   return sides.some(({ askedSplit }) => askedSplit > 0);
 }
 
 /** Whether all responses were consistent with a single copy of the data. */
-export function sayConsistent(score: StoreScore): ScoreCell {
+export function consistencyCell(score: StoreScore): ScoreCell {
   if (score.anomalies > 0) return { text: 'no', tone: 'bad' };
-  return wasSplit(score) ? { text: 'yes', tone: 'good' } : NOT_YET;
+  return wasPartitioned(score) ? { text: 'yes', tone: 'good' } : NOT_YET;
 }
 
 /** Whether every side stayed available during the partition. */
-export function sayAvailable(score: StoreScore): ScoreCell {
-  const asked = score.sides.filter(({ askedSplit }) => askedSplit > 0);
+export function availabilityCell(score: StoreScore): ScoreCell {
+  const activeSides = score.sides.filter(({ askedSplit }) => askedSplit > 0);
   // Too few requests prove nothing: the first responses were already in flight when the partition began.
-  if (asked.reduce((sum, { askedSplit }) => sum + askedSplit, 0) < FEWEST) return NOT_YET;
-  const good = asked.filter(isAvailable);
-  if (good.length === asked.length) return { text: 'yes', tone: 'good' };
-  if (good.length === 0) return { text: 'no', tone: 'bad' };
-  return { text: 'no', detail: `${good.map(({ side }) => side).join(', ')} only`, tone: 'bad' };
+  if (activeSides.reduce((sum, { askedSplit }) => sum + askedSplit, 0) < MIN_REQUESTS) return NOT_YET;
+  const availableSides = activeSides.filter(isAvailable);
+  if (availableSides.length === activeSides.length) return { text: 'yes', tone: 'good' };
+  if (availableSides.length === 0) return { text: 'no', tone: 'bad' };
+  return { text: 'no', detail: `${availableSides.map(({ side }) => side).join(', ')} only`, tone: 'bad' };
 }
 
 /** The success rate on one side of the partition. */
-export function saySide(side: SideScore | undefined): ScoreCell {
+export function successRateCell(side: SideScore | undefined): ScoreCell {
   if (side === undefined || side.askedSplit === 0) return NOT_YET;
   const detail = `${side.answeredSplit} of ${side.askedSplit}`;
   const text = `${Math.round((100 * side.answeredSplit) / side.askedSplit)} %`;
@@ -53,6 +53,6 @@ export function saySide(side: SideScore | undefined): ScoreCell {
 }
 
 /** The number of bad results, such as lost writes. */
-export function sayCount(count: number, detail?: string): ScoreCell {
+export function countCell(count: number, detail?: string): ScoreCell {
   return count > 0 ? { text: String(count), detail, tone: 'warn' } : { text: '0', tone: 'muted' };
 }

@@ -1,10 +1,10 @@
 /** The progress bar of a migration of keys between two shards. */
 import type { MoveView } from '../../../nodes/sharding/view';
-import { phasesOf } from './picture';
+import { phasesOf } from './model';
 import styles from './shard-map.module.css';
 
 /** The phases of the current migration. Without one, it shows `note`, the result of the last. */
-export function MoveSteps({
+export function MigrationProgress({
   move,
   note,
   colours,

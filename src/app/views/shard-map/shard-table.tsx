@@ -1,7 +1,7 @@
 /** The table of shards below the key strip. */
 import { formatNumber } from '../../../ui/format';
 import { select, useLab } from '../../state/run/store';
-import { HOT, type ShardRow } from './picture';
+import { HOT_LOAD_RATIO, type ShardRow } from './model';
 import styles from './shard-map.module.css';
 
 /** The keys of each shard, and its load compared with the mean. */
@@ -17,7 +17,7 @@ export function ShardTable({
 }) {
   const selected = useLab((state) => (state.selection?.kind === 'node' ? state.selection.id : ''));
   const total = rows.reduce((sum, { perSec }) => sum + perSec, 0);
-  const most = Math.max(1, ...rows.map(({ byMean }) => byMean));
+  const maxRelativeLoad = Math.max(1, ...rows.map(({ relativeLoad: byMean }) => byMean));
   return (
     <table aria-label="Shards" className={styles.table}>
       <thead>
@@ -31,7 +31,7 @@ export function ShardTable({
         </tr>
       </thead>
       <tbody>
-        {rows.map(({ id, part, rows: held, perSec, byMean }) => (
+        {rows.map(({ id, part, rows: held, perSec, relativeLoad: byMean }) => (
           <tr key={id} data-out={out.includes(id) || undefined} data-selected={id === selected || undefined}>
             <th scope="row">
               <button
@@ -52,11 +52,14 @@ export function ShardTable({
               <td className={styles.load}>
                 <span
                   className={styles.bar}
-                  style={{ width: `${((40 * byMean) / most).toFixed(1)}%`, background: colours.get(id) }}
+                  style={{
+                    width: `${((40 * byMean) / maxRelativeLoad).toFixed(1)}%`,
+                    background: colours.get(id),
+                  }}
                 />
-                <span data-hot={byMean >= HOT || undefined}>
+                <span data-hot={byMean >= HOT_LOAD_RATIO || undefined}>
                   {`${(total > 0 ? (100 * perSec) / total : 0).toFixed(0)} %`}
-                  {byMean >= HOT && ', most'}
+                  {byMean >= HOT_LOAD_RATIO && ', most'}
                 </span>
               </td>
             )}

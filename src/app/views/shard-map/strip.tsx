@@ -1,10 +1,10 @@
 /** The key space as a horizontal strip, coloured by the shard that owns each range. */
 import { cssPercent, formatNumber, formatPercent } from '../../../ui/format';
-import type { Recent, Stretch } from './picture';
+import type { RecentRequest, KeyRange } from './model';
 import styles from './shard-map.module.css';
 
 /** A range is labelled with its shard when it covers at least this fraction of the strip. */
-const NAMED = 0.07;
+const MIN_LABELLED_SHARE = 0.07;
 
 /** All keys in their order, in the colours of their shards. The latest requests are shown above their keys. */
 export function Strip({
@@ -15,13 +15,13 @@ export function Strip({
   out,
 }: {
   keys: number;
-  stretches: readonly Stretch[];
-  recent: readonly Recent[];
+  stretches: readonly KeyRange[];
+  recent: readonly RecentRequest[];
   colours: ReadonlyMap<string, string>;
   /** Shards that the router cannot reach. */
   out: readonly string[];
 }) {
-  const named = stretches.filter(({ from, to }) => to - from >= NAMED);
+  const named = stretches.filter(({ from, to }) => to - from >= MIN_LABELLED_SHARE);
   const says = named.map(({ owner, from, to }) => `${owner} ${formatPercent(to - from)}`).join(', ');
   return (
     <figure
@@ -48,7 +48,7 @@ export function Strip({
             className={styles.stretch}
             data-moving={isMoving || undefined}
             data-out={out.includes(owner) || undefined}
-            data-wide={to - from >= NAMED || undefined}
+            data-wide={to - from >= MIN_LABELLED_SHARE || undefined}
             // Each part is drawn slightly wider, so that there is no gap between neighbours.
             style={{
               left: cssPercent(from),
@@ -57,7 +57,7 @@ export function Strip({
             }}
             title={`${owner}, epoch ${epoch}`}
           >
-            {to - from >= NAMED && (
+            {to - from >= MIN_LABELLED_SHARE && (
               <span>
                 {owner}
                 {isMoving ? <small>moving</small> : epoch > 1 && <small>{`epoch ${epoch}`}</small>}

@@ -5,7 +5,7 @@ import { experimentSetup } from '../../../scenario/experiment';
 import type { SideBySide, Trial } from '../../../scenario/types';
 import { counted } from '../../../scenario/wording';
 import type { SweepJob } from '../../state/run/sweeps';
-import { countsChart, WAITING } from '../matrix/plan';
+import { countsChart, PENDING_CELL } from '../matrix/plan';
 
 const US_PER_S = 1_000_000;
 const STEP_US = 100_000;
@@ -46,14 +46,14 @@ const sum = (values: readonly number[]): number => values.reduce((total, value) 
  * Reduces one run to a number, by `reads.as`. `runs`: 1 if the metric counted anything, else 0. `rise`: the count in
  * the second half minus that in the first. `pause`: the longest time without a count, in seconds.
  */
-export function valueOf({ reads }: Trial, { lines }: SweptRun): number {
+export function measureRun({ reads }: Trial, { lines }: SweptRun): number {
   const counts = [...(lines[0]?.[0]?.lines[0]?.points ?? [])].filter((_, place) => place % 2 === 1);
   if (reads.as === 'runs') return Number(sum(counts) > 0);
   if (reads.as === 'rise') return sum(counts) - 2 * sum(counts.slice(0, counts.length / 2));
-  let [still, longest] = [0, 0];
+  let [idleSteps, longest] = [0, 0];
   for (const count of counts) {
-    still = count > 0 ? 0 : still + 1;
-    longest = Math.max(longest, still);
+    idleSteps = count > 0 ? 0 : idleSteps + 1;
+    longest = Math.max(longest, idleSteps);
   }
   return (longest * STEP_US) / US_PER_S;
 }
@@ -66,17 +66,20 @@ function cellOf({ reads }: Trial, values: readonly number[]): MatrixCell {
     const text = total === 0 ? 'never' : total === values.length ? 'always' : some;
     return { text, tone: reads.isHarm ? impact : 'calm' };
   }
-  const written = (value: number): string => value.toFixed(reads.as === 'pause' ? 1 : 0);
-  const [least, most] = [written(Math.min(...values)), written(Math.max(...values))];
+  const format = (value: number): string => value.toFixed(reads.as === 'pause' ? 1 : 0);
+  const [least, most] = [format(Math.min(...values)), format(Math.max(...values))];
   return {
-    text: written(total / values.length) + (reads.as === 'pause' ? ' s' : ''),
+    text: format(total / values.length) + (reads.as === 'pause' ? ' s' : ''),
     tone: 'calm',
     ...(least !== most && { detail: `${least} to ${most}` }),
   };
 }
 
 /** @param cellValues the value of each run, for each finished cell, row by row */
-export function pictureOf(comparison: SideBySide, made: readonly (readonly number[])[]): MatrixPicture {
+export function comparisonTableOf(
+  comparison: SideBySide,
+  cellValues: readonly (readonly number[])[],
+): MatrixPicture {
   const { systems, rows, seeds, note } = comparison;
   return {
     title: `Each cell: ${counted(seeds, 'run')}`,
@@ -85,8 +88,8 @@ export function pictureOf(comparison: SideBySide, made: readonly (readonly numbe
       title: trial.title,
       help: trial.help,
       cells: systems.map((_, column) => {
-        const values = made[row * systems.length + column];
-        return values ? cellOf(trial, values) : WAITING;
+        const values = cellValues[row * systems.length + column];
+        return values ? cellOf(trial, values) : PENDING_CELL;
       }),
     })),
     note,

@@ -1,24 +1,24 @@
 /** Reads the theme's colours and fonts for the sequence diagram from CSS variables. */
 import { readPalette, type Palette } from '../../../ui/colours';
 
-export interface Ink extends Palette {
+export interface SpaceTimePalette extends Palette {
   /** The colour of the horizontal grid lines. */
-  hair: string;
+  gridLine: string;
   good: string;
   /** The faint fill of the band that marks a fault. */
-  you2: string;
+  faultBand: string;
   mono: string;
 }
 
 /** Reads the current colours. This must be repeated when the theme changes. */
-export function readInk(): Ink {
+export function readSpaceTimePalette(): SpaceTimePalette {
   const style = getComputedStyle(document.documentElement);
   const token = (name: string): string => style.getPropertyValue(name).trim();
   return {
     ...readPalette(),
-    hair: token('--line'),
+    gridLine: token('--line'),
     good: token('--ok'),
-    you2: token('--youbg'),
+    faultBand: token('--youbg'),
     mono: token('--mono'),
   };
 }

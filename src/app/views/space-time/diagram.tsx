@@ -8,22 +8,22 @@ import { SpaceTimeFeed } from './feed';
 import { listenToGestures } from './gestures';
 import { timeToY } from './geometry';
 import { Painter } from './painter';
-import { flightAt, nextStop, stopsIn } from './rows';
+import { flightAt, adjacentEvent, eventsIn } from './rows';
 import styles from './space-time.module.css';
 import {
-  forgetInk,
-  goTo,
-  keepInSight,
-  lensNow,
+  clearPaletteCache,
+  seekToEvent,
+  followPlayhead,
+  currentViewport,
   nowUs,
   panBy,
-  pictureNow,
-  show,
-  showSpan,
+  currentScene,
+  scrollToTime,
+  scrollToTimes,
   shownNodes,
-  startStage,
-  useStage,
-} from './stage';
+  resetForLab,
+  useSpaceTime,
+} from './store';
 
 /** The diagram on one canvas. All actions are possible by pointer and by keys. */
 export function Diagram() {
@@ -31,7 +31,7 @@ export function Diagram() {
   const canvas = useRef<HTMLCanvasElement>(null);
   useEffect(() => {
     if (!box.current || !canvas.current) return;
-    return drive(box.current, canvas.current);
+    return connectCanvas(box.current, canvas.current);
   }, []);
   return (
     <div
@@ -43,13 +43,13 @@ export function Diagram() {
       onKeyDown={onKey}
       onFocus={({ currentTarget }) => {
         if (currentTarget.matches(':focus-visible'))
-          useStage.setState((stage) => ({ chosen: stage.chosen ?? newest() }));
+          useSpaceTime.setState((stage) => ({ chosen: stage.chosen ?? newestEvent() }));
       }}
     >
       <canvas ref={canvas} className={styles.canvas} />
-      <Tip />
-      <Told />
-      <Note />
+      <EventTooltip />
+      <SelectionAnnouncement />
+      <MissingDataNote />
     </div>
   );
 }
@@ -58,57 +58,57 @@ export function Diagram() {
  * Repaints the canvas and fetches data when the run, the size, the theme or the user's settings change.
  * @returns a cleanup function
  */
-function drive(box: HTMLElement, canvas: HTMLCanvasElement): () => void {
+function connectCanvas(box: HTMLElement, canvas: HTMLCanvasElement): () => void {
   const painter = new Painter(canvas);
   const feed = new SpaceTimeFeed();
   const onChange = (): void => {
-    startStage(useLab.getState());
-    keepInSight();
-    feed.wish();
+    resetForLab(useLab.getState());
+    followPlayhead();
+    feed.scheduleRefresh();
     painter.repaint();
   };
   const observer = new ResizeObserver(() => {
-    useStage.setState({ width: box.clientWidth, height: box.clientHeight });
+    useSpaceTime.setState({ width: box.clientWidth, height: box.clientHeight });
   });
   observer.observe(box);
-  const themed = new MutationObserver(() => {
-    forgetInk();
+  const themeObserver = new MutationObserver(() => {
+    clearPaletteCache();
     painter.repaint();
   });
-  themed.observe(document.documentElement, { attributeFilter: ['data-theme'] });
-  forgetInk();
-  const ends = [
+  themeObserver.observe(document.documentElement, { attributeFilter: ['data-theme'] });
+  clearPaletteCache();
+  const cleanups = [
     controller.frames.subscribe(onChange),
     useLab.subscribe(onChange),
-    useStage.subscribe(onChange),
+    useSpaceTime.subscribe(onChange),
     useWhy.subscribe(({ chain }) => {
-      if (chain) showSpan(chain.steps.map(({ atUs }) => atUs));
+      if (chain) scrollToTimes(chain.steps.map(({ atUs }) => atUs));
       onChange();
     }),
     listenToGestures(box),
   ];
   onChange();
   return () => {
-    for (const end of ends) end();
+    for (const cleanup of cleanups) cleanup();
     observer.disconnect();
-    themed.disconnect();
+    themeObserver.disconnect();
     feed.stop();
     painter.stop();
   };
 }
 
-function stopsAround() {
-  const { data } = useStage.getState();
+function loadedEvents() {
+  const { data } = useSpaceTime.getState();
   if (!data) return [];
-  const { filter, nodes } = pictureNow();
-  return stopsIn(data, { fromUs: data.fromUs, toUs: Math.min(data.toUs, nowUs()) }, filter, nodes);
+  const { filter, nodes } = currentScene();
+  return eventsIn(data, { fromUs: data.fromUs, toUs: Math.min(data.toUs, nowUs()) }, filter, nodes);
 }
 
-function newest() {
-  return stopsAround().at(-1) ?? null;
+function newestEvent() {
+  return loadedEvents().at(-1) ?? null;
 }
 
-const WAYS = {
+const KEY_DIRECTIONS = {
   ArrowUp: 'up',
   ArrowDown: 'down',
   ArrowLeft: 'left',
@@ -119,59 +119,59 @@ const WAYS = {
 
 function onKey(event: KeyboardEvent): void {
   if (event.ctrlKey || event.metaKey || event.altKey) return;
-  const { chosen, height } = useStage.getState();
-  if (event.key === 'Enter' && chosen) goTo(chosen);
+  const { chosen, height } = useSpaceTime.getState();
+  if (event.key === 'Enter' && chosen) seekToEvent(chosen);
   else if (event.key === 'PageUp') panBy(0, height / 2);
   else if (event.key === 'PageDown') panBy(0, -height / 2);
-  else if (Object.hasOwn(WAYS, event.key)) {
-    const way = WAYS[event.key as keyof typeof WAYS];
-    const stop = nextStop(stopsAround(), chosen, way, shownNodes(useLab.getState()));
-    if (stop) {
-      useStage.setState({ chosen: stop });
-      show(stop.atUs);
+  else if (Object.hasOwn(KEY_DIRECTIONS, event.key)) {
+    const direction = KEY_DIRECTIONS[event.key as keyof typeof KEY_DIRECTIONS];
+    const target = adjacentEvent(loadedEvents(), chosen, direction, shownNodes(useLab.getState()));
+    if (target) {
+      useSpaceTime.setState({ chosen: target });
+      scrollToTime(target.atUs);
     }
   } else return;
   event.preventDefault();
 }
 
 /** The tooltip for the event under the pointer. */
-function Tip() {
-  const hover = useStage((stage) => stage.hover);
+function EventTooltip() {
+  const hover = useSpaceTime((stage) => stage.hover);
   if (!hover) return null;
-  const lens = lensNow();
-  const x = lens.xs[hover.node] ?? lens.width / 2;
-  const y = timeToY(lens, hover.atUs);
-  const right = x > lens.width * 0.55;
-  const low = y > lens.height * 0.75;
+  const viewport = currentViewport();
+  const x = viewport.xs[hover.node] ?? viewport.width / 2;
+  const y = timeToY(viewport, hover.atUs);
+  const right = x > viewport.width * 0.55;
+  const low = y > viewport.height * 0.75;
   return (
     <div
       className={styles.tip}
       aria-hidden="true"
       style={{
-        [right ? 'right' : 'left']: `${Math.round(right ? lens.width - x + 14 : x + 14)}px`,
-        [low ? 'bottom' : 'top']: `${Math.round(low ? lens.height - y + 10 : y + 10)}px`,
+        [right ? 'right' : 'left']: `${Math.round(right ? viewport.width - x + 14 : x + 14)}px`,
+        [low ? 'bottom' : 'top']: `${Math.round(low ? viewport.height - y + 10 : y + 10)}px`,
       }}
     >
       <p>{hover.text}</p>
       <p className={styles.tipTime}>
         {formatMoment(hover.atUs)}
-        <TipSpan row={hover.row} />
+        <FlightTime row={hover.row} />
       </p>
     </div>
   );
 }
 
 /** The time between the sending of a message and its end. */
-function TipSpan({ row }: { row: number }) {
-  const data = useStage((stage) => stage.data);
+function FlightTime({ row }: { row: number }) {
+  const data = useSpaceTime((stage) => stage.data);
   if (!data || row < 0 || flightAt(data, row, 'endEvent') < 0) return null;
   const tookUs = flightAt(data, row, 'endUs') - flightAt(data, row, 'sentUs');
   return <>, took {formatSpan(tookUs)}</>;
 }
 
 /** Describes the selected event for screen readers. */
-function Told() {
-  const chosen = useStage((stage) => stage.chosen);
+function SelectionAnnouncement() {
+  const chosen = useSpaceTime((stage) => stage.chosen);
   return (
     <p className="visually-hidden" role="status">
       {chosen ? `${formatMoment(chosen.atUs)}: ${chosen.text}` : ''}
@@ -180,9 +180,9 @@ function Told() {
 }
 
 /** Explains why a part of the trace is not shown. */
-function Note() {
-  const missing = useStage((stage) => stage.data?.missing ?? null);
-  const rebuilding = useStage((stage) => stage.rebuilding);
+function MissingDataNote() {
+  const missing = useSpaceTime((stage) => stage.data?.missing ?? null);
+  const rebuilding = useSpaceTime((stage) => stage.rebuilding);
   const running = useLab((state) => state.life === 'running');
   const text = rebuilding
     ? 'Rebuilding this range by replay…'

@@ -1,28 +1,28 @@
 /** Fetches the visible part of the trace from the worker, with a margin, whenever the loaded data do not cover it. */
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
-import { sight } from './geometry';
-import { lensNow, takeData, useStage } from './stage';
+import { visibleRange } from './geometry';
+import { currentViewport, setTraceData, useSpaceTime } from './store';
 
-const EVERY_MS = 120;
+const REFRESH_DELAY_MS = 120;
 /** The maximum number of rows per request. */
-const LIMIT = 120_000;
+const MAX_ROWS = 120_000;
 /** The additional data that are fetched on each side, as a share of the visible range. */
-const AROUND = 0.6;
+const PREFETCH_SHARE = 0.6;
 
 export class SpaceTimeFeed {
   private busy = false;
   private timer: ReturnType<typeof setTimeout> | undefined;
-  private asked = '';
-  private about: unknown[] = [];
+  private lastRequestKey = '';
+  private runAndBranch: unknown[] = [];
 
   /** Schedules a check for missing data, unless a check or a request is already pending. */
-  wish(): void {
+  scheduleRefresh(): void {
     if (this.timer !== undefined || this.busy) return;
     this.timer = setTimeout(() => {
       this.timer = undefined;
       void this.refresh();
-    }, EVERY_MS);
+    }, REFRESH_DELAY_MS);
   }
 
   stop(): void {
@@ -35,47 +35,52 @@ export class SpaceTimeFeed {
     const { latest } = controller.frames;
     if (!latest || document.hidden || (life !== 'running' && life !== 'paused')) return;
     const { branch, us, events } = latest.position;
-    if (this.about[0] !== opened || this.about[1] !== branch) {
-      this.about = [opened, branch];
-      this.asked = '';
-      takeData(null);
-      useStage.setState({ chosen: null, hover: null });
+    if (this.runAndBranch[0] !== opened || this.runAndBranch[1] !== branch) {
+      this.runAndBranch = [opened, branch];
+      this.lastRequestKey = '';
+      setTraceData(null);
+      useSpaceTime.setState({ chosen: null, hover: null });
     }
-    const seen = sight(lensNow());
+    const visible = visibleRange(currentViewport());
     const rebuild = life !== 'running';
     if (
       this.covers(
-        { fromUs: Math.max(0, seen.fromUs), toUs: Math.min(us, seen.toUs) },
+        { fromUs: Math.max(0, visible.fromUs), toUs: Math.min(us, visible.toUs) },
         events,
-        seen.toUs >= us,
+        visible.toUs >= us,
       )
     )
       return;
-    const around = (seen.toUs - seen.fromUs) * AROUND;
-    const ask = { fromUs: seen.fromUs - around, toUs: seen.toUs + around, limit: LIMIT, rebuild };
-    const key = JSON.stringify([ask, events]);
+    const marginUs = (visible.toUs - visible.fromUs) * PREFETCH_SHARE;
+    const request = {
+      fromUs: visible.fromUs - marginUs,
+      toUs: visible.toUs + marginUs,
+      limit: MAX_ROWS,
+      rebuild,
+    };
+    const key = JSON.stringify([request, events]);
     // The same request would return the same data.
-    if (key === this.asked) return;
+    if (key === this.lastRequestKey) return;
     this.busy = true;
-    const slow = setTimeout(() => {
-      useStage.setState({ rebuilding: rebuild });
-    }, 2 * EVERY_MS);
-    const data = await controller.tryRequest('spaceTime', ask);
-    clearTimeout(slow);
-    useStage.setState({ rebuilding: false });
+    const slowTimer = setTimeout(() => {
+      useSpaceTime.setState({ rebuilding: rebuild });
+    }, 2 * REFRESH_DELAY_MS);
+    const data = await controller.tryRequest('spaceTime', request);
+    clearTimeout(slowTimer);
+    useSpaceTime.setState({ rebuilding: false });
     this.busy = false;
-    if (data && this.about[0] === useLab.getState().opened) {
-      this.asked = key;
-      takeData(data);
+    if (data && this.runAndBranch[0] === useLab.getState().opened) {
+      this.lastRequestKey = key;
+      setTraceData(data);
     }
-    this.wish();
+    this.scheduleRefresh();
   }
 
   /** Tells whether the loaded data cover the visible time range. Its newest part changes with every event. */
-  private covers(seen: { fromUs: number; toUs: number }, events: number, live: boolean): boolean {
-    const { data } = useStage.getState();
-    if (!data || data.fromUs > seen.fromUs) return false;
+  private covers(visible: { fromUs: number; toUs: number }, events: number, live: boolean): boolean {
+    const { data } = useSpaceTime.getState();
+    if (!data || data.fromUs > visible.fromUs) return false;
     if (live || data.events > events) return data.events === events;
-    return data.toUs >= seen.toUs;
+    return data.toUs >= visible.toUs;
   }
 }

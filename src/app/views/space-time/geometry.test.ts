@@ -4,30 +4,30 @@ import {
   clampTopUs,
   clampZoom,
   clipLine,
-  followed,
+  followingTopUs,
   GUTTER_PX,
-  HEAD_PX,
+  HEADER_PX,
   lanesOf,
-  nearLine,
-  sight,
-  spanned,
-  tickWords,
+  distanceToSegment,
+  visibleRange,
+  fitTimes,
+  formatTick,
   ticksOf,
   timeToY,
-  widestPan,
+  maxPanX,
   yToTime,
   zoomedTopUs,
-  type Lens,
+  type Viewport,
 } from './geometry';
 
-function lens(change: Partial<Lens> = {}): Lens {
+function lens(change: Partial<Viewport> = {}): Viewport {
   return {
     topUs: 1_000_000,
     usPerPx: 2_000,
     width: 600,
     height: 534,
     xs: new Float64Array(0),
-    lane: 80,
+    laneWidth: 80,
     ...change,
   };
 }
@@ -54,7 +54,7 @@ describe('time on the diagram', () => {
     fc.assert(
       fc.property(
         lenses,
-        fc.integer({ min: HEAD_PX, max: 500 }),
+        fc.integer({ min: HEADER_PX, max: 500 }),
         fc.double({ min: 0.1, max: 10, noNaN: true }),
         (one, y, factor) => {
           const usPerPx = clampZoom(one.usPerPx / factor);
@@ -69,10 +69,10 @@ describe('time on the diagram', () => {
     fc.assert(
       fc.property(lenses, (one) => {
         const { stepUs, times } = ticksOf(one);
-        const { fromUs, toUs } = sight(one);
+        const { fromUs, toUs } = visibleRange(one);
         expect(stepUs / one.usPerPx).toBeGreaterThanOrEqual(56);
         expect(times.every((us) => us >= fromUs && us <= toUs && us % stepUs === 0)).toBe(true);
-        expect(new Set(times.map((us) => tickWords(us, stepUs))).size).toBe(times.length);
+        expect(new Set(times.map((us) => formatTick(us, stepUs))).size).toBe(times.length);
       }),
     );
   });
@@ -82,19 +82,19 @@ describe('following now', () => {
   it('keeps now in sight, and moves no further than that needs', () => {
     fc.assert(
       fc.property(lenses, fc.integer({ min: 0, max: 1e9 }), ({ topUs, usPerPx, height }, now) => {
-        const next = followed(topUs, now, usPerPx, height);
+        const next = followingTopUs(topUs, now, usPerPx, height);
         const y = timeToY(lens({ topUs: next, usPerPx, height }), now);
-        expect(y).toBeGreaterThan(HEAD_PX - 0.001);
+        expect(y).toBeGreaterThan(HEADER_PX - 0.001);
         expect(y).toBeLessThanOrEqual(height);
-        expect(followed(next, now, usPerPx, height)).toBeCloseTo(next, 3);
+        expect(followingTopUs(next, now, usPerPx, height)).toBeCloseTo(next, 3);
       }),
     );
   });
 
   it('leaves the diagram where it is while now moves inside it', () => {
-    expect(followed(1_000_000, 1_500_000, 2_000, 534)).toBe(1_000_000);
-    expect(followed(1_000_000, 1_950_000, 2_000, 534)).toBe(1_950_000 - 860_000);
-    expect(followed(1_000_000, 200_000, 2_000, 534)).toBe(-24_000);
+    expect(followingTopUs(1_000_000, 1_500_000, 2_000, 534)).toBe(1_000_000);
+    expect(followingTopUs(1_000_000, 1_950_000, 2_000, 534)).toBe(1_950_000 - 860_000);
+    expect(followingTopUs(1_000_000, 200_000, 2_000, 534)).toBe(-24_000);
   });
 
   it('cannot be moved to where there is nothing', () => {
@@ -105,7 +105,7 @@ describe('following now', () => {
 
 describe('bringing a chain into sight', () => {
   it('changes nothing when it is in sight', () => {
-    expect(spanned([1_100_000, 1_900_000], lens())).toBeNull();
+    expect(fitTimes([1_100_000, 1_900_000], lens())).toBeNull();
   });
 
   it('shows all of it, and never zooms in', () => {
@@ -114,10 +114,10 @@ describe('bringing a chain into sight', () => {
         lenses,
         fc.array(fc.integer({ min: 0, max: 5_000_000 }), { minLength: 1 }),
         (one, times) => {
-          const next = spanned(times, one);
+          const next = fitTimes(times, one);
           if (!next) return;
           expect(next.usPerPx).toBeGreaterThanOrEqual(one.usPerPx);
-          const { fromUs, toUs } = sight(lens({ ...one, ...next }));
+          const { fromUs, toUs } = visibleRange(lens({ ...one, ...next }));
           if (next.usPerPx < 200_000) {
             expect(Math.min(...times)).toBeGreaterThanOrEqual(fromUs);
             expect(Math.max(...times)).toBeLessThanOrEqual(toUs + 1);
@@ -130,7 +130,7 @@ describe('bringing a chain into sight', () => {
 
 describe('lifelines', () => {
   it('spread over the width, those that are left out excepted', () => {
-    const { xs, lane } = lanesOf(4, [0, 2, 3], 600, 0);
+    const { xs, laneWidth: lane } = lanesOf(4, [0, 2, 3], 600, 0);
     expect(xs[1]).toBeNaN();
     expect(xs[0]).toBeGreaterThan(GUTTER_PX);
     expect(xs[2] - xs[0]).toBeCloseTo(lane);
@@ -138,19 +138,19 @@ describe('lifelines', () => {
   });
 
   it('keep a width at which names can be read, and can then be moved sideways to the last', () => {
-    const { xs, lane } = lanesOf(12, [...Array(12).keys()], 300, 1e9);
+    const { xs, laneWidth: lane } = lanesOf(12, [...Array(12).keys()], 300, 1e9);
     expect(lane).toBe(48);
     expect(xs[11]).toBeLessThan(300);
-    expect(widestPan(12, 300)).toBeGreaterThan(0);
-    expect(widestPan(3, 600)).toBe(0);
+    expect(maxPanX(12, 300)).toBeGreaterThan(0);
+    expect(maxPanX(3, 600)).toBe(0);
   });
 });
 
 describe('lines', () => {
   it('are near where they pass', () => {
-    expect(nearLine(5, 3, 0, 0, 10, 0)).toEqual({ distance: 3, along: 0.5 });
-    expect(nearLine(-3, 4, 0, 0, 10, 0)).toEqual({ distance: 5, along: 0 });
-    expect(nearLine(3, 4, 0, 0, 0, 0)).toEqual({ distance: 5, along: 0 });
+    expect(distanceToSegment(5, 3, 0, 0, 10, 0)).toEqual({ distance: 3, along: 0.5 });
+    expect(distanceToSegment(-3, 4, 0, 0, 10, 0)).toEqual({ distance: 5, along: 0 });
+    expect(distanceToSegment(3, 4, 0, 0, 0, 0)).toEqual({ distance: 5, along: 0 });
   });
 
   it('are cut off outside the drawing, and keep their way', () => {

@@ -1,7 +1,7 @@
 /** The coordinates of the space-time diagram. Time runs downwards, and each node has a vertical lifeline. Pure. */
 
 /** The visible part of the diagram. */
-export interface Lens {
+export interface Viewport {
   /** The time at the upper edge of the drawing, below the names. */
   topUs: number;
   usPerPx: number;
@@ -10,31 +10,31 @@ export interface Lens {
   /** The x coordinate of each lifeline, by the index of the node in `Opened.nodes`; NaN for hidden nodes. */
   xs: Float64Array;
   /** The width of the column of one lifeline. */
-  lane: number;
+  laneWidth: number;
 }
 
 /** The height of the names above the drawing, and the width of the times beside it. */
-export const HEAD_PX = 34;
+export const HEADER_PX = 34;
 export const GUTTER_PX = 62;
 /** The minimum width of a column. If there is less space, the diagram can be moved sideways. */
 const LANE_MIN_PX = 48;
 /** While the diagram follows the run, the current time is at this share of its height. */
-const NOW_AT = 0.86;
+const PLAYHEAD_SHARE = 0.86;
 const US_PER_PX_MIN = 0.5;
 const US_PER_PX_MAX = 200_000;
 const EDGE_PX = 12;
 
-export function timeToY(lens: Lens, us: number): number {
-  return HEAD_PX + (us - lens.topUs) / lens.usPerPx;
+export function timeToY(viewport: Viewport, us: number): number {
+  return HEADER_PX + (us - viewport.topUs) / viewport.usPerPx;
 }
 
-export function yToTime(lens: Lens, y: number): number {
-  return lens.topUs + (y - HEAD_PX) * lens.usPerPx;
+export function yToTime(viewport: Viewport, y: number): number {
+  return viewport.topUs + (y - HEADER_PX) * viewport.usPerPx;
 }
 
 /** The visible time range. */
-export function sight(lens: Lens): { fromUs: number; toUs: number } {
-  return { fromUs: lens.topUs, toUs: yToTime(lens, lens.height) };
+export function visibleRange(viewport: Viewport): { fromUs: number; toUs: number } {
+  return { fromUs: viewport.topUs, toUs: yToTime(viewport, viewport.height) };
 }
 
 export function clampZoom(usPerPx: number): number {
@@ -42,27 +42,27 @@ export function clampZoom(usPerPx: number): number {
 }
 
 /** The time at the upper edge that keeps the current time visible, with as little scrolling as possible. */
-export function followed(topUs: number, nowUs: number, usPerPx: number, height: number): number {
-  const span = (height - HEAD_PX) * usPerPx;
+export function followingTopUs(topUs: number, nowUs: number, usPerPx: number, height: number): number {
+  const span = (height - HEADER_PX) * usPerPx;
   const lowest = -EDGE_PX * usPerPx;
-  if (nowUs > topUs + span * NOW_AT) return Math.max(lowest, nowUs - span * NOW_AT);
+  if (nowUs > topUs + span * PLAYHEAD_SHARE) return Math.max(lowest, nowUs - span * PLAYHEAD_SHARE);
   return nowUs < topUs + span * 0.04 ? Math.max(lowest, nowUs - span / 2) : Math.max(lowest, topUs);
 }
 
 /** The time at the upper edge after a zoom that keeps the time at `y` in its position. */
-export function zoomedTopUs(lens: Lens, y: number, usPerPx: number): number {
-  return yToTime(lens, y) - (y - HEAD_PX) * usPerPx;
+export function zoomedTopUs(viewport: Viewport, y: number, usPerPx: number): number {
+  return yToTime(viewport, y) - (y - HEADER_PX) * usPerPx;
 }
 
 /** Limits the time at the upper edge, so that the diagram is never empty. */
 export function clampTopUs(topUs: number, usPerPx: number, height: number, nowUs: number): number {
-  const span = (height - HEAD_PX) * usPerPx;
+  const span = (height - HEADER_PX) * usPerPx;
   const lowest = -EDGE_PX * usPerPx;
   return Math.max(lowest, Math.min(topUs, Math.max(lowest, nowUs - span * 0.1)));
 }
 
 /** The maximum distance by which the columns can be moved to the left. */
-export function widestPan(lanes: number, width: number): number {
+export function maxPanX(lanes: number, width: number): number {
   return Math.max(0, lanes * LANE_MIN_PX - (width - GUTTER_PX - EDGE_PX));
 }
 
@@ -74,59 +74,59 @@ export function lanesOf(
   shown: readonly number[],
   width: number,
   panX: number,
-): Pick<Lens, 'xs' | 'lane'> {
-  const room = width - GUTTER_PX - EDGE_PX;
-  const lane = Math.max(LANE_MIN_PX, room / Math.max(1, shown.length));
-  const pan = Math.min(panX, widestPan(shown.length, width));
+): Pick<Viewport, 'xs' | 'laneWidth'> {
+  const availablePx = width - GUTTER_PX - EDGE_PX;
+  const lane = Math.max(LANE_MIN_PX, availablePx / Math.max(1, shown.length));
+  const pan = Math.min(panX, maxPanX(shown.length, width));
   const xs = new Float64Array(nodes).fill(NaN);
   for (const [i, node] of shown.entries()) xs[node] = GUTTER_PX + (i + 0.5) * lane - pan;
-  return { xs, lane };
+  return { xs, laneWidth: lane };
 }
 
 /** The free space above and below a time range that is scrolled into view, as a share of the height. */
-const SPAN_EDGE = 0.12;
+const FIT_MARGIN = 0.12;
 
 /**
  * The position and zoom with which all given times are visible together; null when they are visible already. It never
  * zooms in.
  */
-export function spanned(
+export function fitTimes(
   times: readonly number[],
-  { topUs, usPerPx, height }: Pick<Lens, 'topUs' | 'usPerPx' | 'height'>,
-): Pick<Lens, 'topUs' | 'usPerPx'> | null {
+  { topUs, usPerPx, height }: Pick<Viewport, 'topUs' | 'usPerPx' | 'height'>,
+): Pick<Viewport, 'topUs' | 'usPerPx'> | null {
   const [first, last] = [Math.min(...times), Math.max(...times)];
-  const room = height - HEAD_PX;
-  if (first >= topUs && last <= topUs + room * usPerPx) return null;
-  const wide = clampZoom(Math.max(usPerPx, (last - first) / (room * (1 - 2 * SPAN_EDGE))));
+  const availablePx = height - HEADER_PX;
+  if (first >= topUs && last <= topUs + availablePx * usPerPx) return null;
+  const wide = clampZoom(Math.max(usPerPx, (last - first) / (availablePx * (1 - 2 * FIT_MARGIN))));
   const middle = (first + last) / 2;
-  return { usPerPx: wide, topUs: Math.max(-EDGE_PX * wide, middle - (room * wide) / 2) };
+  return { usPerPx: wide, topUs: Math.max(-EDGE_PX * wide, middle - (availablePx * wide) / 2) };
 }
 
-const STEPS = [1, 2, 5] as const;
-const TICK_PX = 56;
+const TICK_STEPS = [1, 2, 5] as const;
+const MIN_TICK_GAP_PX = 56;
 
 /** The times of the horizontal lines: round times with a minimum distance. */
-export function ticksOf(lens: Lens): { stepUs: number; times: number[] } {
-  const wanted = lens.usPerPx * TICK_PX;
+export function ticksOf(viewport: Viewport): { stepUs: number; times: number[] } {
+  const wanted = viewport.usPerPx * MIN_TICK_GAP_PX;
   let stepUs = 1;
   for (let power = 1; stepUs < wanted; power *= 10) {
-    stepUs = power * (STEPS.find((step) => step * power >= wanted) ?? 10);
+    stepUs = power * (TICK_STEPS.find((step) => step * power >= wanted) ?? 10);
   }
-  const { fromUs, toUs } = sight(lens);
+  const { fromUs, toUs } = visibleRange(viewport);
   const times: number[] = [];
   for (let us = Math.max(0, Math.ceil(fromUs / stepUs) * stepUs); us <= toUs; us += stepUs) times.push(us);
   return { stepUs, times };
 }
 
 /** The text of a time on the scale, as precise as its step requires. */
-export function tickWords(us: number, stepUs: number): string {
+export function formatTick(us: number, stepUs: number): string {
   const digits =
     stepUs >= 1e6 ? 0 : stepUs >= 1e5 ? 1 : stepUs >= 1e4 ? 2 : stepUs >= 1e3 ? 3 : stepUs >= 100 ? 4 : 6;
   return `${(us / 1e6).toFixed(digits)} s`;
 }
 
 /** The distance of a point from a line segment, and the position of the nearest point on this segment. */
-export function nearLine(
+export function distanceToSegment(
   x: number,
   y: number,
   x0: number,
@@ -142,13 +142,13 @@ export function nearLine(
 
 /** Removes the parts of a line above and below the drawing, so that long lines are as fast to draw as short ones. */
 export function clipLine(
-  lens: Lens,
+  viewport: Viewport,
   x0: number,
   y0: number,
   x1: number,
   y1: number,
 ): [number, number, number, number] | null {
-  const [low, high] = [-40, lens.height + 40];
+  const [low, high] = [-40, viewport.height + 40];
   if ((y0 < low && y1 < low) || (y0 > high && y1 > high)) return null;
   const at = (y: number): number => x0 + ((x1 - x0) * (y - y0)) / (y1 - y0);
   let [ax, ay, bx, by] = [x0, y0, x1, y1];

@@ -4,17 +4,17 @@
 import { chooseMessage } from '../../diagram/canvas/letter/choose';
 import { controller } from '../../state/run/controller';
 import { select, useLab } from '../../state/run/store';
-import { HEAD_PX } from './geometry';
-import { laneAt, stopAt } from './hit';
-import { flightAt, type Stop } from './rows';
-import { goTo, lensNow, panBy, pictureNow, useStage, zoomBy } from './stage';
+import { HEADER_PX } from './geometry';
+import { laneAt, hitTestEvent } from './hit';
+import { flightAt, type LifelineEvent } from './rows';
+import { seekToEvent, currentViewport, panBy, currentScene, useSpaceTime, zoomBy } from './store';
 
-const DRAG_PX = 4;
-const WHEEL = 0.0016;
+const DRAG_THRESHOLD_PX = 4;
+const WHEEL_ZOOM_RATE = 0.0016;
 /** The height of a line in pixels, for mouse wheels that report lines. */
 const LINE_PX = 16;
 
-interface Place {
+interface Point {
   x: number;
   y: number;
 }
@@ -23,33 +23,33 @@ interface Place {
  * Seeks to an event. For a message, it also opens the message's action bar, at a moment when the message is in flight:
  * now if possible, otherwise just after it was sent or just before it ends.
  */
-async function openStop(stop: Stop, at: Place): Promise<void> {
-  const { data } = useStage.getState();
-  const { entry, row } = stop;
+async function openEvent(target: LifelineEvent, at: Point): Promise<void> {
+  const { data } = useSpaceTime.getState();
+  const { entry, row } = target;
   if (!data || !('link' in entry) || flightAt(data, row, 'sendEvent') === flightAt(data, row, 'endEvent')) {
-    goTo(stop);
+    seekToEvent(target);
     return;
   }
   controller.pause();
-  useStage.setState({ chosen: stop });
+  useSpaceTime.setState({ chosen: target });
   if (!(await controller.tryRequest('message', entry))) {
     await (entry.sent
-      ? controller.seek(stop.atUs, stop.event)
-      : controller.seek(stop.atUs - 1, stop.event - 1));
+      ? controller.seek(target.atUs, target.event)
+      : controller.seek(target.atUs - 1, target.event - 1));
   }
   await chooseMessage(entry, at);
 }
 
 class Gestures {
   private readonly element: HTMLElement;
-  private readonly pointers = new Map<number, Place>();
+  private readonly pointers = new Map<number, Point>();
   private dragged = false;
 
   constructor(element: HTMLElement) {
     this.element = element;
   }
 
-  private placeOf(event: PointerEvent | WheelEvent): Place {
+  private localPointOf(event: PointerEvent | WheelEvent): Point {
     const { left, top } = this.element.getBoundingClientRect();
     return { x: event.clientX - left, y: event.clientY - top };
   }
@@ -57,48 +57,49 @@ class Gestures {
   readonly onPointerDown = (event: PointerEvent): void => {
     if (event.button !== 0) return;
     if (this.pointers.size === 0) this.dragged = false;
-    this.pointers.set(event.pointerId, this.placeOf(event));
+    this.pointers.set(event.pointerId, this.localPointOf(event));
     this.element.setPointerCapture(event.pointerId);
   };
 
   readonly onPointerMove = (event: PointerEvent): void => {
-    const at = this.placeOf(event);
+    const at = this.localPointOf(event);
     const before = this.pointers.get(event.pointerId);
     if (!before) {
       if (event.pointerType === 'mouse')
-        useStage.setState({ hover: stopAt(lensNow(), pictureNow(), at.x, at.y) });
+        useSpaceTime.setState({ hover: hitTestEvent(currentViewport(), currentScene(), at.x, at.y) });
       return;
     }
-    if (!this.dragged && Math.hypot(at.x - before.x, at.y - before.y) < DRAG_PX) return;
+    if (!this.dragged && Math.hypot(at.x - before.x, at.y - before.y) < DRAG_THRESHOLD_PX) return;
     this.dragged = true;
     const other = [...this.pointers].find(([id]) => id !== event.pointerId)?.[1];
     this.pointers.set(event.pointerId, at);
     if (!other) {
-      useStage.setState({ hover: null });
+      useSpaceTime.setState({ hover: null });
       panBy(at.x - before.x, at.y - before.y);
       return;
     }
-    const apart = (place: Place): number => Math.max(12, Math.hypot(place.x - other.x, place.y - other.y));
-    zoomBy(apart(at) / apart(before), (at.y + other.y) / 2);
+    const distanceToOther = (place: Point): number =>
+      Math.max(12, Math.hypot(place.x - other.x, place.y - other.y));
+    zoomBy(distanceToOther(at) / distanceToOther(before), (at.y + other.y) / 2);
   };
 
   readonly onPointerUp = (event: PointerEvent): void => {
     const known = this.pointers.delete(event.pointerId);
     if (!known || this.dragged || event.type === 'pointercancel') return;
-    const at = this.placeOf(event);
-    const lens = lensNow();
-    if (at.y < HEAD_PX) {
-      const node = useLab.getState().opened?.nodes[laneAt(lens, at.x)];
+    const at = this.localPointOf(event);
+    const viewport = currentViewport();
+    if (at.y < HEADER_PX) {
+      const node = useLab.getState().opened?.nodes[laneAt(viewport, at.x)];
       if (node) select({ kind: 'node', id: node.id });
       return;
     }
-    const stop = stopAt(lens, pictureNow(), at.x, at.y);
-    if (stop) void openStop(stop, { x: event.clientX, y: event.clientY });
+    const target = hitTestEvent(viewport, currentScene(), at.x, at.y);
+    if (target) void openEvent(target, { x: event.clientX, y: event.clientY });
     else if (useLab.getState().selection?.kind === 'message') select(null);
   };
 
   readonly onPointerLeave = (): void => {
-    useStage.setState({ hover: null });
+    useSpaceTime.setState({ hover: null });
   };
 
   readonly onWheel = (event: WheelEvent): void => {
@@ -108,7 +109,10 @@ class Gestures {
       panBy(-(event.deltaX === 0 ? event.deltaY : event.deltaX) * unit, 0);
       return;
     }
-    zoomBy(Math.exp(-event.deltaY * unit * WHEEL * (event.ctrlKey ? 4 : 1)), this.placeOf(event).y);
+    zoomBy(
+      Math.exp(-event.deltaY * unit * WHEEL_ZOOM_RATE * (event.ctrlKey ? 4 : 1)),
+      this.localPointOf(event).y,
+    );
   };
 }
 

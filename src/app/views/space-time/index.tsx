@@ -5,18 +5,18 @@ import { Diagram } from './diagram';
 import { Loading } from '../frame';
 import styles from './space-time.module.css';
 import { Tools } from './tools';
-import { InWords } from './in-words';
+import { EventList } from './in-words';
 
 export function View() {
   const opened = useLab((state) => state.opened);
-  const [words, setWords] = useState(false);
+  const [showsText, setShowsText] = useState(false);
   if (!opened) return <Loading />;
   return (
     <section className={styles.view} aria-label="Space-time">
-      <Tools words={words} onWords={setWords} />
+      <Tools words={showsText} onWords={setShowsText} />
       <div className={styles.stage}>
         <Diagram />
-        {words && <InWords />}
+        {showsText && <EventList />}
       </div>
     </section>
   );

@@ -1,11 +1,11 @@
 /** Draws the diagram on its canvas, at most once per animation frame. */
 import { fitCanvas } from '../../../ui/fit-canvas';
 import { drawSpaceTime } from './draw';
-import { lensNow, pictureNow } from './stage';
+import { currentViewport, currentScene } from './store';
 
 export class Painter {
   private readonly canvas: HTMLCanvasElement;
-  private asked = 0;
+  private frameRequest = 0;
 
   constructor(canvas: HTMLCanvasElement) {
     this.canvas = canvas;
@@ -13,20 +13,20 @@ export class Painter {
 
   /** Requests a redraw in the next animation frame. */
   repaint(): void {
-    if (this.asked !== 0) return;
-    this.asked = requestAnimationFrame(() => {
-      this.asked = 0;
+    if (this.frameRequest !== 0) return;
+    this.frameRequest = requestAnimationFrame(() => {
+      this.frameRequest = 0;
       this.paint();
     });
   }
 
   stop(): void {
-    cancelAnimationFrame(this.asked);
-    this.asked = 0;
+    cancelAnimationFrame(this.frameRequest);
+    this.frameRequest = 0;
   }
 
   private paint(): void {
     const fitted = this.canvas.clientWidth > 0 ? fitCanvas(this.canvas) : null;
-    if (fitted) drawSpaceTime(fitted.context, lensNow(), pictureNow());
+    if (fitted) drawSpaceTime(fitted.context, currentViewport(), currentScene());
   }
 }

@@ -2,9 +2,9 @@
 import { POINT_KIND, type SpaceTimeData } from '../../../protocol/space-time';
 import type { Tone } from '../../../protocol/messages';
 import type { Pen } from '../../../ui/pen';
-import { GUTTER_PX, HEAD_PX, sight, timeToY, type Lens } from './geometry';
-import type { Picture } from './picture';
-import { breaksOf, flightsIn, localRuns, pointAt, pointsIn, toneAt } from './rows';
+import { GUTTER_PX, HEADER_PX, visibleRange, timeToY, type Viewport } from './geometry';
+import type { SpaceTimeScene } from './scene';
+import { indexMessageTimes, flightsIn, localRuns, pointAt, pointsIn, toneAt } from './rows';
 
 const COLOURS = {
   calm: 'ink2',
@@ -15,37 +15,37 @@ const COLOURS = {
   chosen: 'you',
 } as const;
 
-function toneColour(tone: Tone, palette: Picture['palette']): string {
+function toneColour(tone: Tone, palette: SpaceTimeScene['palette']): string {
   return palette[COLOURS[tone]];
 }
 
 /** Draws the events of nodes: marks on lifelines, with words beside them. */
-export function drawPoints(pen: Pen, lens: Lens, picture: Picture, data: SpaceTimeData): void {
-  const { fromUs, toUs } = sight(lens);
-  const [first, last] = pointsIn(data, fromUs, Math.min(toUs, picture.nowUs));
-  drawLocals(pen, lens, picture, data, [first, last]);
+export function drawPoints(pen: Pen, viewport: Viewport, scene: SpaceTimeScene, data: SpaceTimeData): void {
+  const { fromUs, toUs } = visibleRange(viewport);
+  const [first, last] = pointsIn(data, fromUs, Math.min(toUs, scene.nowUs));
+  drawLocalEvents(pen, viewport, scene, data, [first, last]);
   const labels: { row: number; x: number; y: number }[] = [];
   for (let row = first; row < last; row++) {
     const kind = pointAt(data, row, 'kind');
     if (kind === POINT_KIND.local) continue;
-    const x = lens.xs[pointAt(data, row, 'node')] ?? NaN;
-    const y = timeToY(lens, pointAt(data, row, 'atUs'));
+    const x = viewport.xs[pointAt(data, row, 'node')] ?? NaN;
+    const y = timeToY(viewport, pointAt(data, row, 'atUs'));
     if (Number.isNaN(x)) {
       if (kind === POINT_KIND.input || kind === POINT_KIND.broken) labels.push({ row, x: GUTTER_PX - 4, y });
       continue;
     }
     labels.push({ row, x, y });
-    const lit = picture.lit?.events.has(pointAt(data, row, 'event')) === true;
-    pen.globalAlpha = picture.lit && !lit ? 0.35 : 1;
-    pen.fillStyle = lit ? picture.palette.you : toneColour(toneAt(data, row), picture.palette);
-    mark(pen, kind, x, y);
+    const lit = scene.lit?.events.has(pointAt(data, row, 'event')) === true;
+    pen.globalAlpha = scene.lit && !lit ? 0.35 : 1;
+    pen.fillStyle = lit ? scene.palette.you : toneColour(toneAt(data, row), scene.palette);
+    drawMarker(pen, kind, x, y);
     pen.globalAlpha = 1;
   }
-  drawLabels(pen, lens, picture, data, labels);
+  drawLabels(pen, viewport, scene, data, labels);
 }
 
 /** Draws a mark with the shape that the log uses. */
-function mark(pen: Pen, kind: number, x: number, y: number): void {
+function drawMarker(pen: Pen, kind: number, x: number, y: number): void {
   if (kind === POINT_KIND.life || kind === POINT_KIND.log) {
     const size = kind === POINT_KIND.life ? 5 : 3;
     pen.fillRect(x - size, y - size, 2 * size, 2 * size);
@@ -61,22 +61,22 @@ function mark(pen: Pen, kind: number, x: number, y: number): void {
 }
 
 /** Draws timers, ends of work and call events as small ticks. A sequence of them may be drawn as one mark. */
-function drawLocals(
+function drawLocalEvents(
   pen: Pen,
-  lens: Lens,
-  picture: Picture,
+  viewport: Viewport,
+  scene: SpaceTimeScene,
   data: SpaceTimeData,
   [first, last]: [number, number],
 ): void {
-  const { palette, filter, lit } = picture;
+  const { palette, filter, lit } = scene;
   if (filter.collapsed) {
-    const { fromUs, toUs } = sight(lens);
-    const seen = flightsIn(data, fromUs, toUs, picture.longestUs);
-    const runs = localRuns(data, first, last, breaksOf(data, ...seen, picture.nodes.length));
+    const { fromUs, toUs } = visibleRange(viewport);
+    const seen = flightsIn(data, fromUs, toUs, scene.longestUs);
+    const runs = localRuns(data, first, last, indexMessageTimes(data, ...seen, scene.nodes.length));
     for (const run of runs) {
-      const x = lens.xs[run.node] ?? NaN;
+      const x = viewport.xs[run.node] ?? NaN;
       if (Number.isNaN(x) || run.count < 2) continue;
-      const [a, b] = [timeToY(lens, run.fromUs), timeToY(lens, run.toUs)];
+      const [a, b] = [timeToY(viewport, run.fromUs), timeToY(viewport, run.toUs)];
       pen.fillStyle = palette.ink3;
       pen.fillRect(x - 3, a - 1, 6, Math.max(2, b - a + 2));
     }
@@ -86,8 +86,8 @@ function drawLocals(
   for (let row = first; row < last; row++) {
     if (pointAt(data, row, 'kind') !== POINT_KIND.local) continue;
     const node = pointAt(data, row, 'node');
-    const x = lens.xs[node] ?? NaN;
-    const y = timeToY(lens, pointAt(data, row, 'atUs'));
+    const x = viewport.xs[node] ?? NaN;
+    const y = timeToY(viewport, pointAt(data, row, 'atUs'));
     const bad = toneAt(data, row) === 'bad';
     const isLit = lit?.events.has(pointAt(data, row, 'event')) === true;
     if (Number.isNaN(x) || (!bad && !isLit && y - (drawn.get(node) ?? -99) < 2)) continue;
@@ -101,7 +101,7 @@ function drawLocals(
 const LABEL_PX = 15;
 const LABEL_MIN_PX = 150;
 /** The priority of labels. If two labels overlap, the one with the higher number is shown. */
-const WEIGHT: Readonly<Record<number, number>> = {
+const LABEL_PRIORITY: Readonly<Record<number, number>> = {
   [POINT_KIND.broken]: 5,
   [POINT_KIND.mode]: 4,
   [POINT_KIND.life]: 3,
@@ -111,39 +111,39 @@ const WEIGHT: Readonly<Record<number, number>> = {
 
 function drawLabels(
   pen: Pen,
-  lens: Lens,
-  picture: Picture,
+  viewport: Viewport,
+  scene: SpaceTimeScene,
   data: SpaceTimeData,
   labels: { row: number; x: number; y: number }[],
 ): void {
-  const { palette, nodes } = picture;
-  const said = new Set<string>();
+  const { palette, nodes } = scene;
+  const drawnPatterns = new Set<string>();
   const taken: { x: number; y: number; width: number }[] = [];
-  const weight = (row: number): number => WEIGHT[pointAt(data, row, 'kind')] ?? 0;
-  labels.sort((a, b) => weight(b.row) - weight(a.row) || a.y - b.y);
+  const priorityOf = (row: number): number => LABEL_PRIORITY[pointAt(data, row, 'kind')] ?? 0;
+  labels.sort((a, b) => priorityOf(b.row) - priorityOf(a.row) || a.y - b.y);
   pen.font = `550 12px ${palette.sans}`;
   pen.textAlign = 'left';
   pen.textBaseline = 'middle';
   for (const { row, x, y } of labels.slice(0, 400)) {
     const node = nodes[pointAt(data, row, 'node')]?.id ?? '';
-    const words = shortWords(data.texts[pointAt(data, row, 'text')] ?? '', node);
+    const words = shortLabel(data.texts[pointAt(data, row, 'text')] ?? '', node);
     // Labels that differ only in their numbers are shown once.
-    const gist = `${node} ${words.replace(/\d+/g, '')}`;
-    if (pointAt(data, row, 'kind') === POINT_KIND.log && said.has(gist)) continue;
-    const text = fitted(pen, words, Math.max(LABEL_MIN_PX, lens.lane * 1.5));
+    const pattern = `${node} ${words.replace(/\d+/g, '')}`;
+    if (pointAt(data, row, 'kind') === POINT_KIND.log && drawnPatterns.has(pattern)) continue;
+    const text = truncateToWidth(pen, words, Math.max(LABEL_MIN_PX, viewport.laneWidth * 1.5));
     const width = pen.measureText(text).width + 8;
-    const left = Math.max(GUTTER_PX, Math.min(x + 9, lens.width - width - 4));
-    const hits = taken.some(
+    const left = Math.max(GUTTER_PX, Math.min(x + 9, viewport.width - width - 4));
+    const overlaps = taken.some(
       (one) => Math.abs(one.y - y) < LABEL_PX && left < one.x + one.width && one.x < left + width,
     );
-    if (hits || y < HEAD_PX) continue;
+    if (overlaps || y < HEADER_PX) continue;
     taken.push({ x: left, y, width });
-    said.add(gist);
-    const lit = picture.lit?.events.has(pointAt(data, row, 'event')) === true;
+    drawnPatterns.add(pattern);
+    const lit = scene.lit?.events.has(pointAt(data, row, 'event')) === true;
     pen.globalAlpha = 0.86;
     pen.fillStyle = palette.ground;
     pen.fillRect(left, y - 8, width, 16);
-    pen.globalAlpha = picture.lit && !lit ? 0.5 : 1;
+    pen.globalAlpha = scene.lit && !lit ? 0.5 : 1;
     pen.fillStyle = lit ? palette.you : toneColour(toneAt(data, row), palette);
     pen.fillText(text, left + 4, y);
     pen.globalAlpha = 1;
@@ -151,7 +151,7 @@ function drawLabels(
 }
 
 /** The text beside a lifeline, without the name of the node and without reasons. */
-export function shortWords(text: string, node: string): string {
+export function shortLabel(text: string, node: string): string {
   const bare = text.replace(/ \([^()]*\)$/, '').replace(/^you: /, '');
   for (const start of [`${node} on `, `${node}: `, `${node} `]) {
     if (node !== '' && bare.startsWith(start)) return bare.slice(start.length);
@@ -160,7 +160,7 @@ export function shortWords(text: string, node: string): string {
 }
 
 /** A name, shortened to the available width. */
-export function fitted(pen: Pen, text: string, width: number): string {
+export function truncateToWidth(pen: Pen, text: string, width: number): string {
   if (pen.measureText(text).width <= width) return text;
   let short = text;
   while (short.length > 1 && pen.measureText(`${short}…`).width > width) short = short.slice(0, -1);

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import type { Mark } from '../../../protocol/messages';
 import { FATE, FLIGHT, FLIGHT_STRIDE, POINT_KIND, type SpaceTimeData } from '../../../protocol/space-time';
-import { shortWords } from './points';
+import { shortLabel } from './points';
 import {
-  breaksOf,
+  indexMessageTimes,
   flightsIn,
-  lifeOf,
+  downtimeSpansOf,
   localRuns,
   longestFlightUs,
-  modesOf,
-  nextStop,
+  stateSpansOf,
+  adjacentEvent,
   pointsIn,
-  stopsIn,
+  eventsIn,
   typesIn,
   type Filter,
-  type Stop,
+  type LifelineEvent,
 } from './rows';
 
 const nodes = [{ id: 'a' }, { id: 'b' }, { id: 'c' }];
@@ -84,7 +84,7 @@ describe('rows in sight', () => {
 });
 
 describe('stops', () => {
-  const all = stopsIn(data, { fromUs: 0, toUs: 1_000 }, NO_FILTER, nodes);
+  const all = eventsIn(data, { fromUs: 0, toUs: 1_000 }, NO_FILTER, nodes);
 
   it('are every sending, every end and every point, in their order and in words', () => {
     expect(all.map(({ event }) => event)).toEqual([0, 1, 2, 3, 4, 5, 5, 6, 7, 10, 11]);
@@ -101,16 +101,16 @@ describe('stops', () => {
 
   it('leave out what is filtered', () => {
     const some = (filter: Partial<Filter>): number =>
-      stopsIn(data, { fromUs: 0, toUs: 1_000 }, { ...NO_FILTER, ...filter }, nodes).length;
+      eventsIn(data, { fromUs: 0, toUs: 1_000 }, { ...NO_FILTER, ...filter }, nodes).length;
     expect(some({ types: new Set(['probe']) })).toBe(all.length - 2);
     expect(some({ nodes: new Set([2]) })).toBe(all.length - 2);
     expect(some({ collapsed: true })).toBe(all.length - 4);
   });
 
   it('are gone through along a lifeline, to the next one, and to the ends', () => {
-    const at = (event: number): Stop | null => all.find((stop) => stop.event === event) ?? null;
-    const go = (from: number, way: Parameters<typeof nextStop>[2]): number | undefined =>
-      nextStop(all, at(from), way, [0, 1, 2])?.event;
+    const at = (event: number): LifelineEvent | null => all.find((stop) => stop.event === event) ?? null;
+    const go = (from: number, way: Parameters<typeof adjacentEvent>[2]): number | undefined =>
+      adjacentEvent(all, at(from), way, [0, 1, 2])?.event;
     expect(go(2, 'down')).toBe(3);
     expect(go(3, 'up')).toBe(2);
     expect(go(0, 'right')).toBe(2);
@@ -118,14 +118,14 @@ describe('stops', () => {
     expect(go(0, 'left')).toBeUndefined();
     expect(go(4, 'first')).toBe(0);
     expect(go(4, 'last')).toBe(11);
-    expect(nextStop(all, null, 'up', [0, 1, 2])?.event).toBe(11);
-    expect(nextStop([], null, 'up', [])).toBeNull();
+    expect(adjacentEvent(all, null, 'up', [0, 1, 2])?.event).toBe(11);
+    expect(adjacentEvent([], null, 'up', [])).toBeNull();
   });
 });
 
 describe('runs of local events', () => {
   it('end where anything else happens on the lifeline', () => {
-    const runs = localRuns(data, 0, 5, breaksOf(data, 0, 3, 3));
+    const runs = localRuns(data, 0, 5, indexMessageTimes(data, 0, 3, 3));
     expect(runs.map(({ fromUs, toUs, count }) => [fromUs, toUs, count])).toEqual([
       [120, 140, 2],
       [250, 250, 1],
@@ -153,7 +153,7 @@ describe('lives', () => {
       life(70, 'resumes'),
       life(90, 'ends'),
     ];
-    expect(lifeOf(marks, 'b', true)).toEqual([
+    expect(downtimeSpansOf(marks, 'b', true)).toEqual([
       { state: 'down', fromUs: 10, toUs: 30 },
       { state: 'paused', fromUs: 50, toUs: 70 },
       { state: 'down', fromUs: 90, toUs: Infinity },
@@ -161,14 +161,14 @@ describe('lives', () => {
   });
 
   it('of a node that comes later begin when it does', () => {
-    expect(lifeOf([life(40, 'begins')], 'b', false)).toEqual([
+    expect(downtimeSpansOf([life(40, 'begins')], 'b', false)).toEqual([
       { state: 'down', fromUs: -Infinity, toUs: 40 },
     ]);
   });
 
   it('stay down whatever a pause does meanwhile', () => {
     const marks = [life(10, 'pauses'), life(20, 'ends'), life(30, 'resumes'), life(40, 'begins')];
-    expect(lifeOf(marks, 'b', true)).toEqual([
+    expect(downtimeSpansOf(marks, 'b', true)).toEqual([
       { state: 'paused', fromUs: 10, toUs: 20 },
       { state: 'down', fromUs: 20, toUs: 40 },
     ]);
@@ -194,20 +194,20 @@ describe('modes', () => {
       moved(50, 'follower', 'candidate'),
       { atUs: 60, event: 60, kind: 'life', node: 'b', text: 'crashes', life: 'ends' },
     ];
-    expect(modesOf(marks, 'b')).toEqual([
+    expect(stateSpansOf(marks, 'b')).toEqual([
       { rank: 1, fromUs: 10, toUs: 20 },
       { rank: 2, fromUs: 20, toUs: 30 },
       { rank: 1, fromUs: 50, toUs: 60 },
     ]);
-    expect(modesOf(marks, 'c')).toEqual([]);
+    expect(stateSpansOf(marks, 'c')).toEqual([]);
   });
 });
 
 describe('words beside a lifeline', () => {
   it('leave out whose lifeline it is, and why', () => {
-    expect(shortWords('lb on s1: healthy → unhealthy (probe fails)', 'lb')).toBe('s1: healthy → unhealthy');
-    expect(shortWords('caller: closed → open (call ends)', 'caller')).toBe('closed → open');
-    expect(shortWords('s1 crashes', 's1')).toBe('crashes');
-    expect(shortWords('you: heal everything', '')).toBe('heal everything');
+    expect(shortLabel('lb on s1: healthy → unhealthy (probe fails)', 'lb')).toBe('s1: healthy → unhealthy');
+    expect(shortLabel('caller: closed → open (call ends)', 'caller')).toBe('closed → open');
+    expect(shortLabel('s1 crashes', 's1')).toBe('crashes');
+    expect(shortLabel('you: heal everything', '')).toBe('heal everything');
   });
 });

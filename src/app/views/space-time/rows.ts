@@ -17,7 +17,7 @@ import {
 import type { EntryName, Mark, Tone } from '../../../protocol/messages';
 
 /** An event on a lifeline that the user can select and seek to. */
-export interface Stop {
+export interface LifelineEvent {
   event: number;
   atUs: number;
   /** The index of its node in `Opened.nodes`; −1 for none. */
@@ -88,7 +88,7 @@ export function typesIn(data: SpaceTimeData): string[] {
 }
 
 /** A message in words: `read of request 412`. */
-export function flightWords(data: SpaceTimeData, row: number): string {
+export function describeFlight(data: SpaceTimeData, row: number): string {
   const about = data.texts[flightAt(data, row, 'about')] ?? '';
   const request = flightAt(data, row, 'request');
   return request > 0 ? `${about} of request ${request}` : about;
@@ -96,19 +96,19 @@ export function flightWords(data: SpaceTimeData, row: number): string {
 
 function flightTone(data: SpaceTimeData, row: number): Tone {
   if (flightAt(data, row, 'fate') === FATE.lost) return 'bad';
-  const look = flightAt(data, row, 'look');
-  return look === MESSAGE_STYLE.failure ? 'bad' : look === MESSAGE_STYLE.refusal ? 'warn' : 'calm';
+  const style = flightAt(data, row, 'look');
+  return style === MESSAGE_STYLE.failure ? 'bad' : style === MESSAGE_STYLE.refusal ? 'warn' : 'calm';
 }
 
 /** The events at which a message was sent and ended, as far as they are known. */
-export function stopsOfFlight(
+export function eventsOfFlight(
   data: SpaceTimeData,
   row: number,
   nodes: readonly { id: string }[],
-): { sent: Stop | null; ended: Stop | null } {
+): { sent: LifelineEvent | null; ended: LifelineEvent | null } {
   const [from, to] = [flightAt(data, row, 'from'), flightAt(data, row, 'to')];
   const [a, b] = [nodes[from]?.id ?? '', nodes[to]?.id ?? ''];
-  const words = flightWords(data, row);
+  const words = describeFlight(data, row);
   const tone = flightTone(data, row);
   const sendEvent = flightAt(data, row, 'sendEvent');
   const endEvent = flightAt(data, row, 'endEvent');
@@ -118,13 +118,13 @@ export function stopsOfFlight(
   const sentUs = flightAt(data, row, 'sentUs');
   // A message that is lost at once ends in the event that sent it. Its line is drawn a little longer.
   const endUs = lost && endEvent === sendEvent ? sentUs : flightAt(data, row, 'endUs');
-  const stopAt = (event: number, isSent: boolean): Stop | null => {
+  const eventAt = (event: number, isSent: boolean): LifelineEvent | null => {
     if (event < 0) return null;
     const [node, text, atUs] = isSent ? [from, sent, sentUs] : [to, ended, endUs];
     const [link, number] = [flightAt(data, row, 'link'), flightAt(data, row, 'number')];
     return { event, atUs, node, text, tone, row, entry: { link, number, sent: isSent } };
   };
-  return { sent: stopAt(sendEvent, true), ended: stopAt(endEvent, false) };
+  return { sent: eventAt(sendEvent, true), ended: eventAt(endEvent, false) };
 }
 
 /** The tone of a point. */
@@ -132,7 +132,7 @@ export function toneAt(data: SpaceTimeData, row: number): Tone {
   return TONES[pointAt(data, row, 'tone')] ?? 'calm';
 }
 
-export function stopOfPoint(data: SpaceTimeData, row: number): Stop {
+export function eventOfPoint(data: SpaceTimeData, row: number): LifelineEvent {
   return {
     event: pointAt(data, row, 'event'),
     atUs: pointAt(data, row, 'atUs'),
@@ -154,63 +154,63 @@ export interface Filter {
   collapsed: boolean;
 }
 
-export function showsFlight(data: SpaceTimeData, row: number, filter: Filter): boolean {
+export function isFlightVisible(data: SpaceTimeData, row: number, filter: Filter): boolean {
   if (filter.nodes.has(flightAt(data, row, 'from')) || filter.nodes.has(flightAt(data, row, 'to')))
     return false;
   return filter.types.size === 0 || !filter.types.has(data.texts[flightAt(data, row, 'type')] ?? '');
 }
 
 /** All selectable events between two times, in the order in which they happened. */
-export function stopsIn(
+export function eventsIn(
   data: SpaceTimeData,
   span: { fromUs: number; toUs: number },
   filter: Filter,
   nodes: readonly { id: string }[],
-): Stop[] {
-  const stops: Stop[] = [];
-  const inside = (stop: Stop | null): void => {
-    if (stop && stop.atUs >= span.fromUs && stop.atUs <= span.toUs) stops.push(stop);
+): LifelineEvent[] {
+  const events: LifelineEvent[] = [];
+  const addIfInRange = (item: LifelineEvent | null): void => {
+    if (item && item.atUs >= span.fromUs && item.atUs <= span.toUs) events.push(item);
   };
   const [first, last] = flightsIn(data, span.fromUs, span.toUs, longestFlightUs(data));
   for (let row = first; row < last; row++) {
-    if (!showsFlight(data, row, filter)) continue;
-    const { sent, ended } = stopsOfFlight(data, row, nodes);
-    inside(sent);
-    inside(ended);
+    if (!isFlightVisible(data, row, filter)) continue;
+    const { sent, ended } = eventsOfFlight(data, row, nodes);
+    addIfInRange(sent);
+    addIfInRange(ended);
   }
   const [from, to] = pointsIn(data, span.fromUs, span.toUs);
   for (let row = from; row < to; row++) {
     const local = pointAt(data, row, 'kind') === POINT_KIND.local;
     if (local && filter.collapsed) continue;
-    const stop = stopOfPoint(data, row);
-    if (!filter.nodes.has(stop.node)) stops.push(stop);
+    const item = eventOfPoint(data, row);
+    if (!filter.nodes.has(item.node)) events.push(item);
   }
-  return stops.sort((a, b) => a.event - b.event || a.node - b.node);
+  return events.sort((a, b) => a.event - b.event || a.node - b.node);
 }
 
 /**
  * The event to which an arrow key moves. The up and down keys stay on the current lifeline. The left and right keys
  * go to the event with the nearest time on the next visible lifeline.
  */
-export function nextStop(
-  stops: readonly Stop[],
-  present: Stop | null,
-  way: 'up' | 'down' | 'left' | 'right' | 'first' | 'last',
+export function adjacentEvent(
+  events: readonly LifelineEvent[],
+  current: LifelineEvent | null,
+  direction: 'up' | 'down' | 'left' | 'right' | 'first' | 'last',
   lanes: readonly number[],
-): Stop | null {
-  if (way === 'first') return stops[0] ?? null;
-  if (way === 'last' || !present) return stops[stops.length - 1] ?? null;
-  if (way === 'up' || way === 'down') {
-    const own = stops.filter(({ node }) => node === present.node);
-    const after = (stop: Stop): boolean => stop.event > present.event;
-    const before = (stop: Stop): boolean => stop.event < present.event;
-    return (way === 'down' ? own.find(after) : own.findLast(before)) ?? null;
+): LifelineEvent | null {
+  if (direction === 'first') return events[0] ?? null;
+  if (direction === 'last' || !current) return events[events.length - 1] ?? null;
+  if (direction === 'up' || direction === 'down') {
+    const own = events.filter(({ node }) => node === current.node);
+    const after = (item: LifelineEvent): boolean => item.event > current.event;
+    const before = (item: LifelineEvent): boolean => item.event < current.event;
+    return (direction === 'down' ? own.find(after) : own.findLast(before)) ?? null;
   }
-  const lane = lanes[lanes.indexOf(present.node) + (way === 'right' ? 1 : -1)];
-  const others = stops.filter(({ node }) => node === lane);
-  return others.reduce<Stop | null>((best, stop) => {
-    const nearer = !best || Math.abs(stop.atUs - present.atUs) < Math.abs(best.atUs - present.atUs);
-    return nearer ? stop : best;
+  const lane = lanes[lanes.indexOf(current.node) + (direction === 'right' ? 1 : -1)];
+  const others = events.filter(({ node }) => node === lane);
+  return others.reduce<LifelineEvent | null>((best, item) => {
+    const nearer = !best || Math.abs(item.atUs - current.atUs) < Math.abs(best.atUs - current.atUs);
+    return nearer ? item : best;
   }, null);
 }
 
@@ -228,7 +228,12 @@ export interface LocalRun {
  * The sequences of local events. A sequence ends where a message leaves or reaches the lifeline, and at every other
  * point.
  */
-export function localRuns(data: SpaceTimeData, first: number, last: number, breaks: Breaks): LocalRun[] {
+export function localRuns(
+  data: SpaceTimeData,
+  first: number,
+  last: number,
+  hasMessageBetween: HasMessageBetween,
+): LocalRun[] {
   const open = new Map<number, LocalRun>();
   const runs: LocalRun[] = [];
   for (let row = first; row < last; row++) {
@@ -239,7 +244,7 @@ export function localRuns(data: SpaceTimeData, first: number, last: number, brea
       continue;
     }
     const run = open.get(node);
-    if (run && !breaks(node, run.toUs, atUs)) {
+    if (run && !hasMessageBetween(node, run.toUs, atUs)) {
       run.toUs = atUs;
       run.count++;
       run.row = row;
@@ -253,10 +258,15 @@ export function localRuns(data: SpaceTimeData, first: number, last: number, brea
 }
 
 /** Tells whether a message leaves or reaches a lifeline after one time and up to another. */
-export type Breaks = (node: number, fromUs: number, toUs: number) => boolean;
+export type HasMessageBetween = (node: number, fromUs: number, toUs: number) => boolean;
 
 /** Finds the times at which messages leave or reach lifelines. */
-export function breaksOf(data: SpaceTimeData, first: number, last: number, nodes: number): Breaks {
+export function indexMessageTimes(
+  data: SpaceTimeData,
+  first: number,
+  last: number,
+  nodes: number,
+): HasMessageBetween {
   const times: number[][] = Array.from({ length: nodes }, () => []);
   for (let row = first; row < last; row++) {
     times[flightAt(data, row, 'from')]?.push(flightAt(data, row, 'sentUs'));
@@ -278,7 +288,7 @@ export function breaksOf(data: SpaceTimeData, first: number, last: number, nodes
 }
 
 /** A time range in which a node was down or paused. */
-export interface LifeSpan {
+export interface DowntimeSpan {
   state: 'down' | 'paused';
   fromUs: number;
   /** The end; Infinity while the state lasts. */
@@ -286,9 +296,9 @@ export interface LifeSpan {
 }
 
 /** The time ranges in which a node was down or paused, from the marks (notable events) of the current branch. */
-export function lifeOf(marks: readonly Mark[], node: string, present: boolean): LifeSpan[] {
-  const spans: LifeSpan[] = [];
-  let open: LifeSpan | null = present ? null : { state: 'down', fromUs: -Infinity, toUs: Infinity };
+export function downtimeSpansOf(marks: readonly Mark[], node: string, present: boolean): DowntimeSpan[] {
+  const spans: DowntimeSpan[] = [];
+  let open: DowntimeSpan | null = present ? null : { state: 'down', fromUs: -Infinity, toUs: Infinity };
   if (open) spans.push(open);
   for (const { life, node: at, atUs } of marks) {
     if (life === undefined || at !== node) continue;
@@ -314,7 +324,7 @@ export interface StateSpan {
 /**
  * The time ranges of a node's own states, from the marks of the branch. The states of its other machines are left out.
  */
-export function modesOf(marks: readonly Mark[], node: string): StateSpan[] {
+export function stateSpansOf(marks: readonly Mark[], node: string): StateSpan[] {
   const spans: StateSpan[] = [];
   const ranks = new Map<string, number>();
   let open: StateSpan | null = null;

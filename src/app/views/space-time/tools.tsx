@@ -6,17 +6,17 @@ import { formatSpan } from '../../../ui/format';
 import { PopoverButton } from '../../state/loading/popover-button';
 import { NONE, useLab } from '../../state/run/store';
 import { WhyButton } from '../why-button';
-import { HEAD_PX } from './geometry';
+import { HEADER_PX } from './geometry';
 import { typesIn } from './rows';
 import styles from './space-time.module.css';
-import { useStage, zoomBy } from './stage';
+import { useSpaceTime, zoomBy } from './store';
 
-const STEP = 1.6;
+const ZOOM_FACTOR = 1.6;
 
 /** The buttons for zoom, following, filters, the text version, and *Why?*. */
 export function Tools({ words, onWords }: { words: boolean; onWords: (words: boolean) => void }) {
-  const follows = useStage((stage) => stage.follows);
-  const spanUs = useStage((stage) => (stage.height - HEAD_PX) * stage.usPerPx);
+  const follows = useSpaceTime((stage) => stage.follows);
+  const spanUs = useSpaceTime((stage) => (stage.height - HEADER_PX) * stage.usPerPx);
   return (
     <div className={styles.tools} role="group" aria-label="Space-time tools">
       <IconButton
@@ -24,7 +24,7 @@ export function Tools({ words, onWords }: { words: boolean; onWords: (words: boo
         size="small"
         icon={<Minus size={14} />}
         onClick={() => {
-          zoomBy(1 / STEP);
+          zoomBy(1 / ZOOM_FACTOR);
         }}
       />
       <IconButton
@@ -32,7 +32,7 @@ export function Tools({ words, onWords }: { words: boolean; onWords: (words: boo
         size="small"
         icon={<Plus size={14} />}
         onClick={() => {
-          zoomBy(STEP);
+          zoomBy(ZOOM_FACTOR);
         }}
       />
       <span className={styles.span}>{spanUs > 0 ? formatSpan(spanUs) : ''}</span>
@@ -41,7 +41,7 @@ export function Tools({ words, onWords }: { words: boolean; onWords: (words: boo
         look={follows ? 'plain' : 'ghost'}
         aria-pressed={follows}
         onClick={() => {
-          useStage.setState({ follows: !follows });
+          useSpaceTime.setState({ follows: !follows });
         }}
       >
         Follow
@@ -57,42 +57,42 @@ export function Tools({ words, onWords }: { words: boolean; onWords: (words: boo
       >
         In words
       </Button>
-      <ChosenWhy />
+      <SelectedEventWhyButton />
     </div>
   );
 }
 
 /** The button *Why?* for the selected event. */
-function ChosenWhy() {
-  const chosen = useStage((stage) => stage.chosen);
+function SelectedEventWhyButton() {
+  const chosen = useSpaceTime((stage) => stage.chosen);
   if (!chosen) return null;
   const { event, entry, text } = chosen;
   return <WhyButton className={styles.why} ask={{ about: 'event', event, entry }} about={text} />;
 }
 
 /** The set with an element added, or removed if it was there. */
-function toggled<T>(set: ReadonlySet<T>, one: T): Set<T> {
+function toggleInSet<T>(set: ReadonlySet<T>, one: T): Set<T> {
   const next = new Set(set);
   if (!next.delete(one)) next.add(one);
   return next;
 }
 
 function FilterMenu() {
-  const data = useStage((stage) => stage.data);
-  const hidden = useStage((stage) => stage.types);
-  const hiddenNodes = useStage((stage) => stage.nodes);
-  const collapsed = useStage((stage) => stage.collapsed);
+  const data = useSpaceTime((stage) => stage.data);
+  const hidden = useSpaceTime((stage) => stage.types);
+  const hiddenNodes = useSpaceTime((stage) => stage.nodes);
+  const collapsed = useSpaceTime((stage) => stage.collapsed);
   const nodes = useLab((state) => state.opened?.nodes) ?? NONE;
   const summaries = useLab((state) => state.summaries);
   const types = useMemo(() => (data ? typesIn(data) : []), [data]);
-  const left = hidden.size + hiddenNodes.size;
+  const hiddenCount = hidden.size + hiddenNodes.size;
   return (
     <PopoverButton
       title="Filter"
       below={{ className: styles.filter, align: 'start' }}
       button={
-        <Button size="small" look={left > 0 ? 'chosen' : 'ghost'}>
-          {left > 0 ? `Filter: ${left} left out` : 'Filter'}
+        <Button size="small" look={hiddenCount > 0 ? 'chosen' : 'ghost'}>
+          {hiddenCount > 0 ? `Filter: ${hiddenCount} left out` : 'Filter'}
         </Button>
       }
     >
@@ -104,7 +104,7 @@ function FilterMenu() {
               type="checkbox"
               checked={!hidden.has(type)}
               onChange={() => {
-                useStage.setState({ types: toggled(hidden, type) });
+                useSpaceTime.setState({ types: toggleInSet(hidden, type) });
               }}
             />
             {type}
@@ -120,7 +120,7 @@ function FilterMenu() {
                 type="checkbox"
                 checked={!hiddenNodes.has(i)}
                 onChange={() => {
-                  useStage.setState({ nodes: toggled(hiddenNodes, i) });
+                  useSpaceTime.setState({ nodes: toggleInSet(hiddenNodes, i) });
                 }}
               />
               {id}
@@ -133,7 +133,7 @@ function FilterMenu() {
           type="checkbox"
           checked={collapsed}
           onChange={() => {
-            useStage.setState({ collapsed: !collapsed });
+            useSpaceTime.setState({ collapsed: !collapsed });
           }}
         />
         Collapse runs of timers and work

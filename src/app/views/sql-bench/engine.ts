@@ -1,29 +1,29 @@
 /** The client of the SQLite worker. It runs one search at a time, and queues only the newest text meanwhile. */
 import type { Results } from './search';
-import type { FromEngine } from './sqlite';
+import type { EngineMessage } from './sqlite';
 
-export type Heard = { text: string; results: Results | 'tooLong' } | 'forbidden' | 'missing';
+export type SearchOutcome = { text: string; results: Results | 'tooLong' } | 'forbidden' | 'missing';
 
 /** A recursive query can run for ever, so searches time out. Slow devices need over a second for a plain query. */
-const LONGEST_MS = 3000;
+const TIMEOUT_MS = 3000;
 
 export class Engine {
-  private readonly hear: (heard: Heard) => void;
+  private readonly onOutcome: (outcome: SearchOutcome) => void;
   private worker: Worker | null = null;
   private isReady = false;
   private waiting: string | null = null;
   private running: { text: string; timer: ReturnType<typeof setTimeout> } | null = null;
 
-  constructor(hear: (heard: Heard) => void) {
-    this.hear = hear;
+  constructor(onOutcome: (outcome: SearchOutcome) => void) {
+    this.onOutcome = onOutcome;
   }
 
-  ask(text: string): void {
+  submit(text: string): void {
     this.waiting = text;
-    this.goOn();
+    this.runNext();
   }
 
-  end(): void {
+  terminate(): void {
     clearTimeout(this.running?.timer);
     this.worker?.terminate();
     this.worker = this.running = null;
@@ -32,41 +32,41 @@ export class Engine {
 
   private start(): Worker {
     const worker = new Worker(new URL('./sqlite.ts', import.meta.url), { type: 'module' });
-    worker.onmessage = ({ data }: MessageEvent<FromEngine>) => {
-      this.take(data);
+    worker.onmessage = ({ data }: MessageEvent<EngineMessage>) => {
+      this.handleMessage(data);
     };
     worker.onerror = () => {
-      this.take('missing');
+      this.handleMessage('missing');
     };
     return worker;
   }
 
-  private take(message: FromEngine): void {
+  private handleMessage(message: EngineMessage): void {
     if (message === 'forbidden' || message === 'missing') {
-      this.end();
-      this.hear(message);
+      this.terminate();
+      this.onOutcome(message);
       return;
     }
     if (message === 'ready') this.isReady = true;
     else if (this.running) {
       clearTimeout(this.running.timer);
-      this.hear({ text: this.running.text, results: message });
+      this.onOutcome({ text: this.running.text, results: message });
       this.running = null;
     }
-    this.goOn();
+    this.runNext();
   }
 
-  private goOn(): void {
+  private runNext(): void {
     const text = this.waiting;
     if (text === null) return;
     this.worker ??= this.start();
     if (!this.isReady || this.running) return;
     this.waiting = null;
     const timer = setTimeout(() => {
-      this.end();
-      this.hear({ text, results: 'tooLong' });
-      this.goOn();
-    }, LONGEST_MS);
+      this.terminate();
+      this.onOutcome({ text, results: 'tooLong' });
+      this.runNext();
+    }, TIMEOUT_MS);
     this.running = { text, timer };
     this.worker.postMessage(text);
   }

@@ -5,54 +5,54 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import { ATTACKER, BOUND_QUERY, INJECTIONS, pastedQuery } from '../../../patterns/web-defences/index';
 import { Button } from '../../../ui/button';
-import { Bench, Side } from '../bench/bench';
+import { Bench, ResultPanel } from '../bench/bench';
 import { Empty } from '../frame';
-import { Engine, type Heard } from './engine';
+import { Engine, type SearchOutcome } from './engine';
 import type { Result } from './search';
 import styles from './sql-bench.module.css';
 
 const SAMPLES = ['lamp', "O'Brien", ...INJECTIONS.map(({ text }) => text)];
 /** The concatenated query, up to where the user's text begins. */
-const BEFORE = pastedQuery(ATTACKER, '').slice(0, -1);
+const QUERY_PREFIX = pastedQuery(ATTACKER, '').slice(0, -1);
 
 export function View() {
   const [text, setText] = useState(INJECTIONS[0]?.text ?? '');
-  const [heard, setHeard] = useState<Heard | null>(null);
-  const [engine] = useState(() => new Engine(setHeard));
+  const [response, setResponse] = useState<SearchOutcome | null>(null);
+  const [engine] = useState(() => new Engine(setResponse));
   useEffect(() => {
-    engine.ask(text);
+    engine.submit(text);
   }, [engine, text]);
   useEffect(
     () => () => {
-      engine.end();
+      engine.terminate();
     },
     [engine],
   );
-  if (heard === 'forbidden')
+  if (response === 'forbidden')
     return (
       <Empty label="SQL bench">
         This host or browser does not allow WebAssembly, so SQLite cannot run here; the lab runs without it.
       </Empty>
     );
-  if (heard === 'missing') {
-    const again = (): void => {
-      setHeard(null);
-      engine.ask(text);
+  if (response === 'missing') {
+    const retry = (): void => {
+      setResponse(null);
+      engine.submit(text);
     };
     return (
       <Empty label="SQL bench">
         <p>SQLite could not be loaded.</p>
         <p>
-          <Button onClick={again}>Try again</Button>
+          <Button onClick={retry}>Try again</Button>
         </p>
       </Empty>
     );
   }
-  const shown = heard?.text ?? text;
-  const outcome = (side: 'pasted' | 'bound'): ReactNode => {
-    if (!heard) return <p>Loading SQLite…</p>;
-    if (heard.results === 'tooLong') return <p>The search took too long, and was stopped.</p>;
-    return <Rows result={heard.results[side]} />;
+  const shown = response?.text ?? text;
+  const renderResult = (side: 'pasted' | 'bound'): ReactNode => {
+    if (!response) return <p>Loading SQLite…</p>;
+    if (response.results === 'tooLong') return <p>The search took too long, and was stopped.</p>;
+    return <Rows result={response.results[side]} />;
   };
   return (
     <Bench
@@ -62,27 +62,27 @@ export function View() {
       text={text}
       onText={setText}
     >
-      <Side title="Pasted into the query">
+      <ResultPanel title="Pasted into the query">
         <code>
-          {BEFORE}
+          {QUERY_PREFIX}
           <mark>{shown}</mark>
           {"'"}
         </code>
-        {outcome('pasted')}
-      </Side>
-      <Side title="Bound as a value">
+        {renderResult('pasted')}
+      </ResultPanel>
+      <ResultPanel title="Bound as a value">
         <code>
           {BOUND_QUERY} <i>with</i> {ATTACKER} <i>and</i> <mark>{shown}</mark>
         </code>
-        {outcome('bound')}
-      </Side>
+        {renderResult('bound')}
+      </ResultPanel>
     </Bench>
   );
 }
 
 function Rows({ result }: { result: Result }) {
   if ('error' in result) return <p className={styles.bad}>SQLite refuses the query: {result.error}</p>;
-  const { rows, isCut } = result;
+  const { rows, isTruncated: isCut } = result;
   if (rows.length === 0) return <p>SQLite finds no row.</p>;
   const isForeign = (row: readonly string[]): boolean => row[1] !== ATTACKER;
   const foreign = rows.filter(isForeign).length;

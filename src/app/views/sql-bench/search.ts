@@ -6,30 +6,30 @@ import type { SqlJsStatic, SqlValue } from 'sql.js';
 import { ATTACKER, BOUND_QUERY, ORDERS, pastedQuery } from '../../../patterns/web-defences/index';
 import { counted } from '../../../scenario/wording';
 
-export type Result = { rows: string[][]; isCut: boolean } | { error: string };
+export type Result = { rows: string[][]; isTruncated: boolean } | { error: string };
 export type Results = { pasted: Result; bound: Result };
 
-const MOST_ROWS = 20;
-const CELL_LETTERS = 100;
-const MOST_BYTES = 16_000_000;
+const MAX_ROWS = 20;
+const MAX_CELL_CHARS = 100;
+const MAX_HEAP_BYTES = 16_000_000;
 
 function textOf(value: SqlValue): string {
   if (value instanceof Uint8Array) return counted(value.length, 'byte');
-  return String(value ?? 'NULL').slice(0, CELL_LETTERS);
+  return String(value ?? 'NULL').slice(0, MAX_CELL_CHARS);
 }
 
-function run(engine: SqlJsStatic, sql: string, values: string[]): Result {
+function runQuery(engine: SqlJsStatic, sql: string, values: string[]): Result {
   const db = new engine.Database();
   try {
-    db.run(`PRAGMA hard_heap_limit = ${MOST_BYTES}; CREATE TABLE orders (id, customer, item)`);
+    db.run(`PRAGMA hard_heap_limit = ${MAX_HEAP_BYTES}; CREATE TABLE orders (id, customer, item)`);
     for (const { id, customer, item } of ORDERS)
       db.run('INSERT INTO orders VALUES (?, ?, ?)', [id, customer, item]);
     // Like most drivers, this runs the first statement only.
     const statement = db.prepare(sql, values);
     const rows: string[][] = [];
-    while (rows.length < MOST_ROWS && statement.step())
+    while (rows.length < MAX_ROWS && statement.step())
       rows.push(statement.get().map((value) => textOf(value)));
-    return { rows, isCut: rows.length === MOST_ROWS && statement.step() };
+    return { rows, isTruncated: rows.length === MAX_ROWS && statement.step() };
   } catch (error) {
     return { error: error instanceof Error ? error.message : String(error) };
   } finally {
@@ -39,7 +39,7 @@ function run(engine: SqlJsStatic, sql: string, values: string[]): Result {
 
 export function search(engine: SqlJsStatic, text: string): Results {
   return {
-    pasted: run(engine, pastedQuery(ATTACKER, text), []),
-    bound: run(engine, BOUND_QUERY, [ATTACKER, text]),
+    pasted: runQuery(engine, pastedQuery(ATTACKER, text), []),
+    bound: runQuery(engine, BOUND_QUERY, [ATTACKER, text]),
   };
 }

@@ -3,16 +3,16 @@ import init from 'sql.js';
 import wasm from 'sql.js/dist/sql-wasm-browser.wasm?url';
 import { search, type Results } from './search';
 
-export type FromEngine = 'ready' | 'forbidden' | 'missing' | Results;
+export type EngineMessage = 'ready' | 'forbidden' | 'missing' | Results;
 
 /** The smallest valid WebAssembly module, only a header. Compiling it tests whether WebAssembly is allowed. */
 const EMPTY_MODULE = new Uint8Array([0, 0x61, 0x73, 0x6d, 1, 0, 0, 0]);
 
-function tell(message: FromEngine): void {
+function postToPage(message: EngineMessage): void {
   self.postMessage(message);
 }
 
-async function start(): Promise<FromEngine> {
+async function start(): Promise<EngineMessage> {
   try {
     await WebAssembly.compile(EMPTY_MODULE);
   } catch {
@@ -22,11 +22,11 @@ async function start(): Promise<FromEngine> {
   // The first search compiles much of the engine. That must not count as the time of a query.
   search(engine, '');
   self.addEventListener('message', ({ data }: MessageEvent<string>) => {
-    tell(search(engine, data));
+    postToPage(search(engine, data));
   });
   return 'ready';
 }
 
-start().then(tell, () => {
-  tell('missing');
+start().then(postToPage, () => {
+  postToPage('missing');
 });

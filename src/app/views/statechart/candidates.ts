@@ -4,7 +4,7 @@ import {
   curveBetween,
   loopAt,
   pointsInside,
-  sharedArea,
+  overlapArea,
   stubAt,
   type Box,
   type Point,
@@ -12,11 +12,11 @@ import {
   type Side,
 } from './geometry';
 import type { LabelForm } from './labels';
-import type { Part } from './parts';
+import type { ChartArrow } from './arrows';
 
 /** One way to draw an arrow and its label. */
 export interface Candidate {
-  part: Part;
+  part: ChartArrow;
   route: Route;
   form: LabelForm;
   label: Box;
@@ -27,7 +27,7 @@ export interface Candidate {
 }
 
 /** The drawing area and its state cards, which stay fixed while arrows are placed. */
-export interface Stage {
+export interface DrawingArea {
   width: number;
   height: number;
   cards: ReadonlyMap<string, Box>;
@@ -36,7 +36,7 @@ export interface Stage {
 }
 
 /** The cost of a forbidden overlap. */
-export const CLASH = 10_000;
+export const OVERLAP_COST = 10_000;
 /** The minimum distance of a label from cards and other labels. */
 export const GAP_PX = 3;
 
@@ -51,7 +51,7 @@ const COST = {
   wrongSide: 8,
 } as const;
 
-const BOWS = [10, 0, 24, 44, 72, 108] as const;
+const PAIRED_BOWS = [10, 0, 24, 44, 72, 108] as const;
 const SINGLE_BOWS = [0, 20, -20, 46, -46, 84, -84] as const;
 const SHIFT_PX = 8;
 const SIDES: readonly Side[] = ['top', 'right', 'bottom', 'left'];
@@ -61,15 +61,15 @@ const SIDES: readonly Side[] = ['top', 'right', 'bottom', 'left'];
  * @param paired another arrow runs in the opposite direction between the same states
  */
 export function candidatesOf(
-  part: Part,
+  part: ChartArrow,
   forms: readonly LabelForm[],
-  stage: Stage,
+  area: DrawingArea,
   paired: boolean,
 ): Candidate[] {
-  const found = routesOf(part, stage, paired).flatMap(({ route, cost: routeCost }) =>
+  const found = routesOf(part, area, paired).flatMap(({ route, cost: routeCost }) =>
     forms.flatMap((form, rank) =>
       labelPlaces(part, route, form).map(({ label, align, cost: placeCost }): Candidate => {
-        const cost = routeCost + placeCost + rank * COST.stacked + labelCost(label, route, stage);
+        const cost = routeCost + placeCost + rank * COST.stacked + labelCost(label, route, area);
         return { part, route, form, label, align, cost };
       }),
     ),
@@ -77,28 +77,28 @@ export function candidatesOf(
   return found.sort((a, b) => a.cost - b.cost);
 }
 
-interface WeighedRoute {
+interface ScoredRoute {
   route: Route;
   cost: number;
 }
 
-function routesOf(part: Part, stage: Stage, paired: boolean): WeighedRoute[] {
-  const to = stage.cards.get(part.to);
-  const from = stage.cards.get(part.from);
+function routesOf(part: ChartArrow, area: DrawingArea, paired: boolean): ScoredRoute[] {
+  const to = area.cards.get(part.to);
+  const from = area.cards.get(part.from);
   if (!to) return [];
   if (part.kind === 'bundle') {
     if (!from) return [];
-    const bows = paired ? BOWS : SINGLE_BOWS;
+    const bows = paired ? PAIRED_BOWS : SINGLE_BOWS;
     return bows.map((bow) => {
       const route = curveBetween(from, to, paired ? SHIFT_PX : 0, bow);
-      return { route, cost: bowCost(bow) + routeCost(route, part, stage) };
+      return { route, cost: bowCost(bow) + routeCost(route, part, area) };
     });
   }
   const shape = part.kind === 'loop' ? loopAt : stubAt;
   return SIDES.flatMap((side) =>
     [0, -0.8, 0.8].map((place) => {
       const route = shape(to, side, place);
-      return { route, cost: 4 * Math.abs(place) + sideCost(part, side) + routeCost(route, part, stage) };
+      return { route, cost: 4 * Math.abs(place) + sideCost(part, side) + routeCost(route, part, area) };
     }),
   );
 }
@@ -109,55 +109,55 @@ function bowCost(bow: number): number {
 }
 
 /** The cost of a side. Loops are best above or below a card, and arrows from anywhere are best above it. */
-function sideCost({ kind }: Part, side: Side): number {
+function sideCost({ kind }: ChartArrow, side: Side): number {
   if (kind === 'anywhere') return side === 'top' ? 0 : COST.wrongSide;
   return side === 'top' || side === 'bottom' ? 0 : COST.wrongSide;
 }
 
 /** The cost of a route that crosses a card, an obstacle or the edge of the drawing. */
-function routeCost(route: Route, { from, to }: Part, stage: Stage): number {
-  let cost = CLASH * outside(route.bounds, stage);
-  for (const [id, card] of stage.cards) {
+function routeCost(route: Route, { from, to }: ChartArrow, area: DrawingArea): number {
+  let cost = OVERLAP_COST * overflowOf(route.bounds, area);
+  for (const [id, card] of area.cards) {
     if (id !== from && id !== to) cost += COST.throughCard * pointsInside(route, card, 6);
   }
-  for (const box of stage.obstacles) cost += COST.throughCard * pointsInside(route, box);
+  for (const box of area.obstacles) cost += COST.throughCard * pointsInside(route, box);
   return cost;
 }
 
-interface WeighedLabel {
+interface ScoredLabel {
   label: Box;
   align: Candidate['align'];
   cost: number;
 }
 
 /** The possible places of a label: beside or over a curve between two cards, or around an arrow at a single card. */
-function labelPlaces({ kind }: Part, route: Route, { w, h }: LabelForm): WeighedLabel[] {
+function labelPlaces({ kind }: ChartArrow, route: Route, { w, h }: LabelForm): ScoredLabel[] {
   return kind === 'bundle' ? placesAlong(route, w, h) : placesAround(route, w, h);
 }
 
-function placesAlong({ points }: Route, w: number, h: number): WeighedLabel[] {
-  const places: WeighedLabel[] = [];
+function placesAlong({ points }: Route, w: number, h: number): ScoredLabel[] {
+  const places: ScoredLabel[] = [];
   for (const t of [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8]) {
     const i = Math.min(points.length - 2, Math.max(1, Math.round(t * (points.length - 1))));
     const [before, here, after] = [points[i - 1], points[i], points[i + 1]];
     if (!before || !here || !after) continue;
     const length = Math.hypot(after.x - before.x, after.y - before.y) || 1;
-    const aside = { x: -(after.y - before.y) / length, y: (after.x - before.x) / length };
-    const reach = 4 + (Math.abs(aside.x) * w + Math.abs(aside.y) * h) / 2;
+    const normal = { x: -(after.y - before.y) / length, y: (after.x - before.x) / length };
+    const reach = 4 + (Math.abs(normal.x) * w + Math.abs(normal.y) * h) / 2;
     const off = COST.awayFromMiddle * Math.abs(t - 0.5);
-    for (const way of [1, -1, 0]) {
-      const centre = { x: here.x + aside.x * reach * way, y: here.y + aside.y * reach * way };
+    for (const direction of [1, -1, 0]) {
+      const centre = { x: here.x + normal.x * reach * direction, y: here.y + normal.y * reach * direction };
       places.push({
         label: boxAround(centre, w, h),
         align: centre.x < here.x - w / 4 ? 'end' : 'start',
-        cost: off + (way === 0 ? COST.overMiddle : 0),
+        cost: off + (direction === 0 ? COST.overMiddle : 0),
       });
     }
   }
   return places;
 }
 
-function placesAround({ bounds }: Route, w: number, h: number): WeighedLabel[] {
+function placesAround({ bounds }: Route, w: number, h: number): ScoredLabel[] {
   const { x, y } = bounds;
   const [right, bottom] = [x + bounds.w, y + bounds.h];
   const [middleX, middleY] = [x + bounds.w / 2, y + bounds.h / 2];
@@ -184,16 +184,16 @@ function placesAround({ bounds }: Route, w: number, h: number): WeighedLabel[] {
 }
 
 /** The cost of a label that covers a card, an obstacle, the edge of the drawing, or its own arrow. */
-function labelCost(label: Box, route: Route, stage: Stage): number {
-  let cost = CLASH * outside(label, stage) + COST.overOwnRoute * pointsInside(route, label);
-  for (const card of stage.cards.values()) if (sharedArea(label, card, GAP_PX) > 0) cost += CLASH;
-  for (const box of stage.obstacles) if (sharedArea(label, box, GAP_PX) > 0) cost += CLASH;
+function labelCost(label: Box, route: Route, area: DrawingArea): number {
+  let cost = OVERLAP_COST * overflowOf(label, area) + COST.overOwnRoute * pointsInside(route, label);
+  for (const card of area.cards.values()) if (overlapArea(label, card, GAP_PX) > 0) cost += OVERLAP_COST;
+  for (const box of area.obstacles) if (overlapArea(label, box, GAP_PX) > 0) cost += OVERLAP_COST;
   return cost;
 }
 
 /** The amount by which a box lies outside the drawing: 0 inside, and from 1 upwards otherwise. */
-function outside({ x, y, w, h }: Box, stage: Stage): number {
+function overflowOf({ x, y, w, h }: Box, area: DrawingArea): number {
   const beyond =
-    Math.max(0, -x) + Math.max(0, -y) + Math.max(0, x + w - stage.width) + Math.max(0, y + h - stage.height);
+    Math.max(0, -x) + Math.max(0, -y) + Math.max(0, x + w - area.width) + Math.max(0, y + h - area.height);
   return beyond > 0 ? 1 + beyond / 100 : 0;
 }

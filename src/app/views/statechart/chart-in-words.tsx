@@ -1,7 +1,7 @@
 /** The text alternative to the diagram of a state machine. */
 import type { ChartEdge, StateChart } from '../../../protocol/messages';
-import { edgeKey } from './parts';
-import { stateWord, sayEdge } from './last-change';
+import { edgeKey } from './arrows';
+import { stateLabel, describeEdge } from './last-change';
 import styles from './statechart.module.css';
 
 /**
@@ -30,13 +30,13 @@ export function ChartInWords({
         ))}
       </ul>
       {mode !== null && edges.length > 0 && (
-        <Exits chart={chart} mode={mode} edges={edges} visible={visible} />
+        <OutgoingEdges chart={chart} mode={mode} edges={edges} visible={visible} />
       )}
     </>
   );
 }
 
-function Exits({
+function OutgoingEdges({
   chart,
   mode,
   edges,
@@ -47,11 +47,11 @@ function Exits({
   edges: readonly ChartEdge[];
   visible: boolean;
 }) {
-  const title = `Possible events while ${stateWord(chart, mode)}`;
+  const title = `Possible events while ${stateLabel(chart, mode)}`;
   const list = (
     <ul aria-label={title}>
       {edges.map((edge) => (
-        <li key={edgeKey(edge)}>{sayEdge(chart, edge)}</li>
+        <li key={edgeKey(edge)}>{describeEdge(chart, edge)}</li>
       ))}
     </ul>
   );

@@ -4,9 +4,9 @@ import { classes } from '../../../ui/classes';
 import styles from './chart.module.css';
 import type { Box, Route } from './geometry';
 import { LABEL_PX, PAD_PX, ROW_PX, textBesideMark, type LabelRow } from './labels';
-import { stateWord, sayEdge, type Lit } from './last-change';
-import { TITLE_PX, type ChartLayout, type DrawnPart } from './layout';
-import { edgeKey } from './parts';
+import { stateLabel, describeEdge, type EdgeHighlights } from './last-change';
+import { TITLE_PX, type ChartLayout, type DrawnArrow } from './layout';
+import { edgeKey } from './arrows';
 
 /** A transition that flashes once. A new event number restarts the animation. */
 export interface Flash {
@@ -20,7 +20,7 @@ interface ChartProps {
   layout: ChartLayout;
   /** The current state and its duration in words; null when the machine is not running. */
   now: { mode: string; since: string } | null;
-  lit: Lit;
+  lit: EdgeHighlights;
   flash: Flash | null;
   label: string;
 }
@@ -35,9 +35,9 @@ export function Chart({ chart, layout, now, lit, flash, label }: ChartProps) {
       role="img"
       aria-label={label}
     >
-      {start && <Start box={start} />}
+      {start && <InitialStateMarker box={start} />}
       {parts.map((part) => (
-        <Ways key={keyOf(part)} part={part} lit={lit} />
+        <ActualSourceRoute key={keyOf(part)} part={part} lit={lit} />
       ))}
       {parts.map((part) => (
         <Arrow key={keyOf(part)} part={part} chart={chart} lit={lit} />
@@ -45,32 +45,32 @@ export function Chart({ chart, layout, now, lit, flash, label }: ChartProps) {
       {parts.map((part) => (
         <Label key={keyOf(part)} part={part} chart={chart} lit={lit} />
       ))}
-      {flash && <FlashOf key={flash.event} flash={flash} parts={parts} />}
+      {flash && <TransitionFlash key={flash.event} flash={flash} parts={parts} />}
       {cards.map(({ id, box }) => (
-        <Card key={id} box={box} mode={chart.modes.find((mode) => mode.id === id)} now={now} />
+        <StateCard key={id} box={box} mode={chart.modes.find((mode) => mode.id === id)} now={now} />
       ))}
     </svg>
   );
 }
 
-function keyOf({ kind, from, to }: DrawnPart): string {
+function keyOf({ kind, from, to }: DrawnArrow): string {
   return `${kind} ${from} ${to}`;
 }
 
 /** The mark of the initial state. */
-function Start({ box }: { box: Box }) {
+function InitialStateMarker({ box }: { box: Box }) {
   const x = box.x + box.w / 2;
   const bottom = box.y + box.h;
   return (
     <g className={styles.start}>
       <circle cx={x} cy={box.y + 4} r="3.5" />
       <path d={`M${x} ${box.y + 4}V${bottom - 4}`} />
-      <path d={HEAD} transform={`translate(${x} ${bottom - 1}) rotate(90)`} />
+      <path d={ARROWHEAD_PATH} transform={`translate(${x} ${bottom - 1}) rotate(90)`} />
     </g>
   );
 }
 
-function Card({
+function StateCard({
   box,
   mode,
   now,
@@ -100,33 +100,33 @@ function Card({
 }
 
 /** Whether an arrow was taken, or its guard rejected the last event; null for neither. */
-function toneOf({ edges }: DrawnPart, { taken, refused }: Lit): 'taken' | 'refused' | null {
+function toneOf({ edges }: DrawnArrow, { taken, refused }: EdgeHighlights): 'taken' | 'refused' | null {
   const keys = edges.map(edgeKey);
   if (taken && keys.includes(edgeKey(taken))) return 'taken';
   return keys.some((key) => refused.has(key)) ? 'refused' : null;
 }
 
-function Arrow({ part, chart, lit }: { part: DrawnPart; chart: StateChart; lit: Lit }) {
+function Arrow({ part, chart, lit }: { part: DrawnArrow; chart: StateChart; lit: EdgeHighlights }) {
   const tone = toneOf(part, lit);
   const { route, kind } = part;
   const [from] = route.points;
   return (
     <g className={classes(styles.arrow, tone && styles[tone])}>
-      <title>{titleOf(part, chart)}</title>
+      <title>{tooltipOf(part, chart)}</title>
       <path d={route.d} className={styles.reach} />
       <path d={route.d} className={styles.line} />
       {kind === 'anywhere' && from && <circle cx={from.x} cy={from.y} r="3" className={styles.source} />}
-      <Head route={route} />
+      <Arrowhead route={route} />
     </g>
   );
 }
 
-const HEAD = 'M0 0-8.5-4-6.8 0-8.5 4z';
+const ARROWHEAD_PATH = 'M0 0-8.5-4-6.8 0-8.5 4z';
 
-function Head({ route: { tip, angle } }: { route: Route }) {
+function Arrowhead({ route: { tip, angle } }: { route: Route }) {
   return (
     <path
-      d={HEAD}
+      d={ARROWHEAD_PATH}
       className={styles.head}
       transform={`translate(${tip.x.toFixed(1)} ${tip.y.toFixed(1)}) rotate(${angle.toFixed(1)})`}
     />
@@ -134,37 +134,37 @@ function Head({ route: { tip, angle } }: { route: Route }) {
 }
 
 /** After a transition along a "from any state" arrow, draws the route from the actual source state. */
-function Ways({ part, lit }: { part: DrawnPart; lit: Lit }) {
+function ActualSourceRoute({ part, lit }: { part: DrawnArrow; lit: EdgeHighlights }) {
   const isTaken = toneOf(part, lit) === 'taken';
-  const way = isTaken ? part.ways.find(({ from }) => from === lit.taken?.from) : undefined;
+  const way = isTaken ? part.sourceRoutes.find(({ from }) => from === lit.taken?.from) : undefined;
   return way ? <path d={way.route.d} className={styles.way} /> : null;
 }
 
-function titleOf(part: DrawnPart, chart: StateChart): string {
-  const says = part.edges.map((edge) => `${stateWord(chart, edge.from)}: ${sayEdge(chart, edge)}`);
+function tooltipOf(part: DrawnArrow, chart: StateChart): string {
+  const says = part.edges.map((edge) => `${stateLabel(chart, edge.from)}: ${describeEdge(chart, edge)}`);
   return says.join('\n');
 }
 
-function Label({ part, chart, lit }: { part: DrawnPart; chart: StateChart; lit: Lit }) {
+function Label({ part, chart, lit }: { part: DrawnArrow; chart: StateChart; lit: EdgeHighlights }) {
   const { label, form } = part;
   return (
     <g className={styles.label}>
-      <title>{titleOf(part, chart)}</title>
+      <title>{tooltipOf(part, chart)}</title>
       <rect x={label.x} y={label.y} width={label.w} height={label.h} rx="3" />
       {form.rows.map((row, index) => (
-        <Row key={index} row={row} x={startOf(part, row)} y={label.y + 1 + ROW_PX * index} lit={lit} />
+        <Row key={index} row={row} x={rowXOf(part, row)} y={label.y + 1 + ROW_PX * index} lit={lit} />
       ))}
     </g>
   );
 }
 
 /** The x coordinate of a row. Stacked rows are aligned to the left, others to the side of the arrow. */
-function startOf({ label, form, align }: DrawnPart, row: LabelRow): number {
+function rowXOf({ label, form, align }: DrawnArrow, row: LabelRow): number {
   const stacked = form.rows.some(({ indentPx }) => indentPx > 0);
   return label.x + (align === 'start' || stacked ? PAD_PX : label.w - PAD_PX - row.w);
 }
 
-function Row({ row, x, y, lit }: { row: LabelRow; x: number; y: number; lit: Lit }) {
+function Row({ row, x, y, lit }: { row: LabelRow; x: number; y: number; lit: EdgeHighlights }) {
   const { text, keys, caption, indentPx, markPx } = row;
   const taken = lit.taken !== null && keys.includes(edgeKey(lit.taken));
   const refused = keys.some((key) => lit.refused.has(key));
@@ -175,19 +175,25 @@ function Row({ row, x, y, lit }: { row: LabelRow; x: number; y: number; lit: Lit
       <text x={x + indentPx} y={y + 11.5} fontSize={LABEL_PX}>
         {marked ? textBesideMark(text) : text}
       </text>
-      {marked && <path className={styles.no} transform={`translate(${x + markPx + 5} ${y + 7.5})`} d={NO} />}
+      {marked && (
+        <path
+          className={styles.no}
+          transform={`translate(${x + markPx + 5} ${y + 7.5})`}
+          d={REJECTED_ICON_PATH}
+        />
+      )}
     </g>
   );
 }
 
 /** The SVG path of the icon for a guard that rejected the event: a circle with a bar. */
-const NO = 'M-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0M-2.8-2.8 2.8 2.8';
+const REJECTED_ICON_PATH = 'M-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0M-2.8-2.8 2.8 2.8';
 
 /** Highlights the last transition for a moment. */
-function FlashOf({ flash: { from, to }, parts }: { flash: Flash; parts: readonly DrawnPart[] }) {
+function TransitionFlash({ flash: { from, to }, parts }: { flash: Flash; parts: readonly DrawnArrow[] }) {
   const part =
     parts.find((one) => one.kind !== 'anywhere' && one.from === from && one.to === to) ??
     parts.find((one) => one.kind === 'anywhere' && one.to === to);
-  const route = part?.ways.find((way) => way.from === from)?.route ?? part?.route;
+  const route = part?.sourceRoutes.find((way) => way.from === from)?.route ?? part?.route;
   return route ? <path d={route.d} className={styles.flash} /> : null;
 }

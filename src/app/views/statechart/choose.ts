@@ -13,7 +13,7 @@ export interface MachineOfNode {
  * The name of a machine in the list. If a node has several machines with the same title, the name includes their
  * purpose.
  */
-export function nameOf({ node, machine }: MachineOfNode, all: readonly MachineOfNode[]): string {
+export function machineNameOf({ node, machine }: MachineOfNode, all: readonly MachineOfNode[]): string {
   const title = lowerFirst(machine.title);
   const alike = all.filter((one) => one.node === node && one.machine.title === machine.title);
   const key = machine.id.split('/')[0] ?? '';
@@ -30,30 +30,30 @@ export interface MachineRef {
  * Tells whether a machine belongs to a node or describes it, such as the health of the node as a load balancer sees
  * it.
  */
-export function concerns({ node, machine }: MachineOfNode, id: string | null): boolean {
+export function concernsNode({ node, machine }: MachineOfNode, id: string | null): boolean {
   return node === id || machine.id.split('/')[0] === id;
 }
 
 /** The first machine of a node, or otherwise the first one that describes it. */
-export function firstOf(all: readonly MachineOfNode[], id: string | null): MachineOfNode | undefined {
-  return all.find(({ node }) => node === id) ?? all.find((found) => concerns(found, id));
+export function firstMachineOf(all: readonly MachineOfNode[], id: string | null): MachineOfNode | undefined {
+  return all.find(({ node }) => node === id) ?? all.find((found) => concernsNode(found, id));
 }
 
 /** The selected machine, or else the first one for the selected node, or else the first one of all. */
 export function chooseMachine(
   all: readonly MachineOfNode[],
-  place: MachineRef | null,
+  selection: MachineRef | null,
   selected: string | null,
 ): MachineOfNode | undefined {
   return (
-    all.find(({ node, machine }) => node === place?.node && machine.id === place.machine) ??
-    firstOf(all, selected) ??
+    all.find(({ node, machine }) => node === selection?.node && machine.id === selection.machine) ??
+    firstMachineOf(all, selected) ??
     all[0]
   );
 }
 
 /** The machine that made the last transition within the first `events` events. */
-export function lastMoved(
+export function lastTransitionedMachine(
   all: readonly MachineOfNode[],
   marks: readonly Mark[],
   events: number,

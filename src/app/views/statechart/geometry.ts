@@ -33,7 +33,7 @@ const OUTWARDS: Readonly<Record<Side, Point>> = {
 /** The distance between two points of a route. */
 const SPACING = 8;
 /** Intersections are computed with every n-th point of a route, which is precise enough. */
-const STRIDE = 4;
+const SAMPLE_STRIDE = 4;
 
 export function centreOf({ x, y, w, h }: Box): Point {
   return { x: x + w / 2, y: y + h / 2 };
@@ -44,7 +44,7 @@ export function boxAround({ x, y }: Point, w: number, h: number): Box {
 }
 
 /** The common area of two boxes, after one of them has been enlarged by a margin on every side. */
-export function sharedArea(a: Box, b: Box, margin = 0): number {
+export function overlapArea(a: Box, b: Box, margin = 0): number {
   const w = Math.min(a.x + a.w, b.x + b.w) - Math.max(a.x, b.x) + margin;
   const h = Math.min(a.y + a.h, b.y + b.h) - Math.max(a.y, b.y) + margin;
   return w > 0 && h > 0 ? w * h : 0;
@@ -56,7 +56,7 @@ export function isInside({ x, y }: Point, box: Box, margin = 0): boolean {
 
 /** The number of points of a route that lie inside a box. */
 export function pointsInside({ points, bounds }: Route, box: Box, margin = 0): number {
-  if (sharedArea(bounds, box, margin + 1) === 0) return 0;
+  if (overlapArea(bounds, box, margin + 1) === 0) return 0;
   let count = 0;
   for (const point of points) if (isInside(point, box, margin)) count++;
   return count;
@@ -64,12 +64,12 @@ export function pointsInside({ points, bounds }: Route, box: Box, margin = 0): n
 
 /** The number of times that two routes cross. */
 export function crossingsOf(a: Route, b: Route): number {
-  if (sharedArea(a.bounds, b.bounds, 1) === 0) return 0;
+  if (overlapArea(a.bounds, b.bounds, 1) === 0) return 0;
   let count = 0;
-  for (let i = STRIDE; i < a.points.length + STRIDE - 1; i += STRIDE) {
-    const [a0, a1] = [a.points[i - STRIDE], a.points[i] ?? a.tip];
-    for (let k = STRIDE; k < b.points.length + STRIDE - 1; k += STRIDE) {
-      if (segmentsCross(a0, a1, b.points[k - STRIDE], b.points[k] ?? b.tip)) count++;
+  for (let i = SAMPLE_STRIDE; i < a.points.length + SAMPLE_STRIDE - 1; i += SAMPLE_STRIDE) {
+    const [a0, a1] = [a.points[i - SAMPLE_STRIDE], a.points[i] ?? a.tip];
+    for (let k = SAMPLE_STRIDE; k < b.points.length + SAMPLE_STRIDE - 1; k += SAMPLE_STRIDE) {
+      if (segmentsCross(a0, a1, b.points[k - SAMPLE_STRIDE], b.points[k] ?? b.tip)) count++;
     }
   }
   return count;
@@ -77,10 +77,10 @@ export function crossingsOf(a: Route, b: Route): number {
 
 function segmentsCross(a?: Point, b?: Point, c?: Point, d?: Point): boolean {
   if (!a || !b || !c || !d) return false;
-  return turn(a, b, c) !== turn(a, b, d) && turn(c, d, a) !== turn(c, d, b);
+  return isClockwise(a, b, c) !== isClockwise(a, b, d) && isClockwise(c, d, a) !== isClockwise(c, d, b);
 }
 
-function turn(a: Point, b: Point, c: Point): boolean {
+function isClockwise(a: Point, b: Point, c: Point): boolean {
   return (b.x - a.x) * (c.y - a.y) > (b.y - a.y) * (c.x - a.x);
 }
 
@@ -103,20 +103,22 @@ export function curveBetween(from: Box, to: Box, shift: number, bow: number): Ro
   const b = centreOf(to);
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const right = { x: -(b.y - a.y) / length, y: (b.x - a.x) / length };
-  const start = along(a, right, shift);
-  const end = along(b, right, shift);
-  const control = along({ x: (start.x + end.x) / 2, y: (start.y + end.y) / 2 }, right, 2 * bow);
-  const whole = (t: number): Point => blend(start, control, end, t, t);
-  const first = leaving(0, (t) => isInside(whole(t), from));
-  const last = leaving(1, (t) => isInside(whole(t), to, 1));
+  const start = offsetPoint(a, right, shift);
+  const end = offsetPoint(b, right, shift);
+  const control = offsetPoint({ x: (start.x + end.x) / 2, y: (start.y + end.y) / 2 }, right, 2 * bow);
+  const whole = (t: number): Point => blossom(start, control, end, t, t);
+  const first = exitParameter(0, (t) => isInside(whole(t), from));
+  const last = exitParameter(1, (t) => isInside(whole(t), to, 1));
   const p0 = whole(first);
-  const p1 = blend(start, control, end, first, last);
+  const p1 = blossom(start, control, end, first, last);
   const p2 = whole(last);
-  return routeOf(`M${at(p0)}Q${at(p1)} ${at(p2)}`, (t) => blend(p0, p1, p2, t, t));
+  return routeOf(`M${formatPoint(p0)}Q${formatPoint(p1)} ${formatPoint(p2)}`, (t) =>
+    blossom(p0, p1, p2, t, t),
+  );
 }
 
 /** Finds by bisection the parameter `t` at which a curve leaves the box that contains one of its ends. */
-function leaving(end: 0 | 1, isIn: (t: number) => boolean): number {
+function exitParameter(end: 0 | 1, isIn: (t: number) => boolean): number {
   let [inside, out] = [end as number, 0.5];
   for (let i = 0; i < 12; i++) {
     const middle = (inside + out) / 2;
@@ -128,39 +130,47 @@ function leaving(end: 0 | 1, isIn: (t: number) => boolean): number {
 
 /** A small loop at a side of a card. `place` runs from -1 to 1 along that side. */
 export function loopAt(card: Box, side: Side, place: number): Route {
-  const { foot, out, aside } = placeAt(card, side, place);
-  const p0 = along(foot, aside, -7);
-  const p1 = along(along(foot, aside, -19), out, 30);
-  const p2 = along(along(foot, aside, 19), out, 30);
-  const p3 = along(along(foot, aside, 7), out, 1);
-  return routeOf(`M${at(p0)}C${at(p1)} ${at(p2)} ${at(p3)}`, (t) => cubic(p0, p1, p2, p3, t));
+  const { foot, out, aside } = anchorOnSide(card, side, place);
+  const p0 = offsetPoint(foot, aside, -7);
+  const p1 = offsetPoint(offsetPoint(foot, aside, -19), out, 30);
+  const p2 = offsetPoint(offsetPoint(foot, aside, 19), out, 30);
+  const p3 = offsetPoint(offsetPoint(foot, aside, 7), out, 1);
+  return routeOf(`M${formatPoint(p0)}C${formatPoint(p1)} ${formatPoint(p2)} ${formatPoint(p3)}`, (t) =>
+    cubic(p0, p1, p2, p3, t),
+  );
 }
 
 /** A short arrow into a side of a card, without a source. */
 export function stubAt(card: Box, side: Side, place: number): Route {
-  const { foot, out } = placeAt(card, side, place);
-  const p0 = along(foot, out, 26);
-  const p1 = along(foot, out, 1);
-  return routeOf(`M${at(p0)}L${at(p1)}`, (t) => blend(p0, along(foot, out, 13.5), p1, t, t));
+  const { foot, out } = anchorOnSide(card, side, place);
+  const p0 = offsetPoint(foot, out, 26);
+  const p1 = offsetPoint(foot, out, 1);
+  return routeOf(`M${formatPoint(p0)}L${formatPoint(p1)}`, (t) =>
+    blossom(p0, offsetPoint(foot, out, 13.5), p1, t, t),
+  );
 }
 
 /** A point on a side of a card, with the directions away from the card and along the side. */
-function placeAt(card: Box, side: Side, place: number): { foot: Point; out: Point; aside: Point } {
+function anchorOnSide(card: Box, side: Side, place: number): { foot: Point; out: Point; aside: Point } {
   const out = OUTWARDS[side];
   const aside = { x: -out.y, y: out.x };
   const reach = side === 'top' || side === 'bottom' ? card.w / 2 - 16 : card.h / 2 - 12;
-  const edge = along(centreOf(card), out, side === 'top' || side === 'bottom' ? card.h / 2 : card.w / 2);
-  return { foot: along(edge, aside, place * reach), out, aside };
+  const edge = offsetPoint(
+    centreOf(card),
+    out,
+    side === 'top' || side === 'bottom' ? card.h / 2 : card.w / 2,
+  );
+  return { foot: offsetPoint(edge, aside, place * reach), out, aside };
 }
 
-function along(from: Point, way: Point, by: number): Point {
-  return { x: from.x + way.x * by, y: from.y + way.y * by };
+function offsetPoint(from: Point, direction: Point, by: number): Point {
+  return { x: from.x + direction.x * by, y: from.y + direction.y * by };
 }
 
 /**
  * The blossom (polar form) of a quadratic Bézier curve. With `s` equal to `t`, it is the point of the curve at `t`.
  */
-function blend(p0: Point, p1: Point, p2: Point, s: number, t: number): Point {
+function blossom(p0: Point, p1: Point, p2: Point, s: number, t: number): Point {
   const a = (1 - s) * (1 - t);
   const b = (1 - s) * t + s * (1 - t);
   const c = s * t;
@@ -168,8 +178,8 @@ function blend(p0: Point, p1: Point, p2: Point, s: number, t: number): Point {
 }
 
 function cubic(p0: Point, p1: Point, p2: Point, p3: Point, t: number): Point {
-  const a = blend(p0, p1, p2, t, t);
-  const b = blend(p1, p2, p3, t, t);
+  const a = blossom(p0, p1, p2, t, t);
+  const b = blossom(p1, p2, p3, t, t);
   return { x: a.x + (b.x - a.x) * t, y: a.y + (b.y - a.y) * t };
 }
 
@@ -193,6 +203,6 @@ export function distance(a: Point, b: Point): number {
   return Math.hypot(a.x - b.x, a.y - b.y);
 }
 
-function at({ x, y }: Point): string {
+function formatPoint({ x, y }: Point): string {
   return `${x.toFixed(1)} ${y.toFixed(1)}`;
 }

@@ -5,17 +5,17 @@ import { classes } from '../../../ui/classes';
 import { formatMoment } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
 import { WhyButton } from '../why-button';
-import { rowsAround, type PastChange } from './history';
-import { stateWord } from './last-change';
+import { rowsAround, type RecordedTransition } from './history';
+import { stateLabel } from './last-change';
 import styles from './statechart.module.css';
 
-const MOST_ROWS = 60;
+const MAX_ROWS = 60;
 
 /**
  * Newest first. A click on a row seeks to it. `standing` is the index of the last transition before the playhead, which
  * is highlighted.
  */
-export const History = memo(function History({
+export const TransitionHistory = memo(function TransitionHistory({
   node,
   chart,
   changes,
@@ -24,12 +24,12 @@ export const History = memo(function History({
 }: {
   node: string;
   chart: StateChart;
-  changes: readonly PastChange[];
+  changes: readonly RecordedTransition[];
   standing: number;
   /** The machine has made a transition, though perhaps only routine ones, which are not recorded. */
   moved: boolean;
 }) {
-  const rows = rowsAround(changes, standing, MOST_ROWS);
+  const rows = rowsAround(changes, standing, MAX_ROWS);
   const [newest] = rows;
   const later = newest ? changes.length - 1 - newest.place : 0;
   const earlier = changes.length - rows.length - later;
@@ -58,13 +58,13 @@ export const History = memo(function History({
             >
               <span className={styles.moment}>{formatMoment(change.atUs)}</span>
               <span>
-                {stateWord(chart, change.from)} → {stateWord(chart, change.to)}
+                {stateLabel(chart, change.from)} → {stateLabel(chart, change.to)}
               </span>
             </button>
             <WhyButton
               className={styles.whyPast}
               ask={{ about: 'event', event, node }}
-              about={`${stateWord(chart, change.from)} to ${stateWord(chart, change.to)}`}
+              about={`${stateLabel(chart, change.from)} to ${stateLabel(chart, change.to)}`}
             />
           </li>
         ))}

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { breakerChart } from '../../../patterns/circuit-breaker/index';
 import { healthChart } from '../../../patterns/health/index';
 import type { Mark, StateChange } from '../../../protocol/messages';
-import { historyOf, rowsAround, standingAt } from './history';
+import { historyOf, rowsAround, transitionIndexAt } from './history';
 
 const mark = (event: number, machine: string, from: string, to: string, node = 'lb'): Mark => ({
   atUs: event * 1_000,
@@ -52,11 +52,11 @@ describe('where the playhead stands', () => {
   const changes = [10, 20, 30, 40, 50].map((event) => ({ event, change: move(event, 'a', 'b') }));
 
   it('is on the last change that has happened', () => {
-    expect(standingAt(changes, 9)).toBe(-1);
-    expect(standingAt(changes, 10)).toBe(0);
-    expect(standingAt(changes, 39)).toBe(2);
-    expect(standingAt(changes, 1_000)).toBe(4);
-    expect(standingAt([], 5)).toBe(-1);
+    expect(transitionIndexAt(changes, 9)).toBe(-1);
+    expect(transitionIndexAt(changes, 10)).toBe(0);
+    expect(transitionIndexAt(changes, 39)).toBe(2);
+    expect(transitionIndexAt(changes, 1_000)).toBe(4);
+    expect(transitionIndexAt([], 5)).toBe(-1);
   });
 
   it('shows the rows around it, newest first', () => {

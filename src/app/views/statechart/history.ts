@@ -2,14 +2,14 @@
 import type { Mark, StateChange, StateChart } from '../../../protocol/messages';
 
 /** A recorded transition. After a rewind it may lie ahead of the playhead. */
-export interface PastChange {
+export interface RecordedTransition {
   /** The number of the event that caused it. */
   event: number;
   change: StateChange;
 }
 
 /** Identifies the machine whose history is wanted. */
-interface Owner {
+interface HistorySubject {
   node: string;
   /** The machine's id. */
   machine: string;
@@ -20,31 +20,34 @@ interface Owner {
  * The changes of a machine, oldest first. Changes of the node's own state name no machine, so they are recognised by
  * their states.
  */
-export function historyOf(marks: readonly Mark[], { node, machine, chart }: Owner): PastChange[] {
-  const modes = new Set(chart.modes.map(({ id }) => id));
+export function historyOf(
+  marks: readonly Mark[],
+  { node, machine, chart }: HistorySubject,
+): RecordedTransition[] {
+  const stateIds = new Set(chart.modes.map(({ id }) => id));
   return marks.flatMap(({ node: at, moved, event }) => {
     if (at !== node || !moved) return [];
     const { change } = moved;
-    const mine =
-      moved.machine === '' ? modes.has(change.from) && modes.has(change.to) : moved.machine === machine;
-    return mine ? [{ event, change }] : [];
+    const isOwnTransition =
+      moved.machine === '' ? stateIds.has(change.from) && stateIds.has(change.to) : moved.machine === machine;
+    return isOwnTransition ? [{ event, change }] : [];
   });
 }
 
 /** The index of the last transition within the first `events` events; -1 when there is none. */
-export function standingAt(changes: readonly PastChange[], events: number): number {
+export function transitionIndexAt(changes: readonly RecordedTransition[], events: number): number {
   return changes.findLastIndex(({ event }) => event <= events);
 }
 
 /** A limited number of rows around an index of the history, newest first. */
 export function rowsAround(
-  changes: readonly PastChange[],
+  changes: readonly RecordedTransition[],
   place: number,
-  most: number,
-): { change: PastChange; place: number }[] {
-  const first = Math.max(0, Math.min(changes.length - most, place - Math.floor(most / 2)));
+  maxRows: number,
+): { change: RecordedTransition; place: number }[] {
+  const first = Math.max(0, Math.min(changes.length - maxRows, place - Math.floor(maxRows / 2)));
   return changes
-    .slice(first, first + most)
+    .slice(first, first + maxRows)
     .map((change, i) => ({ change, place: first + i }))
     .reverse();
 }

@@ -3,10 +3,10 @@ import { useState } from 'react';
 import { NONE, useLab } from '../../state/run/store';
 import {
   chooseMachine,
-  concerns,
-  firstOf,
-  lastMoved,
-  nameOf,
+  concernsNode,
+  firstMachineOf,
+  lastTransitionedMachine,
+  machineNameOf,
   type MachineOfNode,
   type MachineRef,
 } from './choose';
@@ -19,37 +19,37 @@ export function View() {
   const opened = useLab((state) => state.opened);
   const selected = useLab((state) => (state.selection?.kind === 'node' ? state.selection.id : null));
   const all = useMachines();
-  const [place, setPlace] = useState<MachineRef | null>(null);
-  const [followed, setFollowed] = useState<string | null>(selected);
+  const [choice, setChoice] = useState<MachineRef | null>(null);
+  const [lastSelected, setLastSelected] = useState<string | null>(selected);
   // Until the user has made a choice, the view shows the first machine that changes its state.
-  const isOpen = place === null && selected === null;
-  const marks = useLab((state) => (isOpen ? state.marks : NONE));
-  const events = useLab((state) => (isOpen ? state.position.events : 0));
-  const moved = isOpen ? lastMoved(all ?? [], marks, events) : undefined;
-  if (moved) setPlace(placeOf(moved));
-  const shown = chooseMachine(all ?? [], place, selected);
-  if (followed !== selected && all) {
-    setFollowed(selected);
+  const isUnchosen = choice === null && selected === null;
+  const marks = useLab((state) => (isUnchosen ? state.marks : NONE));
+  const events = useLab((state) => (isUnchosen ? state.position.events : 0));
+  const transitioned = isUnchosen ? lastTransitionedMachine(all ?? [], marks, events) : undefined;
+  if (transitioned) setChoice(refOf(transitioned));
+  const shown = chooseMachine(all ?? [], choice, selected);
+  if (lastSelected !== selected && all) {
+    setLastSelected(selected);
     // When the user selects a node, the view shows its first machine, unless it already shows one of its machines.
-    const first = firstOf(all, selected);
-    if (first && !(shown && concerns(shown, selected))) setPlace(placeOf(first));
-    else if (shown) setPlace(placeOf(shown));
+    const first = firstMachineOf(all, selected);
+    if (first && !(shown && concernsNode(shown, selected))) setChoice(refOf(first));
+    else if (shown) setChoice(refOf(shown));
   }
   if (!opened || !all) return <Loading />;
-  if (!shown) return <Nothing />;
+  if (!shown) return <NoStateMachines />;
   return (
     <section className={styles.view} aria-label="Statechart">
-      <MachineSelect all={all} shown={shown} onChoose={setPlace} />
-      <MachineBody found={shown} all={all} name={nameOf(shown, all)} />
+      <MachineSelect all={all} shown={shown} onChoose={setChoice} />
+      <MachineBody found={shown} all={all} name={machineNameOf(shown, all)} />
     </section>
   );
 }
 
-function placeOf({ node, machine }: MachineOfNode): MachineRef {
+function refOf({ node, machine }: MachineOfNode): MachineRef {
   return { node, machine: machine.id };
 }
 
-function Nothing() {
+function NoStateMachines() {
   return (
     <Empty label="Statechart">
       <p>No node of this lab has modes to draw.</p>
@@ -65,7 +65,7 @@ function MachineSelect({
 }: {
   all: readonly MachineOfNode[];
   shown: MachineOfNode;
-  onChoose: (place: MachineRef) => void;
+  onChoose: (choice: MachineRef) => void;
 }) {
   const at = all.findIndex(({ node, machine }) => node === shown.node && machine.id === shown.machine.id);
   return (
@@ -81,7 +81,7 @@ function MachineSelect({
       >
         {all.map((found, index) => (
           <option key={`${found.node} ${found.machine.id}`} value={index}>
-            {nameOf(found, all)}
+            {machineNameOf(found, all)}
           </option>
         ))}
       </select>

@@ -1,11 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { labelForms, LABEL_PX, MARK_PX, PAD_PX, textBesideMark, type Measure } from './labels';
-import { edgeKey, type Part } from './parts';
+import { edgeKey, type ChartArrow } from './arrows';
 
 const measure: Measure = (text, sizePx) => (text.length * sizePx) / 2;
 
-const edge = (event: string, guard = ''): Part['edges'][number] => ({ from: 'a', event, guard, to: 'b' });
-const bundle = (...edges: Part['edges']): Part => ({ kind: 'bundle', from: 'a', to: 'b', edges });
+const edge = (event: string, guard = ''): ChartArrow['edges'][number] => ({
+  from: 'a',
+  event,
+  guard,
+  to: 'b',
+});
+const bundle = (...edges: ChartArrow['edges']): ChartArrow => ({ kind: 'bundle', from: 'a', to: 'b', edges });
 
 describe('labelForms', () => {
   const part = bundle(edge('ends', 'tooMany'), edge('ends', 'tooSlow'), edge('timer'));

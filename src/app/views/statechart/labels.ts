@@ -1,6 +1,6 @@
 /** Builds the label of an arrow in several forms of different widths, from which the layout picks one that fits. */
-import type { Part } from './parts';
-import { edgeKey } from './parts';
+import type { ChartArrow } from './arrows';
+import { edgeKey } from './arrows';
 
 /** Returns the width of a text in pixels at a font size. */
 export type Measure = (text: string, sizePx: number) => number;
@@ -44,14 +44,14 @@ const FROM_ANYWHERE = 'from any state';
 const GUARD_LEFT_OUT = ' […]';
 
 /** All forms of an arrow's label, the widest first. */
-export function labelForms(part: Part, measure: Measure): LabelForm[] {
-  const width: Width = (text) => Math.ceil(measure(text, LABEL_PX));
-  const isWorded = part.edges.every(({ says }) => says !== undefined);
-  const forms = isWorded
-    ? [inWords(part, width, WIDE_PX), inWords(part, width, NARROW_PX)]
-    : [inLines(part, width)];
-  if (!isWorded && part.edges.some(({ guard }) => guard !== ''))
-    forms.push(stacked(part, width), shortened(part, width));
+export function labelForms(part: ChartArrow, measure: Measure): LabelForm[] {
+  const width: WidthOf = (text) => Math.ceil(measure(text, LABEL_PX));
+  const hasDescriptions = part.edges.every(({ says }) => says !== undefined);
+  const forms = hasDescriptions
+    ? [descriptionRows(part, width, WIDE_PX), descriptionRows(part, width, NARROW_PX)]
+    : [inlineGuardRows(part, width)];
+  if (!hasDescriptions && part.edges.some(({ guard }) => guard !== ''))
+    forms.push(stackedGuardRows(part, width), eventOnlyRows(part, width));
   return forms.map((own, index) => {
     const rows = [...captionOf(part, width), ...own];
     return {
@@ -63,12 +63,12 @@ export function labelForms(part: Part, measure: Measure): LabelForm[] {
   });
 }
 
-type Width = (text: string) => number;
+type WidthOf = (text: string) => number;
 
 function rowOf(
   text: string,
   keys: readonly string[],
-  width: Width,
+  width: WidthOf,
   indentPx: number,
   markPx: number | null,
 ): LabelRow {
@@ -77,11 +77,11 @@ function rowOf(
 }
 
 /** Rows from the edges' descriptions (`says`). Edges with the same description share their rows. */
-function inWords({ edges }: Part, width: Width, mostPx: number): LabelRow[] {
+function descriptionRows({ edges }: ChartArrow, width: WidthOf, maxWidthPx: number): LabelRow[] {
   const texts = [...new Set(edges.map(({ says = '' }) => says))];
   return texts.flatMap((text) => {
     const own = edges.filter(({ says }) => says === text);
-    const rows = width(text) > mostPx ? halves(text, width) : [text];
+    const rows = width(text) > maxWidthPx ? splitInTwo(text, width) : [text];
     return rows.map((row, i) => {
       const indentPx = i > 0 && texts.length > 1 ? INDENT_PX : 0;
       const isMarked = i === rows.length - 1 && own.some(({ guard }) => guard !== '');
@@ -91,7 +91,7 @@ function inWords({ edges }: Part, width: Width, mostPx: number): LabelRow[] {
 }
 
 /** A text in two rows of about the same width. */
-function halves(text: string, width: Width): string[] {
+function splitInTwo(text: string, width: WidthOf): string[] {
   const widest = (rows: string[]): number => Math.max(...rows.map(width));
   return [...text.matchAll(/ /g)]
     .map(({ index }) => [text.slice(0, index), text.slice(index + 1)])
@@ -99,7 +99,7 @@ function halves(text: string, width: Width): string[] {
 }
 
 /** Each row is `event [guard]`. */
-function inLines(part: Part, width: Width): LabelRow[] {
+function inlineGuardRows(part: ChartArrow, width: WidthOf): LabelRow[] {
   const rows = new Map<string, string[]>();
   for (const edge of part.edges) {
     const text = edge.guard === '' ? edge.event : `${edge.event} [${edge.guard}]`;
@@ -111,19 +111,19 @@ function inLines(part: Part, width: Width): LabelRow[] {
 }
 
 /** The event is in the first row, and its guards are below it. */
-function stacked(part: Part, width: Width): LabelRow[] {
+function stackedGuardRows(part: ChartArrow, width: WidthOf): LabelRow[] {
   return eventsOf(part).flatMap(({ event, edges }) => {
-    const free = edges.filter(({ guard }) => guard === '');
+    const unguarded = edges.filter(({ guard }) => guard === '');
     const guarded = edges.filter(({ guard }) => guard !== '');
     return [
-      rowOf(event, free.map(edgeKey), width, 0, null),
+      rowOf(event, unguarded.map(edgeKey), width, 0, null),
       ...guarded.map((edge) => rowOf(`[${edge.guard}]`, [edgeKey(edge)], width, MARK_PX, 0)),
     ];
   });
 }
 
 /** Only the event is shown, with dots in place of its guards. */
-function shortened(part: Part, width: Width): LabelRow[] {
+function eventOnlyRows(part: ChartArrow, width: WidthOf): LabelRow[] {
   return eventsOf(part).map(({ event, edges }) => {
     const guarded = edges.some(({ guard }) => guard !== '');
     const text = guarded ? event + GUARD_LEFT_OUT : event;
@@ -136,12 +136,12 @@ export function textBesideMark(text: string): string {
   return text.endsWith(GUARD_LEFT_OUT) ? text.slice(0, -GUARD_LEFT_OUT.length) : text;
 }
 
-function captionOf({ kind }: Part, width: Width): LabelRow[] {
+function captionOf({ kind }: ChartArrow, width: WidthOf): LabelRow[] {
   if (kind !== 'anywhere') return [];
   return [{ ...rowOf(FROM_ANYWHERE, [], width, 0, null), caption: true }];
 }
 
-function eventsOf({ edges }: Part): { event: string; edges: Part['edges'] }[] {
+function eventsOf({ edges }: ChartArrow): { event: string; edges: ChartArrow['edges'] }[] {
   return [...new Set(edges.map(({ event }) => event))].map((event) => ({
     event,
     edges: edges.filter((edge) => edge.event === event),

@@ -1,7 +1,7 @@
 /** The text that describes the last event of a state machine. */
 import { Ban } from 'lucide-react';
 import type { StateChange, StateChart } from '../../../protocol/messages';
-import { mostRefusals, sayChange, sayRefusals } from './last-change';
+import { maxRejections, describeChange, describeRejections } from './last-change';
 import styles from './statechart.module.css';
 
 /** Describes the last event, and lists the guards that rejected it. `shown` is the part of `chart` that is drawn. */
@@ -14,13 +14,13 @@ export function LastChange({
   shown: StateChart;
   last: StateChange | null;
 }) {
-  const refusals = sayRefusals(shown, last);
+  const rejections = describeRejections(shown, last);
   return (
     <section className={styles.last} aria-label="Last event">
-      <p>{sayChange(chart, last)}</p>
+      <p>{describeChange(chart, last)}</p>
       {/* Reserve height for the most rejections possible, so that the content below does not move. */}
-      <ul className={styles.refusals} style={{ minHeight: `${1.5 * mostRefusals(shown)}em` }}>
-        {refusals.map((text) => (
+      <ul className={styles.refusals} style={{ minHeight: `${1.5 * maxRejections(shown)}em` }}>
+        {rejections.map((text) => (
           <li key={text}>
             <Ban size={12} aria-hidden="true" />
             {text}

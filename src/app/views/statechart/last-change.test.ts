@@ -2,7 +2,15 @@ import { describe, expect, it } from 'vitest';
 import { breakerChart } from '../../../patterns/circuit-breaker/index';
 import { healthChart } from '../../../patterns/health/index';
 import type { StateChange } from '../../../protocol/messages';
-import { litBy, lowerFirst, stateWord, mostRefusals, sayChange, sayEdge, sayRefusals } from './last-change';
+import {
+  highlightsOf,
+  lowerFirst,
+  stateLabel,
+  maxRejections,
+  describeChange,
+  describeEdge,
+  describeRejections,
+} from './last-change';
 
 const change = (rest: Partial<StateChange>): StateChange => ({
   atUs: 8_412_000,
@@ -29,55 +37,55 @@ const refused = change({
 
 describe('the last change of a machine', () => {
   it('lights the edge taken and marks those refused on the way', () => {
-    const { taken, refused: keys } = litBy(breakerChart, opened, opened);
+    const { taken, refused: keys } = highlightsOf(breakerChart, opened, opened);
     expect(taken).toMatchObject({ from: 'closed', event: 'callEnds', guard: 'tooManyFailures', to: 'open' });
     expect([...keys]).toEqual(['closed callEnds tooFewCalls closed']);
-    expect(sayChange(breakerChart, opened)).toBe('closed → open at 8.412 s: too many calls fail');
-    expect(sayRefusals(breakerChart, opened)).toEqual(['not: too few calls to judge']);
+    expect(describeChange(breakerChart, opened)).toBe('closed → open at 8.412 s: too many calls fail');
+    expect(describeRejections(breakerChart, opened)).toEqual(['not: too few calls to judge']);
   });
 
   it('keeps the last change of state lit while guards refuse', () => {
-    const { taken, refused: keys } = litBy(breakerChart, opened, refused);
+    const { taken, refused: keys } = highlightsOf(breakerChart, opened, refused);
     expect(taken?.to).toBe('open');
     expect(keys.size).toBe(3);
-    expect(litBy(breakerChart, null, refused).taken).toBeNull();
-    expect(sayChange(breakerChart, refused)).toBe('still closed at 8.412 s');
-    expect(sayRefusals(breakerChart, refused)).toHaveLength(3);
+    expect(highlightsOf(breakerChart, null, refused).taken).toBeNull();
+    expect(describeChange(breakerChart, refused)).toBe('still closed at 8.412 s');
+    expect(describeRejections(breakerChart, refused)).toHaveLength(3);
   });
 
   it('tells an edge to the same mode from a refusal', () => {
     const counted = change({ guard: 'tooFewCalls' });
-    expect(sayChange(breakerChart, counted)).toBe('still closed at 8.412 s: too few calls to judge');
+    expect(describeChange(breakerChart, counted)).toBe('still closed at 8.412 s: too few calls to judge');
     const reset = change({ event: 'reset' });
-    expect(sayChange(breakerChart, reset)).toBe('still closed at 8.412 s: is reset');
+    expect(describeChange(breakerChart, reset)).toBe('still closed at 8.412 s: is reset');
   });
 
   it('names events and guards where a machine has no words', () => {
     const bare = { ...breakerChart, edges: breakerChart.edges.map((edge) => ({ ...edge, says: undefined })) };
-    expect(sayChange(bare, opened)).toBe('closed → open at 8.412 s: callEnds, tooManyFailures');
-    expect(sayChange(bare, refused)).toBe('still closed at 8.412 s: callEnds, but no guard agreed');
-    expect(sayRefusals(bare, opened)).toEqual(['callEnds: tooFewCalls refused']);
-    expect(sayEdge(bare, bare.edges[1])).toBe('callEnds [tooManyFailures] to open');
+    expect(describeChange(bare, opened)).toBe('closed → open at 8.412 s: callEnds, tooManyFailures');
+    expect(describeChange(bare, refused)).toBe('still closed at 8.412 s: callEnds, but no guard agreed');
+    expect(describeRejections(bare, opened)).toEqual(['callEnds: tooFewCalls refused']);
+    expect(describeEdge(bare, bare.edges[1])).toBe('callEnds [tooManyFailures] to open');
   });
 
   it('has nothing to light before anything has happened', () => {
-    expect(litBy(breakerChart, null, null)).toEqual({ taken: null, refused: new Set() });
-    expect(sayChange(breakerChart, null)).toBe('Nothing has happened yet: closed.');
-    expect(sayRefusals(breakerChart, null)).toEqual([]);
+    expect(highlightsOf(breakerChart, null, null)).toEqual({ taken: null, refused: new Set() });
+    expect(describeChange(breakerChart, null)).toBe('Nothing has happened yet: closed.');
+    expect(describeRejections(breakerChart, null)).toEqual([]);
   });
 
   it('knows how many guards one event may ask', () => {
-    expect(mostRefusals(breakerChart)).toBe(3);
-    expect(mostRefusals(healthChart)).toBe(3);
-    expect(mostRefusals({ ...breakerChart, edges: [] })).toBe(0);
+    expect(maxRejections(breakerChart)).toBe(3);
+    expect(maxRejections(healthChart)).toBe(3);
+    expect(maxRejections({ ...breakerChart, edges: [] })).toBe(0);
   });
 
   it('names modes and edges as in a sentence', () => {
-    expect(stateWord(breakerChart, 'halfOpen')).toBe('half-open');
-    expect(stateWord(breakerChart, 'unheard')).toBe('unheard');
+    expect(stateLabel(breakerChart, 'halfOpen')).toBe('half-open');
+    expect(stateLabel(breakerChart, 'unheard')).toBe('unheard');
     expect(lowerFirst('TCP state')).toBe('TCP state');
     const [counts, opens] = breakerChart.edges;
-    expect(sayEdge(breakerChart, counts)).toBe('too few calls to judge: stays closed');
-    expect(sayEdge(breakerChart, opens)).toBe('too many calls fail: to open');
+    expect(describeEdge(breakerChart, counts)).toBe('too few calls to judge: stays closed');
+    expect(describeEdge(breakerChart, opens)).toBe('too many calls fail: to open');
   });
 });

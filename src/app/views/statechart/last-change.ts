@@ -1,24 +1,28 @@
 /** Finds the edges that a machine's last event highlights, and describes that event and edges in words. Pure. */
 import type { ChartEdge, StateChange, StateChart } from '../../../protocol/messages';
 import { formatMoment } from '../../../ui/format';
-import { edgeKey } from './parts';
+import { edgeKey } from './arrows';
 
 /** The highlighted edges. */
-export interface Lit {
+export interface EdgeHighlights {
   /** The edge of the last change of state; null when there was none. */
   taken: ChartEdge | null;
   /** The keys of the edges whose guards rejected the event. */
   refused: ReadonlySet<string>;
 }
 
-const NOTHING: Lit = { taken: null, refused: new Set() };
+const NO_HIGHLIGHTS: EdgeHighlights = { taken: null, refused: new Set() };
 
 /**
  * Highlights the edge of the last transition, and the edges whose guards rejected the last event, which may be later.
  */
-export function litBy(chart: StateChart, moved: StateChange | null, last: StateChange | null): Lit {
-  const taken = moved && takenEdge(chart, moved);
-  if (!last) return { ...NOTHING, taken };
+export function highlightsOf(
+  chart: StateChart,
+  transition: StateChange | null,
+  last: StateChange | null,
+): EdgeHighlights {
+  const taken = transition && takenEdge(chart, transition);
+  if (!last) return { ...NO_HIGHLIGHTS, taken };
   const { event, from } = last;
   return {
     taken,
@@ -39,7 +43,7 @@ export function takenEdge({ edges }: StateChart, { from, event, guard, to }: Cha
 }
 
 /** The title of a state for use within a sentence. */
-export function stateWord(chart: StateChart, id: string): string {
+export function stateLabel(chart: StateChart, id: string): string {
   const title = chart.modes.find((mode) => mode.id === id)?.title ?? id;
   return lowerFirst(title);
 }
@@ -50,21 +54,21 @@ export function lowerFirst(text: string): string {
 }
 
 /** The last change in one sentence. */
-export function sayChange(chart: StateChart, last: StateChange | null): string {
-  if (!last) return `Nothing has happened yet: ${stateWord(chart, chart.initial)}.`;
+export function describeChange(chart: StateChart, last: StateChange | null): string {
+  if (!last) return `Nothing has happened yet: ${stateLabel(chart, chart.initial)}.`;
   const { from, to, event, guard, atUs } = last;
   const moment = formatMoment(atUs);
   const cause = takenEdge(chart, last)?.says ?? (guard === '' ? event : `${event}, ${guard}`);
-  if (from !== to) return `${stateWord(chart, from)} → ${stateWord(chart, to)} at ${moment}: ${cause}`;
+  if (from !== to) return `${stateLabel(chart, from)} → ${stateLabel(chart, to)} at ${moment}: ${cause}`;
   const isTaken = takenEdge(chart, last) !== null;
   if (!isTaken && chart.edges.some(({ says }) => says !== undefined))
-    return `still ${stateWord(chart, to)} at ${moment}`;
+    return `still ${stateLabel(chart, to)} at ${moment}`;
   const refused = !isTaken && last.refused.length > 0;
-  return `still ${stateWord(chart, to)} at ${moment}: ${refused ? `${event}, but no guard agreed` : cause}`;
+  return `still ${stateLabel(chart, to)} at ${moment}: ${refused ? `${event}, but no guard agreed` : cause}`;
 }
 
 /** A description of each guard that rejected the last event. */
-export function sayRefusals(chart: StateChart, last: StateChange | null): string[] {
+export function describeRejections(chart: StateChart, last: StateChange | null): string[] {
   if (!last) return [];
   const texts = last.refused.flatMap((refused) => {
     const edge = takenEdge(chart, { ...last, ...refused });
@@ -76,19 +80,19 @@ export function sayRefusals(chart: StateChart, last: StateChange | null): string
 }
 
 /** The maximum number of guards on one event in one state, and therefore of rejections. */
-export function mostRefusals({ edges }: StateChart): number {
-  const asked = new Map<string, Set<string>>();
+export function maxRejections({ edges }: StateChart): number {
+  const guardsByEvent = new Map<string, Set<string>>();
   for (const { from, event, guard } of edges) {
     if (guard === '') continue;
     const key = `${from} ${event}`;
-    asked.set(key, (asked.get(key) ?? new Set()).add(guard));
+    guardsByEvent.set(key, (guardsByEvent.get(key) ?? new Set()).add(guard));
   }
-  return Math.max(0, ...[...asked.values()].map(({ size }) => size));
+  return Math.max(0, ...[...guardsByEvent.values()].map(({ size }) => size));
 }
 
 /** An edge in words, beginning with its event. */
-export function sayEdge(chart: StateChart, { from, event, guard, to, says }: ChartEdge): string {
-  const where = from === to ? `stays ${stateWord(chart, to)}` : `to ${stateWord(chart, to)}`;
+export function describeEdge(chart: StateChart, { from, event, guard, to, says }: ChartEdge): string {
+  const where = from === to ? `stays ${stateLabel(chart, to)}` : `to ${stateLabel(chart, to)}`;
   if (says !== undefined) return `${says}: ${where}`;
   return `${guard === '' ? event : `${event} [${guard}]`} ${where}`;
 }

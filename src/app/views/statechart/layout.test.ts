@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { breakerChart } from '../../../patterns/circuit-breaker/index';
 import { healthChart } from '../../../patterns/health/index';
 import type { StateChart } from '../../../protocol/messages';
-import { isInside, pointsInside, sharedArea, type Box } from './geometry';
+import { isInside, pointsInside, overlapArea, type Box } from './geometry';
 import type { Measure } from './labels';
 import { layoutChart, type ChartLayout } from './layout';
-import { edgeKey } from './parts';
+import { edgeKey } from './arrows';
 
 /** The approximate mean width of a letter in Inter, in the weight of highlighted labels. */
 const measure: Measure = (text, sizePx) => text.length * sizePx * 0.56;
@@ -52,7 +52,7 @@ function overlapsOf({ cards, parts, start }: ChartLayout): string[] {
   ];
   return labels.flatMap((label, i) =>
     [...labels.slice(i + 1), ...fixed]
-      .filter(({ box }) => sharedArea(label.box, box) > 0)
+      .filter(({ box }) => overlapArea(label.box, box) > 0)
       .map(({ name }) => `${label.name} over ${name}`),
   );
 }
@@ -120,7 +120,12 @@ describe('layoutChart', () => {
   it('has a way from every other mode for what leads from anywhere', () => {
     const { parts } = layoutChart(breakerChart, { width: 600, height: 420 }, measure);
     const reset = parts.find(({ kind, to }) => kind === 'anywhere' && to === 'closed');
-    expect(reset?.ways.map(({ from }) => from)).toEqual(['open', 'halfOpen', 'forcedOpen', 'disabled']);
+    expect(reset?.sourceRoutes.map(({ from }) => from)).toEqual([
+      'open',
+      'halfOpen',
+      'forcedOpen',
+      'disabled',
+    ]);
   });
 
   it.each([1, 2, 3, 5, 6, 7, 8, 10])('draws a ring of %i modes without overlaps', (count) => {

@@ -8,21 +8,21 @@ import { useLab } from '../../state/run/store';
 import { Chart, type Flash } from './chart';
 import { ChartInWords } from './chart-in-words';
 import type { MachineOfNode } from './choose';
-import { History } from './history-list';
-import { historyOf, standingAt, type PastChange } from './history';
+import { TransitionHistory } from './history-list';
+import { historyOf, transitionIndexAt, type RecordedTransition } from './history';
 import { LastChange } from './last-change-text';
-import { litBy, stateWord } from './last-change';
-import { layoutChart, type ChartLayout, type Room } from './layout';
-import { shownChart, usedOptions } from './shown';
+import { highlightsOf, stateLabel } from './last-change';
+import { layoutChart, type ChartLayout, type AvailableSpace } from './layout';
+import { filterChart, usedOptions } from './filter-chart';
 import styles from './statechart.module.css';
 import { useMeasure } from './use-measure';
 
 /** From this width on, the text is beside the chart and not below it. */
-const BESIDE_FROM = 720;
-const WORDS_W = 264;
+const SIDE_TEXT_MIN_PX = 720;
+const TEXT_WIDTH_PX = 264;
 const PAD = 12;
 /** The height of the text below the chart that should be visible without scrolling. */
-const WORDS_H = 120;
+const TEXT_HEIGHT_PX = 120;
 
 /** Shows the machine `found`. The options of `all` machines decide which optional states are drawn. */
 export function MachineBody({
@@ -39,23 +39,23 @@ export function MachineBody({
   const size = useSize(body);
   const details = useInspection(node);
   const live = details?.machines.find(({ id }) => id === machine.id) ?? null;
-  const whole = machine.chart;
+  const fullChart = machine.chart;
   const marks = useLab((state) => state.marks);
   const events = useLab((state) => state.position.events);
   const changes = useMemo(
-    () => historyOf(marks, { node, machine: machine.id, chart: whole }),
-    [marks, node, machine.id, whole],
+    () => historyOf(marks, { node, machine: machine.id, chart: fullChart }),
+    [marks, node, machine.id, fullChart],
   );
-  const options = [...all.flatMap((one) => one.machine.options ?? []), ...useUsedOptions(whole, live)];
+  const options = [...all.flatMap((one) => one.machine.options ?? []), ...useUsedOptions(fullChart, live)];
   const { chart, layout } = useLayout(
-    shownChart(whole, options, changes[0]?.change),
-    useSettled(roomIn(size)),
+    filterChart(fullChart, options, changes[0]?.change),
+    useDebouncedSize(chartSpaceIn(size)),
   );
-  const standing = standingAt(changes, events);
-  const flash = useFlash(changes[standing], `${node} ${machine.id}`);
-  const since = useSinceWords(live?.sinceUs ?? 0);
+  const currentIndex = transitionIndexAt(changes, events);
+  const flash = useFlash(changes[currentIndex], `${node} ${machine.id}`);
+  const since = useTimeInState(live?.sinceUs ?? 0);
   const last = live?.last ?? null;
-  const wide = size !== null && size.width >= BESIDE_FROM;
+  const wide = size !== null && size.width >= SIDE_TEXT_MIN_PX;
   return (
     <div ref={body} className={styles.body} data-beside={wide || undefined}>
       {layout && (
@@ -64,20 +64,26 @@ export function MachineBody({
             chart={chart}
             layout={layout}
             now={live && { mode: live.mode, since }}
-            lit={litBy(chart, changes[standing]?.change ?? null, last)}
+            lit={highlightsOf(chart, changes[currentIndex]?.change ?? null, last)}
             flash={flash}
-            label={`Statechart of ${name}. ${standsNow(chart, live)}`}
+            label={`Statechart of ${name}. ${describeCurrentState(chart, live)}`}
           />
         </div>
       )}
       <div className={styles.words}>
         {live || !details ? (
-          <LastChange chart={whole} shown={chart} last={last} />
+          <LastChange chart={fullChart} shown={chart} last={last} />
         ) : (
-          <p className={styles.note}>{absence(details)}</p>
+          <p className={styles.note}>{explainAbsence(details)}</p>
         )}
         <ChartInWords chart={chart} mode={live?.mode ?? null} visible={layout?.shortened ?? false} />
-        <History node={node} chart={whole} changes={changes} standing={standing} moved={last !== null} />
+        <TransitionHistory
+          node={node}
+          chart={fullChart}
+          changes={changes}
+          standing={currentIndex}
+          moved={last !== null}
+        />
       </div>
     </div>
   );
@@ -107,18 +113,18 @@ function useUsedOptions(chart: StateChart, live: MachineView | null): string[] {
   return [...marked, ...known, ...fresh];
 }
 
-function standsNow(chart: StateChart, live: MachineView | null): string {
-  return live ? `It is ${stateWord(chart, live.mode)}.` : 'It is not running.';
+function describeCurrentState(chart: StateChart, live: MachineView | null): string {
+  return live ? `It is ${stateLabel(chart, live.mode)}.` : 'It is not running.';
 }
 
 /** Explains why the node is not running this machine now. */
-function absence({ id, summary }: NodeDetails): string {
+function explainAbsence({ id, summary }: NodeDetails): string {
   if (summary.life === 'down') return `${id} is down. Its machine starts again after a restart.`;
   return `${id} does not have this machine at the moment.`;
 }
 
 /** How long the machine has been in its current state, as text. It updates whenever the playhead moves. */
-function useSinceWords(sinceUs: number): string {
+function useTimeInState(sinceUs: number): string {
   const us = useLab((state) => state.position.us);
   const forUs = us - sinceUs;
   if (forUs < 1_000) return 'just now';
@@ -128,45 +134,51 @@ function useSinceWords(sinceUs: number): string {
 /**
  * The size changes in steps, so that the chart is not computed again for every pixel while the user drags an edge.
  */
-const STEP = 20;
+const SIZE_STEP_PX = 20;
 
-function roomIn(size: Room | null): Room | null {
+function chartSpaceIn(size: AvailableSpace | null): AvailableSpace | null {
   if (!size) return null;
-  const beside = size.width >= BESIDE_FROM;
-  const width = size.width - 2 * PAD - (beside ? WORDS_W + PAD : 0);
-  const height = beside ? size.height - 2 * PAD : Math.min(520, size.height - WORDS_H);
-  return { width: Math.floor(width / STEP) * STEP, height: Math.floor(height / STEP) * STEP };
+  const beside = size.width >= SIDE_TEXT_MIN_PX;
+  const width = size.width - 2 * PAD - (beside ? TEXT_WIDTH_PX + PAD : 0);
+  const height = beside ? size.height - 2 * PAD : Math.min(520, size.height - TEXT_HEIGHT_PX);
+  return {
+    width: Math.floor(width / SIZE_STEP_PX) * SIZE_STEP_PX,
+    height: Math.floor(height / SIZE_STEP_PX) * SIZE_STEP_PX,
+  };
 }
 
-const SETTLED_MS = 150;
+const DEBOUNCE_MS = 150;
 
 /** The last size that did not change for a while. During a change, the old drawing is stretched. */
-function useSettled(room: Room | null): Room | null {
-  const [settled, setSettled] = useState<Room | null>(null);
-  const width = room?.width ?? 0;
-  const height = room?.height ?? 0;
+function useDebouncedSize(space: AvailableSpace | null): AvailableSpace | null {
+  const [settled, setSettled] = useState<AvailableSpace | null>(null);
+  const width = space?.width ?? 0;
+  const height = space?.height ?? 0;
   useEffect(() => {
     if (width === 0) return;
     const timer = setTimeout(() => {
       setSettled({ width, height });
-    }, SETTLED_MS);
+    }, DEBOUNCE_MS);
     return () => {
       clearTimeout(timer);
     };
   }, [width, height]);
-  return settled ?? room;
+  return settled ?? space;
 }
 
 /**
  * Lays out a machine for the available space. Every response of the worker contains a new copy of the chart, so it is
  * memoised by its JSON to avoid repeating the layout.
  */
-function useLayout(latest: StateChart, room: Room | null): { chart: StateChart; layout: ChartLayout | null } {
+function useLayout(
+  latest: StateChart,
+  space: AvailableSpace | null,
+): { chart: StateChart; layout: ChartLayout | null } {
   const measure = useMeasure();
   const text = JSON.stringify(latest);
   const chart = useMemo(() => JSON.parse(text) as StateChart, [text]);
-  const width = room?.width ?? 0;
-  const height = room?.height ?? 0;
+  const width = space?.width ?? 0;
+  const height = space?.height ?? 0;
   const layout = useMemo(
     () => (width > 0 ? layoutChart(chart, { width, height }, measure) : null),
     [chart, width, height, measure],
@@ -175,7 +187,7 @@ function useLayout(latest: StateChart, room: Room | null): { chart: StateChart; 
 }
 
 /** The transition to flash: the latest one, if it happened while the run was playing and the view was open. */
-function useFlash(newest: PastChange | undefined, machine: string): Flash | null {
+function useFlash(newest: RecordedTransition | undefined, machine: string): Flash | null {
   const running = useLab((state) => state.life === 'running');
   const event = newest?.event ?? 0;
   const [seen, setSeen] = useState({ machine, running, event, flash: false });

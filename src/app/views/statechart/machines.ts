@@ -6,20 +6,20 @@ import { controller } from '../../state/run/controller';
 import { NONE, useLab, type LabState } from '../../state/run/store';
 import type { MachineOfNode } from './choose';
 
-interface Survey {
+interface MachineCache {
   /** The run that was inspected; null before the first inspection. `cacheKey` is its `cacheKeyOf` at that time. */
   of: RunDescription | null;
-  when: string;
+  cacheKey: string;
   found: readonly MachineOfNode[];
 }
 
-const useSurvey = create<Survey>(() => ({ of: null, when: '', found: [] }));
+const useMachineCache = create<MachineCache>(() => ({ of: null, cacheKey: '', found: [] }));
 
 /**
  * A key that changes when machines may have appeared or disappeared. It counts the setting changes so far, such as
  * enabling a circuit breaker, and the nodes that are up.
  */
-function whenOf({ log, position, summaries }: LabState): string {
+function cacheKeyOf({ log, position, summaries }: LabState): string {
   const inputs = log?.branches.find(({ id }) => id === log.current)?.inputs ?? NONE;
   let settings = 0;
   for (const { action, atUs, muted } of inputs) {
@@ -33,17 +33,17 @@ function whenOf({ log, position, summaries }: LabState): string {
 /** All machines of the run, in the order of its nodes; null until they are known. */
 export function useMachines(): readonly MachineOfNode[] | null {
   const opened = useLab((state) => state.opened);
-  const when = useLab(whenOf);
-  const survey = useSurvey();
+  const cacheKey = useLab(cacheKeyOf);
+  const cache = useMachineCache();
   useEffect(() => {
-    const known = useSurvey.getState();
-    if (!opened || (known.of === opened && known.when === when)) return;
-    let ended = false;
-    const look = async (): Promise<void> => {
+    const known = useMachineCache.getState();
+    if (!opened || (known.of === opened && known.cacheKey === cacheKey)) return;
+    let isCancelled = false;
+    const inspectNodes = async (): Promise<void> => {
       const found: MachineOfNode[] = [];
       for (const { id } of opened.nodes) {
         const details = await controller.tryRequest('inspect', { node: id });
-        if (ended) return;
+        if (isCancelled) return;
         // A node that is down reports no machines, so its known machines are kept.
         const before = known.of === opened && details?.summary.life === 'down' ? known.found : NONE;
         found.push(
@@ -51,12 +51,12 @@ export function useMachines(): readonly MachineOfNode[] | null {
           ...(details?.machines ?? []).map((machine) => ({ node: id, machine })),
         );
       }
-      useSurvey.setState({ of: opened, when, found });
+      useMachineCache.setState({ of: opened, cacheKey, found });
     };
-    void look();
+    void inspectNodes();
     return () => {
-      ended = true;
+      isCancelled = true;
     };
-  }, [opened, when]);
-  return opened && survey.of === opened ? survey.found : null;
+  }, [opened, cacheKey]);
+  return opened && cache.of === opened ? cache.found : null;
 }

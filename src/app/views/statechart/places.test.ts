@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { breakerChart } from '../../../patterns/circuit-breaker/index';
 import { healthChart } from '../../../patterns/health/index';
-import { partsOf } from './parts';
+import { arrowsOf } from './arrows';
 import { APART_Y, placeStates } from './places';
 
 describe('placeModes', () => {
   it('puts the main cycle of the breaker into a triangle and the modes by hand below', () => {
-    const at = new Map(placeStates(partsOf(breakerChart)).map(({ id, x, y }) => [id, [x, y]]));
+    const at = new Map(placeStates(arrowsOf(breakerChart)).map(({ id, x, y }) => [id, [x, y]]));
     expect([...at]).toEqual([
       ['closed', [-1, -1]],
       ['open', [1, -1]],
@@ -17,7 +17,7 @@ describe('placeModes', () => {
   });
 
   it('orders the ring so that connected modes are near, also to those below', () => {
-    const places = placeStates(partsOf(healthChart));
+    const places = placeStates(arrowsOf(healthChart));
     const draining = places.find(({ id }) => id === 'draining');
     const near = places.filter(({ y }) => y === 1).map(({ id }) => id);
     expect(draining).toEqual({ id: 'draining', x: 0, y: APART_Y });

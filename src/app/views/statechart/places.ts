@@ -1,8 +1,8 @@
 /** Computes the relative positions of a machine's states, before their sizes are known. */
-import type { ChartParts } from './parts';
+import type { ChartArrows } from './arrows';
 
 /** A relative position. The main states lie between -1 and 1, and the others are in a row at `APART_Y`. */
-export interface Place {
+export interface StatePosition {
   id: string;
   x: number;
   y: number;
@@ -11,30 +11,30 @@ export interface Place {
 export const APART_Y = 2;
 
 /** Up to this number of states, every order around the ring is tried. */
-const TRIED = 8;
+const MAX_PERMUTED_STATES = 8;
 
 /**
  * Arranges the main states in a ring, clockwise from the upper left, so that connected states are near each other. The
  * other states are below.
  */
-export function placeStates({ main, apart, parts }: ChartParts): Place[] {
-  const ring = ringOf(main.length);
+export function placeStates({ main, apart, parts }: ChartArrows): StatePosition[] {
+  const ring = ringPositions(main.length);
   const row = apart.map((id, i) => ({
     id,
     x: apart.length === 1 ? 0 : -1 + (2 * i) / (apart.length - 1),
     y: APART_Y,
   }));
-  const placed = (order: readonly string[]): Place[] => [
+  const positionsFor = (order: readonly string[]): StatePosition[] => [
     ...order.map((id, i) => ({ id, x: ring[i]?.x ?? 0, y: ring[i]?.y ?? 0 })),
     ...row,
   ];
   const [first, ...others] = main;
   if (first === undefined) return row;
-  if (main.length > TRIED) return placed(main);
-  let best = placed(main);
+  if (main.length > MAX_PERMUTED_STATES) return positionsFor(main);
+  let best = positionsFor(main);
   let bestLength = totalLength(best, parts);
-  for (const order of ordersOf(others)) {
-    const places = placed([first, ...order]);
+  for (const order of permutationsOf(others)) {
+    const places = positionsFor([first, ...order]);
     const length = totalLength(places, parts);
     if (length < bestLength - 1e-9) [best, bestLength] = [places, length];
   }
@@ -42,7 +42,7 @@ export function placeStates({ main, apart, parts }: ChartParts): Place[] {
 }
 
 /** The positions for a number of states on a ring. */
-function ringOf(count: number): { x: number; y: number }[] {
+function ringPositions(count: number): { x: number; y: number }[] {
   if (count === 1) return [{ x: 0, y: 0 }];
   if (count === 2) {
     return [
@@ -65,7 +65,7 @@ function ringOf(count: number): { x: number; y: number }[] {
       { x: -1, y: 1 },
     ];
   }
-  if (count > TRIED) return ladderOf(count);
+  if (count > MAX_PERMUTED_STATES) return twoColumnPositions(count);
   return Array.from({ length: count }, (_, i) => {
     const angle = (2 * Math.PI * i) / count - Math.PI / 2;
     return { x: Math.cos(angle), y: Math.sin(angle) };
@@ -76,7 +76,7 @@ function ringOf(count: number): { x: number; y: number }[] {
  * The positions for many states, which would overlap on a ring: downwards on the left side, and upwards on the right
  * side.
  */
-function ladderOf(count: number): { x: number; y: number }[] {
+function twoColumnPositions(count: number): { x: number; y: number }[] {
   const left = Math.ceil(count / 2);
   const y = (row: number): number => -1 + (2 * row) / (left - 1);
   return Array.from({ length: count }, (_, i) =>
@@ -84,7 +84,7 @@ function ladderOf(count: number): { x: number; y: number }[] {
   );
 }
 
-function totalLength(places: readonly Place[], parts: ChartParts['parts']): number {
+function totalLength(places: readonly StatePosition[], parts: ChartArrows['parts']): number {
   const at = new Map(places.map((place) => [place.id, place]));
   let total = 0;
   for (const { kind, from, to } of parts) {
@@ -95,12 +95,12 @@ function totalLength(places: readonly Place[], parts: ChartParts['parts']): numb
 }
 
 /** All permutations of a list, beginning with the given order. */
-function* ordersOf(ids: readonly string[]): Generator<readonly string[]> {
+function* permutationsOf(ids: readonly string[]): Generator<readonly string[]> {
   if (ids.length <= 1) {
     yield ids;
     return;
   }
   for (const [i, id] of ids.entries()) {
-    for (const rest of ordersOf(ids.toSpliced(i, 1))) yield [id, ...rest];
+    for (const rest of permutationsOf(ids.toSpliced(i, 1))) yield [id, ...rest];
   }
 }

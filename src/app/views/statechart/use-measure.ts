@@ -9,14 +9,14 @@ const WEIGHT = 650;
 function createMeasure(): Measure {
   const context = document.createElement('canvas').getContext('2d');
   const { fontFamily } = getComputedStyle(document.body);
-  const known = new Map<string, number>();
+  const widthCache = new Map<string, number>();
   return (text, sizePx) => {
     const key = `${sizePx} ${text}`;
-    let width = known.get(key);
+    let width = widthCache.get(key);
     if (width === undefined) {
       if (context) context.font = `${WEIGHT} ${sizePx}px ${fontFamily}`;
       width = context?.measureText(text).width ?? widthOf(text, { size: sizePx, isBold: true });
-      known.set(key, width);
+      widthCache.set(key, width);
     }
     return width;
   };
@@ -26,13 +26,13 @@ function createMeasure(): Measure {
 export function useMeasure(): Measure {
   const [measure, setMeasure] = useState<Measure>(createMeasure);
   useEffect(() => {
-    let ended = false;
+    let isCancelled = false;
     if (document.fonts.status === 'loaded') return;
     void document.fonts.ready.then(() => {
-      if (!ended) setMeasure(createMeasure);
+      if (!isCancelled) setMeasure(createMeasure);
     });
     return () => {
-      ended = true;
+      isCancelled = true;
     };
   }, []);
   return measure;

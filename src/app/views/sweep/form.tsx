@@ -3,7 +3,7 @@ import { useEffect, useId, useState } from 'react';
 import { counted } from '../../../scenario/wording';
 import type { Axis } from '../../../scenario/axis';
 import { Button } from '../../../ui/button';
-import { firstValues, readAxis, sizeProblem, startSweep, stopSweep, useSweep } from './sweeps';
+import { suggestedValues, readAxis, sizeProblem, startSweep, stopSweep, useSweep } from './sweeps';
 import { knobSpec } from '../../state/run/knob-spec';
 import { NONE, useLab } from '../../state/run/store';
 import styles from './sweep.module.css';
@@ -15,18 +15,18 @@ interface Field {
 }
 
 const NO_FIELD: Field = { target: '', values: '' };
-const SEEDS = 20;
-const LEAST_SEC = 10;
-const MOST_SEC = 60;
+const DEFAULT_SEEDS = 20;
+const MIN_DEFAULT_SEC = 10;
+const MAX_DEFAULT_SEC = 60;
 
 /** The form for the knobs to vary, their values, and the number of seeds. */
 export function SweepForm() {
-  const knobs = useKnobs();
+  const knobs = useSweepableKnobs();
   const [first, setFirst] = useState<Field | null>(null);
   const [second, setSecond] = useState<Field>(NO_FIELD);
-  const [seeds, setSeeds] = useState(SEEDS);
+  const [seeds, setSeeds] = useState(DEFAULT_SEEDS);
   const [untilSec, setUntilSec] = useState(() =>
-    Math.round(Math.min(MOST_SEC, Math.max(LEAST_SEC, useLab.getState().headUs / 1e6))),
+    Math.round(Math.min(MAX_DEFAULT_SEC, Math.max(MIN_DEFAULT_SEC, useLab.getState().headUs / 1e6))),
   );
   const running = useSweep((state) => state.running);
   useEffect(() => stopSweep, []);
@@ -35,9 +35,11 @@ export function SweepForm() {
   const fields = second.target === '' ? [one] : [one, second];
   const read = fields.map(({ target, values }) => readAxis(target, values));
   const axes = read.flatMap((field): Axis[] => ('axis' in field ? [field.axis] : []));
-  const wish = { axes, seeds, untilSec };
-  const twice = one.target === second.target ? 'The two knobs are the same: choose another.' : null;
-  const problem = axes.length < fields.length ? 'Some values are not valid.' : (twice ?? sizeProblem(wish));
+  const settings = { axes, seeds, untilSec };
+  const duplicateProblem =
+    one.target === second.target ? 'The two knobs are the same: choose another.' : null;
+  const problem =
+    axes.length < fields.length ? 'Some values are not valid.' : (duplicateProblem ?? sizeProblem(settings));
   const runs = axes.reduce((count, { values }) => count * values.length, seeds);
   if (knobs.length === 0) return <p className={styles.note}>This lab has no knob to vary.</p>;
   return (
@@ -46,7 +48,7 @@ export function SweepForm() {
       onSubmit={(event) => {
         event.preventDefault();
         if (running) stopSweep();
-        else if (problem === null) void startSweep(wish);
+        else if (problem === null) void startSweep(settings);
       }}
     >
       <KnobField label="Vary" field={one} knobs={knobs} onChange={setFirst} problem={problemOf(read[0])} />
@@ -59,8 +61,8 @@ export function SweepForm() {
         problem={problemOf(read[1])}
       />
       <div className={styles.bar}>
-        <Count label="Seeds" value={seeds} onChange={setSeeds} />
-        <Count label="Seconds each" value={untilSec} onChange={setUntilSec} />
+        <CountInput label="Seeds" value={seeds} onChange={setSeeds} />
+        <CountInput label="Seconds each" value={untilSec} onChange={setUntilSec} />
         <Button type="submit" look={running ? 'plain' : 'primary'} refusal={running ? null : problem}>
           {running ? 'Stop' : `Make ${counted(runs, 'run')}`}
         </Button>
@@ -80,7 +82,7 @@ function problemOf(read: ReturnType<typeof readAxis> | undefined): string | null
 }
 
 /** The knobs of the lab for which a sweep is possible. */
-function useKnobs(): readonly { target: string; title: string }[] {
+function useSweepableKnobs(): readonly { target: string; title: string }[] {
   const knobs = useLab((state) => state.lab?.knobs) ?? NONE;
   const opened = useLab((state) => state.opened);
   if (!opened) return NONE;
@@ -94,10 +96,10 @@ function useKnobs(): readonly { target: string; title: string }[] {
     ];
   });
   // If two knobs have the same title, their units are added.
-  const twice = (title: string): boolean => found.filter((one) => one.title === title).length > 1;
+  const isDuplicate = (title: string): boolean => found.filter((one) => one.title === title).length > 1;
   return found.map(({ target, title, unit }) => ({
     target,
-    title: unit !== '' && twice(title) ? `${title}, ${unit}` : title,
+    title: unit !== '' && isDuplicate(title) ? `${title}, ${unit}` : title,
   }));
 }
 
@@ -105,7 +107,7 @@ function valuesFor(target: string): string {
   const state = useLab.getState();
   const knob = state.lab?.knobs.find((one) => one.target === target);
   const spec = knob && knobSpec(state, knob);
-  return spec ? firstValues(spec) : '';
+  return spec ? suggestedValues(spec) : '';
 }
 
 interface KnobFieldProps {
@@ -139,13 +141,15 @@ function KnobField({ label, field, knobs, onChange, optional = false, problem }:
           ))}
         </select>
       </label>
-      {field.target !== '' && <Values field={field} label={label} problem={problem} onChange={onChange} />}
+      {field.target !== '' && (
+        <ValuesInput field={field} label={label} problem={problem} onChange={onChange} />
+      )}
     </fieldset>
   );
 }
 
 /** The input for the values: checkboxes for choices, and a text field with a list or ranges for numbers. */
-function Values({ field, label, problem, onChange }: Omit<KnobFieldProps, 'knobs' | 'optional'>) {
+function ValuesInput({ field, label, problem, onChange }: Omit<KnobFieldProps, 'knobs' | 'optional'>) {
   const id = useId();
   const choices = choicesOf(field.target);
   const chosen = field.values.split(',').filter((value) => value !== '');
@@ -214,7 +218,7 @@ function choicesOf(target: string): readonly { value: string; title: string }[] 
   ];
 }
 
-function Count({
+function CountInput({
   label,
   value,
   onChange,
@@ -242,11 +246,11 @@ function Count({
 
 function Progress() {
   const done = useSweep((state) => state.sweep?.done ?? 0);
-  const most = useSweep((state) => (state.running ? (state.sweep?.made.length ?? 0) : 0));
-  if (most === 0) return null;
+  const total = useSweep((state) => (state.running ? (state.sweep?.results.length ?? 0) : 0));
+  if (total === 0) return null;
   return (
     <span className={styles.progress} role="status">
-      <progress max={most} value={done} aria-label="Runs made" /> {done} of {most}
+      <progress max={total} value={done} aria-label="Runs made" /> {done} of {total}
     </span>
   );
 }

@@ -1,10 +1,10 @@
 /** The heat map for a sweep over two knobs. */
 import { counted } from '../../../scenario/wording';
 import { formatReading } from '../../charts/ticks';
-import { titleOf, valueWords } from '../comparison/knob-differences';
+import { knobTitle, formatKnobValue } from '../comparison/knob-differences';
 import { openPoint } from './sweeps';
 import { useLab } from '../../state/run/store';
-import { pointWords, type SweepView } from './shown';
+import { describePoint, type SweepView } from './plot-data';
 import styles from './sweep.module.css';
 
 /** The result for two knobs, one per axis. A stronger colour means a higher mean. */
@@ -20,14 +20,14 @@ export function HeatMap({ shown }: { shown: SweepView }) {
     <div className={styles.scroll} tabIndex={0} role="region" aria-label={title}>
       <table className={styles.heat}>
         <caption className={styles.note}>
-          {titleOf(state, down.target)} down, {titleOf(state, across.target)} across
+          {knobTitle(state, down.target)} down, {knobTitle(state, across.target)} across
         </caption>
         <thead>
           <tr>
             <td />
             {across.values.map((value) => (
               <th key={String(value)} scope="col">
-                {valueWords(state, across.target, value)}
+                {formatKnobValue(state, across.target, value)}
               </th>
             ))}
           </tr>
@@ -35,7 +35,7 @@ export function HeatMap({ shown }: { shown: SweepView }) {
         <tbody>
           {down.values.map((value, row) => (
             <tr key={String(value)}>
-              <th scope="row">{valueWords(state, down.target, value)}</th>
+              <th scope="row">{formatKnobValue(state, down.target, value)}</th>
               {across.values.map((_, column) => {
                 const point = points[row * across.values.length + column];
                 const mean = point?.spread.mean ?? NaN;
@@ -47,7 +47,7 @@ export function HeatMap({ shown }: { shown: SweepView }) {
                       type="button"
                       className={styles.cell}
                       style={{ ['--strength' as string]: `${(strength(mean) * 55).toFixed(0)}%` }}
-                      aria-label={`${pointWords(sweep, point)}: ${text}. Open as a run`}
+                      aria-label={`${describePoint(sweep, point)}: ${text}. Open as a run`}
                       title={`±${formatReading(point.spread.margin * factor, unit)}, ${counted(point.spread.count, 'seed')}`}
                       onClick={() => void openPoint(sweep, point.number)}
                     >

@@ -13,7 +13,7 @@ import { HeatMap } from './heat-map';
 import { LinePlot } from './line-plot';
 import { PointTable } from './point-table';
 import { RowPlot } from './row-plot';
-import type { SweepView } from './shown';
+import type { SweepView } from './plot-data';
 import styles from './sweep.module.css';
 
 export function View() {
@@ -31,13 +31,13 @@ function Result({ sweep }: { sweep: Sweep }) {
   const [figure, setFigure] = useState(0);
   const [asTable, setAsTable] = useState(false);
   const charts = useLab((state) => state.lab?.charts);
-  const one = sweep.figures[figure] ?? sweep.figures[0];
-  if (!one) return <p className={styles.note}>This lab has no figures to sweep.</p>;
+  const selectedFigure = sweep.figures[figure] ?? sweep.figures[0];
+  if (!selectedFigure) return <p className={styles.note}>This lab has no figures to sweep.</p>;
   const shown: SweepView = {
     sweep,
     points: pointsOf(sweep, figure),
-    title: `${one.chart}: ${one.label}`,
-    ...unitOfFigure(one, charts ?? []),
+    title: `${selectedFigure.chart}: ${selectedFigure.label}`,
+    ...unitOfFigure(selectedFigure, charts ?? []),
   };
   return (
     <>
@@ -79,7 +79,7 @@ function Result({ sweep }: { sweep: Sweep }) {
           <Download size={14} aria-hidden="true" /> CSV
         </Button>
       </div>
-      <Picture shown={shown} asTable={asTable} />
+      <SweepPlot shown={shown} asTable={asTable} />
       <p className={styles.note}>
         {sweep.plan.axes.length === 1 && !asTable
           ? 'Means of the seeds; the band holds nine of ten.'
@@ -90,9 +90,9 @@ function Result({ sweep }: { sweep: Sweep }) {
   );
 }
 
-function Picture({ shown, asTable }: { shown: SweepView; asTable: boolean }) {
+function SweepPlot({ shown, asTable }: { shown: SweepView; asTable: boolean }) {
   if (asTable) return <PointTable shown={shown} />;
   if (shown.sweep.plan.axes.length === 2) return <HeatMap shown={shown} />;
-  const numbers = shown.points.every(({ values }) => typeof values[0] === 'number');
-  return numbers ? <LinePlot shown={shown} /> : <RowPlot shown={shown} />;
+  const isNumeric = shown.points.every(({ values }) => typeof values[0] === 'number');
+  return isNumeric ? <LinePlot shown={shown} /> : <RowPlot shown={shown} />;
 }

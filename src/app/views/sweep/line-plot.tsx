@@ -3,17 +3,17 @@ import { useRef } from 'react';
 import { bandPath, pathOf } from '../../charts/path';
 import { formatValueTick, shareOf, valueScale } from '../../charts/ticks';
 import { useSize } from '../../../ui/use-size';
-import { titleOf, valueWords } from '../comparison/knob-differences';
+import { knobTitle, formatKnobValue } from '../comparison/knob-differences';
 import { useLab } from '../../state/run/store';
 import { PointMark } from './point-mark';
-import { extentOf, type SweepView } from './shown';
+import { extentOf, type SweepView } from './plot-data';
 import styles from './sweep.module.css';
 
 const HEIGHT = 240;
 const LEFT = 48;
 const RIGHT = 16;
 const TOP = 12;
-const FOOT = 40;
+const BOTTOM = 40;
 /** The approximate width of a value's label under the axis. */
 const LABEL_WIDTH = 84;
 
@@ -22,7 +22,7 @@ export function LinePlot({ shown }: { shown: SweepView }) {
   const box = useRef<HTMLDivElement>(null);
   const width = useSize(box)?.width ?? 0;
   const { points, factor, unit, title, sweep } = shown;
-  const made = points.filter(({ spread }) => spread.count > 0);
+  const withResults = points.filter(({ spread }) => spread.count > 0);
   const target = sweep.plan.axes[0]?.target ?? '';
   const state = useLab.getState();
   const scale = valueScale(extentOf(shown), null);
@@ -33,11 +33,16 @@ export function LinePlot({ shown }: { shown: SweepView }) {
       last === first ? (index + 0.5) / points.length : (Number(numbers[index]) - first) / (last - first);
     return LEFT + share * (width - LEFT - RIGHT);
   };
-  const toY = (value: number): number => TOP + (1 - shareOf(scale, value)) * (HEIGHT - TOP - FOOT);
+  const toY = (value: number): number => TOP + (1 - shareOf(scale, value)) * (HEIGHT - TOP - BOTTOM);
   const everyNth = Math.max(1, Math.ceil((points.length * LABEL_WIDTH) / Math.max(1, width - LEFT)));
   return (
     <div ref={box} className={styles.plot}>
-      <svg width={width} height={HEIGHT} role="group" aria-label={`${title} over ${titleOf(state, target)}`}>
+      <svg
+        width={width}
+        height={HEIGHT}
+        role="group"
+        aria-label={`${title} over ${knobTitle(state, target)}`}
+      >
         {scale.ticks.map((tick) => (
           <g key={tick}>
             <line className={styles.grid} x1={LEFT} x2={width - RIGHT} y1={toY(tick)} y2={toY(tick)} />
@@ -52,29 +57,33 @@ export function LinePlot({ shown }: { shown: SweepView }) {
               key={point.number}
               className={styles.tick}
               x={toX(index)}
-              y={HEIGHT - FOOT + 16}
+              y={HEIGHT - BOTTOM + 16}
               textAnchor="middle"
             >
-              {valueWords(state, target, point.values[0] ?? '')}
+              {formatKnobValue(state, target, point.values[0] ?? '')}
             </text>
           ) : null,
         )}
         <text className={styles.axis} x={(LEFT + width - RIGHT) / 2} y={HEIGHT - 4} textAnchor="middle">
-          {titleOf(state, target)}
+          {knobTitle(state, target)}
         </text>
         <path
           className={styles.band}
           d={bandPath(
-            made.map(({ number, spread }) => [number, spread.p5 * factor, spread.p95 * factor] as const),
+            withResults.map(
+              ({ number, spread }) => [number, spread.p5 * factor, spread.p95 * factor] as const,
+            ),
             toX,
             toY,
           )}
         />
         <path
           className={styles.line}
-          d={pathOf(made.map(({ number, spread }) => ({ x: toX(number), y: toY(spread.mean * factor) })))}
+          d={pathOf(
+            withResults.map(({ number, spread }) => ({ x: toX(number), y: toY(spread.mean * factor) })),
+          )}
         />
-        {made.map((point) => (
+        {withResults.map((point) => (
           <PointMark
             key={point.number}
             shown={shown}

@@ -1,13 +1,13 @@
 /** The clickable dot that the sweep's plots draw for each combination of knob values. */
 import { counted } from '../../../scenario/wording';
 import { formatReading } from '../../charts/ticks';
-import { openPoint, type Point } from './sweeps';
-import { pointWords, type SweepView } from './shown';
+import { openPoint, type SweepPoint } from './sweeps';
+import { describePoint, type SweepView } from './plot-data';
 import styles from './sweep.module.css';
 
 interface PointMarkProps {
   shown: SweepView;
-  point: Point;
+  point: SweepPoint;
   x: number;
   y: number;
 }
@@ -16,8 +16,8 @@ interface PointMarkProps {
 export function PointMark({ shown, point, x, y }: PointMarkProps) {
   const { sweep, factor, unit } = shown;
   const { mean, margin, count } = point.spread;
-  const read = (value: number): string => formatReading(value * factor, unit);
-  const says = `${pointWords(sweep, point)}: ${read(mean)}`;
+  const format = (value: number): string => formatReading(value * factor, unit);
+  const says = `${describePoint(sweep, point)}: ${format(mean)}`;
   const open = (): void => void openPoint(sweep, point.number);
   return (
     <circle
@@ -35,7 +35,7 @@ export function PointMark({ shown, point, x, y }: PointMarkProps) {
         open();
       }}
     >
-      <title>{`${says} ±${read(margin)}, ${counted(count, 'seed')}`}</title>
+      <title>{`${says} ±${format(margin)}, ${counted(count, 'seed')}`}</title>
     </circle>
   );
 }

@@ -1,17 +1,17 @@
 /** The results of a sweep as a table. */
 import { Button } from '../../../ui/button';
 import { formatReading } from '../../charts/ticks';
-import { titleOf, valueWords } from '../comparison/knob-differences';
+import { knobTitle, formatKnobValue } from '../comparison/knob-differences';
 import { openPoint } from './sweeps';
 import { useLab } from '../../state/run/store';
-import { pointWords, type SweepView } from './shown';
+import { describePoint, type SweepView } from './plot-data';
 import styles from './sweep.module.css';
 
 /** A row for each combination of knob values, with the statistics of the metric across seeds. */
 export function PointTable({ shown }: { shown: SweepView }) {
   const { points, factor, unit, title, sweep } = shown;
   const state = useLab.getState();
-  const read = (value: number): string => formatReading(value * factor, unit);
+  const format = (value: number): string => formatReading(value * factor, unit);
   return (
     <div className={styles.scroll} tabIndex={0} role="region" aria-label={title}>
       <table className={styles.table}>
@@ -19,7 +19,7 @@ export function PointTable({ shown }: { shown: SweepView }) {
           <tr>
             {sweep.plan.axes.map(({ target }) => (
               <th key={target} scope="col">
-                {titleOf(state, target)}
+                {knobTitle(state, target)}
               </th>
             ))}
             {['Mean', '95 % interval', 'Nine of ten', 'Seeds', ''].map((head) => (
@@ -36,19 +36,19 @@ export function PointTable({ shown }: { shown: SweepView }) {
               <tr key={number}>
                 {sweep.plan.axes.map(({ target }, i) => (
                   <th key={target} scope="row">
-                    {valueWords(state, target, values[i] ?? '')}
+                    {formatKnobValue(state, target, values[i] ?? '')}
                   </th>
                 ))}
-                <td>{read(spread.mean)}</td>
-                <td>±{read(spread.margin)}</td>
+                <td>{format(spread.mean)}</td>
+                <td>±{format(spread.margin)}</td>
                 <td>
-                  {read(spread.p5)} … {read(spread.p95)}
+                  {format(spread.p5)} … {format(spread.p95)}
                 </td>
                 <td>{spread.count}</td>
                 <td>
                   <Button
                     size="small"
-                    aria-label={`Open ${pointWords(sweep, point)} as a run`}
+                    aria-label={`Open ${describePoint(sweep, point)} as a run`}
                     onClick={() => void openPoint(sweep, number)}
                   >
                     Open

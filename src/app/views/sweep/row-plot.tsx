@@ -2,16 +2,16 @@
 import { useRef } from 'react';
 import { formatReading, formatValueTick, shareOf, valueScale } from '../../charts/ticks';
 import { useSize } from '../../../ui/use-size';
-import { titleOf, valueWords } from '../comparison/knob-differences';
+import { knobTitle, formatKnobValue } from '../comparison/knob-differences';
 import { useLab } from '../../state/run/store';
 import { PointMark } from './point-mark';
-import { extentOf, type SweepView } from './shown';
+import { extentOf, type SweepView } from './plot-data';
 import styles from './sweep.module.css';
 
-const ROW = 28;
-const HEAD = 22;
-const LABEL = 176;
-const VALUE = 64;
+const ROW_HEIGHT = 28;
+const HEADER_HEIGHT = 22;
+const LABEL_WIDTH = 176;
+const VALUE_WIDTH = 64;
 
 /** Plots a row for each choice: the mean, with a whisker from the 5th to the 95th percentile across seeds. */
 export function RowPlot({ shown }: { shown: SweepView }) {
@@ -21,26 +21,27 @@ export function RowPlot({ shown }: { shown: SweepView }) {
   const state = useLab.getState();
   const target = sweep.plan.axes[0]?.target ?? '';
   const scale = valueScale(extentOf(shown), null);
-  const height = HEAD + points.length * ROW;
-  const toX = (value: number): number => LABEL + shareOf(scale, value) * Math.max(0, width - LABEL - VALUE);
+  const height = HEADER_HEIGHT + points.length * ROW_HEIGHT;
+  const toX = (value: number): number =>
+    LABEL_WIDTH + shareOf(scale, value) * Math.max(0, width - LABEL_WIDTH - VALUE_WIDTH);
   return (
     <div ref={box} className={styles.plot}>
-      <svg width={width} height={height} role="group" aria-label={`${title} by ${titleOf(state, target)}`}>
+      <svg width={width} height={height} role="group" aria-label={`${title} by ${knobTitle(state, target)}`}>
         {scale.ticks.map((tick) => (
           <g key={tick}>
-            <line className={styles.grid} x1={toX(tick)} x2={toX(tick)} y1={HEAD} y2={height} />
-            <text className={styles.tick} x={toX(tick)} y={HEAD - 8} textAnchor="middle">
+            <line className={styles.grid} x1={toX(tick)} x2={toX(tick)} y1={HEADER_HEIGHT} y2={height} />
+            <text className={styles.tick} x={toX(tick)} y={HEADER_HEIGHT - 8} textAnchor="middle">
               {formatValueTick(tick, unit)}
             </text>
           </g>
         ))}
         {points.map((point, index) => {
-          const y = HEAD + (index + 0.5) * ROW;
+          const y = HEADER_HEIGHT + (index + 0.5) * ROW_HEIGHT;
           const { count, mean, p5, p95 } = point.spread;
           return (
             <g key={point.number}>
-              <text className={styles.rowLabel} x={LABEL - 12} y={y + 4} textAnchor="end">
-                {valueWords(state, target, point.values[0] ?? '')}
+              <text className={styles.rowLabel} x={LABEL_WIDTH - 12} y={y + 4} textAnchor="end">
+                {formatKnobValue(state, target, point.values[0] ?? '')}
               </text>
               {count > 0 && (
                 <>

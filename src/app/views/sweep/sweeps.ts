@@ -15,10 +15,10 @@ import { shownSignals } from '../../charts/live/signal-figures';
 import { controller } from '../../state/run/controller';
 import { runSweeps, cancelSweeps, valuesOf } from '../../state/run/sweeps';
 import { notify, useLab } from '../../state/run/store';
-import { planOf } from '../comparison/plan';
+import { sweepPlanFor } from '../comparison/plan';
 
 /** The settings of the sweep form. */
-export interface Wish {
+export interface SweepSettings {
   axes: readonly Axis[];
   seeds: number;
   untilSec: number;
@@ -31,7 +31,7 @@ export interface Sweep {
   plan: SweepPlan;
   figures: readonly SweepFigure[];
   /** The figures of each run, in the order of the plan; null for runs that are not finished. */
-  made: readonly (readonly number[] | null)[];
+  results: readonly (readonly number[] | null)[];
   done: number;
 }
 
@@ -44,14 +44,14 @@ export const useSweep = create<SweepState>(() => ({ sweep: null, running: false 
 
 const US_PER_S = 1_000_000;
 /** How many values the form suggests for a numeric knob. */
-const VALUES = 5;
+const SUGGESTED_VALUE_COUNT = 5;
 /** The page shows finished runs this often, in real milliseconds. */
-const SHOWN_EVERY_MS = 250;
+const PUBLISH_EVERY_MS = 250;
 /** Larger sweeps need the command line. */
-const MOST_RUNS = 20_000;
+const MAX_RUNS = 20_000;
 
 /** The values that the form suggests for a knob: a list, with ranges. */
-export function firstValues(spec: ParamSpec): string {
+export function suggestedValues(spec: ParamSpec): string {
   if (spec.type === 'choice') return spec.options.map(({ value }) => value).join(',');
   if (spec.type === 'switch') return 'false,true';
   return spec.type === 'number' ? spreadValues(spec).join(',') : '';
@@ -62,8 +62,8 @@ function spreadValues({ min, max, integer, logScale }: NumberSpec): number[] {
   const low = logScale === true && min <= 0 ? Math.max(max / 1000, integer ? 1 : 0.01) : min;
   const at = (share: number): number =>
     logScale === true ? low * (max / low) ** share : low + share * (max - low);
-  const values = Array.from({ length: VALUES }, (_, i) => {
-    const value = at(i / (VALUES - 1));
+  const values = Array.from({ length: SUGGESTED_VALUE_COUNT }, (_, i) => {
+    const value = at(i / (SUGGESTED_VALUE_COUNT - 1));
     const digits = Number(value.toPrecision(2));
     return Math.min(max, Math.max(min, integer ? Math.round(digits) : digits));
   });
@@ -81,56 +81,64 @@ export function readAxis(target: string, values: string): { axis: Axis } | { pro
 }
 
 /** The reason why a sweep of this size is not possible, in one sentence; null when it is. */
-export function sizeProblem({ axes, seeds, untilSec }: Wish): string | null {
+export function sizeProblem({ axes, seeds, untilSec }: SweepSettings): string | null {
   const runs = axes.reduce((count, { values }) => count * values.length, seeds);
   if (!Number.isInteger(seeds) || seeds < 1)
     return 'A point needs at least one seed: give a whole number from 1.';
   if (!(untilSec > 0)) return 'Each run must last longer than 0 seconds.';
-  if (runs > MOST_RUNS) {
-    return `The sweep has ${runs} runs, but the page makes at most ${MOST_RUNS}: use fewer values or seeds, or the command line.`;
+  if (runs > MAX_RUNS) {
+    return `The sweep has ${runs} runs, but the page makes at most ${MAX_RUNS}: use fewer values or seeds, or the command line.`;
   }
   return null;
 }
 
 /** Starts a sweep of the current run with all its inputs. */
-export async function startSweep(wish: Wish): Promise<void> {
+export async function startSweep(settings: SweepSettings): Promise<void> {
   const { spec, log, lab, labId } = useLab.getState();
   if (!spec || !log || !lab) return;
-  const own = { ...spec, log };
+  const currentSpec = { ...spec, log };
   const { scope, figures: signals } = shownSignals();
-  const plan = { ...planOf(own, wish.axes, [1, wish.seeds], Math.round(wish.untilSec * US_PER_S)), scope };
-  const made: (readonly number[] | null)[] = Array.from({ length: runCount(plan) }, () => null);
+  const plan = {
+    ...sweepPlanFor(
+      currentSpec,
+      settings.axes,
+      [1, settings.seeds],
+      Math.round(settings.untilSec * US_PER_S),
+    ),
+    scope,
+  };
+  const results: (readonly number[] | null)[] = Array.from({ length: runCount(plan) }, () => null);
   const sweep: Sweep = {
     labId,
-    spec: own,
+    spec: currentSpec,
     plan,
     figures: [...signals, ...figuresOf(lab.charts)],
-    made: [],
+    results: [],
     done: 0,
   };
   let done = 0;
-  let shownAtMs = -Infinity;
-  const show = (): void => {
-    shownAtMs = performance.now();
-    useSweep.setState({ sweep: { ...sweep, made: [...made], done } });
+  let publishedAtMs = -Infinity;
+  const publish = (): void => {
+    publishedAtMs = performance.now();
+    useSweep.setState({ sweep: { ...sweep, results: [...results], done } });
   };
   useSweep.setState({ running: true });
-  show();
+  publish();
   await runSweeps([
     {
       plan,
       charts: lab.charts,
       lines: [],
       take: (swept, place) => {
-        made[place] = valuesOf(signals, swept);
+        results[place] = valuesOf(signals, swept);
         done++;
-        if (performance.now() - shownAtMs > SHOWN_EVERY_MS) show();
+        if (performance.now() - publishedAtMs > PUBLISH_EVERY_MS) publish();
       },
     },
   ]);
   // Meanwhile the user has opened another lab or started another sweep.
   if (useSweep.getState().sweep?.plan !== plan) return;
-  show();
+  publish();
   useSweep.setState({ running: false });
 }
 
@@ -140,14 +148,14 @@ export function stopSweep(): void {
 }
 
 /** A point of a sweep: its knobs, and the spread of a figure over the seeds made so far. */
-export interface Point {
+export interface SweepPoint {
   number: number;
   values: readonly ParamValue[];
   spread: SampleStatistics;
 }
 
 /** All points of a sweep with the spread of one figure. */
-export function pointsOf({ plan, made }: Sweep, figure: number): Point[] {
+export function pointsOf({ plan, results: made }: Sweep, figure: number): SweepPoint[] {
   const seeds = seedCount(plan);
   return Array.from({ length: pointCount(plan) }, (_, number) => {
     const runs = made.slice(number * seeds, (number + 1) * seeds);
@@ -175,7 +183,7 @@ export async function openPoint({ spec, plan, labId }: Sweep, point: number): Pr
 }
 
 /** The rows of the sweep for a CSV file: one row per run, one column per knob and figure. */
-export function sweepRows({ plan, figures, made }: Sweep): string[][] {
+export function sweepRows({ plan, figures, results: made }: Sweep): string[][] {
   const names = figures.map(
     ({ chart, label, unit }) => `${chart}: ${label}${unit === '' ? '' : ` (${unit})`}`,
   );

@@ -5,14 +5,14 @@
 import { useMemo, useState } from 'react';
 import type { TopicPartitions } from '../../../nodes/partitioned-log/view';
 import { NONE, useLab } from '../../state/run/store';
-import { useGivers, usePictures } from '../cluster/use-pictures';
+import { useViewProviders, useViewData } from '../cluster/use-view-data';
 import { Empty, KeyList, Loading } from '../frame';
 import { DetailsSwitch } from '../rows/details-switch';
 import { NodeName } from '../rows/node-name';
 import { Strip } from './strip';
-import { firstOf, sayGroup, sayZombies, spanOf, stripsOf, toldBy } from './strips';
+import { firstValueOf, describeGroup, describeZombies, spanOf, stripsOf, dataByRole } from './strips';
 import styles from './topic-partitions.module.css';
-import { Wires } from './wires';
+import { OwnerLines } from './wires';
 
 /** The colours of consumers. Yellow and brown are left out: amber marks what was read twice. */
 const COLOURS = [1, 4, 3, 5, 7, 8];
@@ -20,32 +20,37 @@ const COLOURS = [1, 4, 3, 5, 7, 8];
 export function View() {
   const nodes = useLab((state) => state.opened?.nodes);
   const [isDetailed, setDetailed] = useState(false);
-  const wanted = useGivers<TopicPartitions>('topic-partitions');
-  const brokers = useGivers<TopicPartitions>('topic-partitions', 'broker');
-  const readers = useGivers<TopicPartitions>('topic-partitions', 'consumer');
-  const owners = useGivers<TopicPartitions>('topic-partitions', 'owner');
+  const providers = useViewProviders<TopicPartitions>('topic-partitions');
+  const brokers = useViewProviders<TopicPartitions>('topic-partitions', 'broker');
+  const readers = useViewProviders<TopicPartitions>('topic-partitions', 'consumer');
+  const owners = useViewProviders<TopicPartitions>('topic-partitions', 'owner');
   const consumers = useMemo(() => [...readers, ...owners], [readers, owners]);
-  const [controller = ''] = useGivers<TopicPartitions>('topic-partitions', 'controller');
+  const [controller = ''] = useViewProviders<TopicPartitions>('topic-partitions', 'controller');
   const colours = useMemo(
     () => new Map(consumers.map((id, place) => [id, `var(--r${COLOURS[place % COLOURS.length]})`])),
     [consumers],
   );
-  const glances = usePictures<TopicPartitions>('topic-partitions', null, controller === '' ? NONE : wanted);
-  if (nodes && controller === '') return <Nothing>No node of this lab keeps topic partitions.</Nothing>;
-  if (glances === null) return <Loading />;
-  const strips = stripsOf(glances);
+  const snapshots = useViewData<TopicPartitions>(
+    'topic-partitions',
+    null,
+    controller === '' ? NONE : providers,
+  );
+  if (nodes && controller === '')
+    return <NoPartitions>No node of this lab keeps topic partitions.</NoPartitions>;
+  if (snapshots === null) return <Loading />;
+  const strips = stripsOf(snapshots);
   if (strips.length === 0)
-    return <Nothing>{`The partitions are unknown, because ${controller} is absent.`}</Nothing>;
+    return <NoPartitions>{`The partitions are unknown, because ${controller} is absent.`}</NoPartitions>;
   const span = spanOf(strips);
-  const members = firstOf(toldBy(glances, 'coordinator'));
-  const down = new Set(glances.flatMap(({ id, up }) => (up ? [] : [id])));
+  const members = firstValueOf(dataByRole(snapshots, 'coordinator'));
+  const down = new Set(snapshots.flatMap(({ id, up }) => (up ? [] : [id])));
   return (
     <section className={styles.view} aria-label="Topic partitions" data-detailed={isDetailed || undefined}>
       <p className={styles.says}>
         {isDetailed
-          ? sayGroup(members, strips)
+          ? describeGroup(members, strips)
           : 'Each row is a partition, each box a record. New records come in at the right.'}{' '}
-        <em>{members?.joining === true ? '' : sayZombies(strips)}</em>
+        <em>{members?.joining === true ? '' : describeZombies(strips)}</em>
       </p>
       <div
         className={styles.body}
@@ -65,10 +70,10 @@ export function View() {
             />
           ))}
         </ol>
-        <Wires strips={strips} colours={colours} />
+        <OwnerLines strips={strips} colours={colours} />
       </div>
       <div className={styles.foot}>
-        <Key isDetailed={isDetailed} />
+        <PartitionLegend isDetailed={isDetailed} />
         {brokers
           .filter((id) => down.has(id))
           .map((id) => (
@@ -80,7 +85,7 @@ export function View() {
   );
 }
 
-function Nothing({ children }: { children: string }) {
+function NoPartitions({ children }: { children: string }) {
   return (
     <Empty label="Topic partitions">
       <p>{children}</p>
@@ -88,21 +93,21 @@ function Nothing({ children }: { children: string }) {
   );
 }
 
-const FATES = [
+const LEGEND_ITEMS = [
   ['committed', 'read and committed'],
   ['early', 'committed, not read yet'],
   ['done', 'read, not committed yet'],
   ['waiting', 'waits to be read'],
 ] as const;
-const DETAILS = [
+const DETAILED_LEGEND_ITEMS = [
   ['fetched', 'fetched'],
   ['tentative', 'not on all in-sync replicas yet'],
 ] as const;
 
-function Key({ isDetailed }: { isDetailed: boolean }) {
+function PartitionLegend({ isDetailed }: { isDetailed: boolean }) {
   return (
     <KeyList>
-      {[...FATES, ...(isDetailed ? DETAILS : [])].map(([fate, text]) => (
+      {[...LEGEND_ITEMS, ...(isDetailed ? DETAILED_LEGEND_ITEMS : [])].map(([fate, text]) => (
         <li key={fate}>
           <span className={styles.swatch} data-fate={fate} aria-hidden="true">
             <i />

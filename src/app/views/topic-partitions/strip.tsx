@@ -1,7 +1,15 @@
 /** One row of the topic partitions view. */
 import { cssPercent, formatNumber } from '../../../ui/format';
 import { NodeName } from '../rows/node-name';
-import { CELLS, crowdsOf, lagOf, placeOf, stretchesOf, type Copy, type Strip as StripData } from './strips';
+import {
+  MAX_CELLS,
+  labelOverlapsOf,
+  lagOf,
+  positionOnStrip,
+  segmentsOf,
+  type Follower,
+  type Strip as StripData,
+} from './strips';
 import styles from './topic-partitions.module.css';
 
 /** A partition as a strip of its newest `span` offsets, with consumer positions, record states and replicas. */
@@ -22,14 +30,14 @@ export function Strip({
   const { partition, leader, start, end, mark, committed, readers, owner } = strip;
   const name = `p${partition}`;
   const lag = lagOf(strip);
-  const crowds = crowdsOf(strip, span);
-  const stretches = stretchesOf(strip, span);
-  const marked = stretches.findLast(({ fate }) => fate === 'again' || fate === 'skipped');
+  const overlapCounts = labelOverlapsOf(strip, span);
+  const segments = segmentsOf(strip, span);
+  const marked = segments.findLast(({ fate }) => fate === 'again' || fate === 'skipped');
   const isUnread = readers.length === 0;
   return (
     <li
       className={styles.row}
-      aria-label={inWords(strip)}
+      aria-label={describePartition(strip)}
       data-late={isUnread || lag > span / 2 || undefined}
       style={{ ['--who' as string]: colours.get(readers[0]?.id ?? '') }}
     >
@@ -46,25 +54,25 @@ export function Strip({
       </div>
       <div className={styles.strip}>
         {readers.map(({ id, position, works }, i) => (
-          <Pin
+          <ConsumerPin
             key={i}
-            at={placeOf(position, strip, span)}
+            at={positionOnStrip(position, strip, span)}
             isBeyond={position > end}
             colour={colours.get(id)}
             isMember={id === owner}
             works={works}
             text={id}
-            crowd={crowds[i] ?? 0}
+            crowd={overlapCounts[i] ?? 0}
           />
         ))}
-        {stretches.map(({ fate, left, width }, i) => (
+        {segments.map(({ fate, left, width }, i) => (
           <span
             key={i}
             className={styles.stretch}
             data-fate={fate}
             style={{ left: cssPercent(left), width: cssPercent(width) }}
           >
-            {Array.from({ length: span <= CELLS ? Math.round(width * span) : 1 }, (_, cell) => (
+            {Array.from({ length: span <= MAX_CELLS ? Math.round(width * span) : 1 }, (_, cell) => (
               <i key={cell} />
             ))}
           </span>
@@ -79,11 +87,11 @@ export function Strip({
             {marked.fate === 'again' ? 'read twice' : 'skipped'}
           </span>
         )}
-        <Mark kind="committed" at={placeOf(committed, strip, span)} />
+        <OffsetMarker kind="committed" at={positionOnStrip(committed, strip, span)} />
         {isDetailed && (
           <>
-            <Mark kind="water" at={placeOf(mark, strip, span)} />
-            <Copies strip={strip} span={span} down={down} />
+            <OffsetMarker kind="water" at={positionOnStrip(mark, strip, span)} />
+            <LaggingReplicas strip={strip} span={span} down={down} />
             <span className={styles.first}>
               offsets {formatNumber(Math.max(start, end - span))} to {formatNumber(end)}
             </span>
@@ -98,7 +106,7 @@ export function Strip({
 }
 
 /** The position of a consumer. The name of a consumer that still reads but has left the group is struck out. */
-function Pin({
+function ConsumerPin({
   at,
   isBeyond,
   colour,
@@ -132,19 +140,29 @@ function Pin({
   );
 }
 
-function Mark({ kind, at }: { kind: 'committed' | 'water'; at: number | null }) {
+function OffsetMarker({ kind, at }: { kind: 'committed' | 'water'; at: number | null }) {
   return at === null ? null : (
     <span className={styles.mark} data-kind={kind} style={{ left: cssPercent(at) }} />
   );
 }
 
 /** Marks the log end of each follower that differs from the leader, is out of sync, or is down. */
-function Copies({ strip, span, down }: { strip: StripData; span: number; down: ReadonlySet<string> }) {
-  const behind = strip.copies.filter(({ id, end, inSync }) => end !== strip.end || !inSync || down.has(id));
-  const places = new Map<string, Copy[]>();
-  for (const copy of behind) {
-    const place = cssPercent(placeOf(copy.end, strip, span) ?? (copy.end > strip.end ? 1 : 0));
-    places.set(place, [...(places.get(place) ?? []), copy]);
+function LaggingReplicas({
+  strip,
+  span,
+  down,
+}: {
+  strip: StripData;
+  span: number;
+  down: ReadonlySet<string>;
+}) {
+  const behind = strip.followers.filter(
+    ({ id, end, inSync }) => end !== strip.end || !inSync || down.has(id),
+  );
+  const places = new Map<string, Follower[]>();
+  for (const replica of behind) {
+    const place = cssPercent(positionOnStrip(replica.end, strip, span) ?? (replica.end > strip.end ? 1 : 0));
+    places.set(place, [...(places.get(place) ?? []), replica]);
   }
   return [...places].map(([left, copies]) => (
     <span
@@ -158,9 +176,17 @@ function Copies({ strip, span, down }: { strip: StripData; span: number; down: R
   ));
 }
 
-function inWords({ partition, leader, end, mark, committed, readers, copies }: StripData): string {
+function describePartition({
+  partition,
+  leader,
+  end,
+  mark,
+  committed,
+  readers,
+  followers: copies,
+}: StripData): string {
   const read = readers.map(({ id, position }) => `${id} reads at ${position}`).join(', ') || 'no reader';
-  const inSync = copies.filter((copy) => copy.inSync).map(({ id }) => id);
+  const inSync = copies.filter((replica) => replica.inSync).map(({ id }) => id);
   const led = leader === '' ? 'no leader' : `led by ${leader}`;
   return `Partition ${partition}: ${led}, in sync ${inSync.join(', ') || 'no other'}; ends at ${end}, readable up to ${mark}, committed up to ${committed}; ${read}.`;
 }

@@ -1,22 +1,22 @@
 import { describe, expect, it } from 'vitest';
 import type { GroupPicture, TopicPartitions } from '../../../nodes/partitioned-log/view';
 import type { NodeSnapshot } from '../../../protocol/messages';
-import { glance } from '../cluster/testing/glance';
+import { nodeSnapshot } from '../cluster/testing/node-snapshot';
 import {
-  crowdsOf,
+  labelOverlapsOf,
   lagOf,
-  placeOf,
-  sayGroup,
-  sayZombies,
+  positionOnStrip,
+  describeGroup,
+  describeZombies,
   spanOf,
-  stretchesOf,
+  segmentsOf,
   stripsOf,
   type Strip,
 } from './strips';
 
 type Told = NodeSnapshot<TopicPartitions>;
 
-const controller: Told = glance('k', {
+const controller: Told = nodeSnapshot('k', {
   role: 'controller',
   partitions: [
     { leader: 'b1', replicas: ['b1', 'b2', 'b3'], inSync: ['b1', 'b2'] },
@@ -24,7 +24,7 @@ const controller: Told = glance('k', {
   ],
 });
 const disk = (id: string, ends: number[], marks: number[]): Told =>
-  glance(id, { role: 'broker', starts: [0, 2], ends, marks });
+  nodeSnapshot(id, { role: 'broker', starts: [0, 2], ends, marks });
 const brokers = [disk('b1', [30, 8], [28, 8]), disk('b2', [28, 9], [27, 9]), disk('b3', [11, 5], [11, 5])];
 const group: GroupPicture = {
   role: 'coordinator',
@@ -34,11 +34,11 @@ const group: GroupPicture = {
   committed: [20, -1],
 };
 const reader = (id: string, partition: number, position: number, next: number): Told =>
-  glance(id, { role: 'consumer', readings: [{ partition, position, next }], works: partition });
+  nodeSnapshot(id, { role: 'consumer', readings: [{ partition, position, next }], works: partition });
 
 const told = [
   controller,
-  glance<TopicPartitions>('g', group),
+  nodeSnapshot<TopicPartitions>('g', group),
   ...brokers,
   reader('c1', 0, 22, 26),
   reader('c2', 1, 4, 9),
@@ -67,7 +67,7 @@ describe('strips', () => {
   });
 
   it('are none before there is a map, and have no readers before there is a group', () => {
-    expect(stripsOf([glance<TopicPartitions>('k', null)])).toEqual([]);
+    expect(stripsOf([nodeSnapshot<TopicPartitions>('k', null)])).toEqual([]);
     expect(stripsOf([controller, ...brokers])[0]).toMatchObject({
       owner: '',
       readers: [],
@@ -76,8 +76,10 @@ describe('strips', () => {
 
   it('say how the group stands', () => {
     const strips = stripsOf(told);
-    expect(sayGroup(group, strips)).toBe('Generation 4: 2 consumers read 2 partitions. 17 records behind.');
-    expect(sayGroup(null, strips)).toBe('The group has no coordinator.');
+    expect(describeGroup(group, strips)).toBe(
+      'Generation 4: 2 consumers read 2 partitions. 17 records behind.',
+    );
+    expect(describeGroup(null, strips)).toBe('The group has no coordinator.');
   });
 });
 
@@ -87,7 +89,7 @@ const strip: Strip = {
   start: 0,
   end: 30,
   mark: 28,
-  copies: [],
+  followers: [],
   owner: 'c1',
   committed: 20,
   readers: [{ id: 'c1', position: 22, next: 26, works: true }],
@@ -97,13 +99,16 @@ describe('a strip', () => {
   it('names who reads without owning it, beside whoever does', () => {
     const zombie = { id: 'c3', position: 21, next: 21, works: false };
     const both = { ...strip, readers: [...strip.readers, zombie] };
-    expect(crowdsOf(both, 20)).toEqual([0, 1]);
-    expect(crowdsOf(both, 10)).toEqual([0, 0]);
-    expect([sayZombies([strip]), sayZombies([both])]).toEqual(['', 'c3 no longer owns what it reads.']);
+    expect(labelOverlapsOf(both, 20)).toEqual([0, 1]);
+    expect(labelOverlapsOf(both, 10)).toEqual([0, 0]);
+    expect([describeZombies([strip]), describeZombies([both])]).toEqual([
+      '',
+      'c3 no longer owns what it reads.',
+    ]);
   });
 
   it('ends with the newest record and shows what has become of those before it', () => {
-    const shown = stretchesOf(strip, 20).map(({ fate, left, width }) => [fate, left * 20, width * 20]);
+    const shown = segmentsOf(strip, 20).map(({ fate, left, width }) => [fate, left * 20, width * 20]);
     expect(shown).toEqual([
       ['committed', 0, 10],
       ['done', 10, 2],
@@ -114,7 +119,7 @@ describe('a strip', () => {
   });
 
   it('marks the records that were skipped', () => {
-    const shown = stretchesOf({ ...strip, skipped: { from: 12, to: 15 } }, 20).slice(0, 3);
+    const shown = segmentsOf({ ...strip, skipped: { from: 12, to: 15 } }, 20).slice(0, 3);
     expect(shown.map(({ fate, width }) => `${width * 20} ${fate}`)).toEqual([
       '2 committed',
       '3 skipped',
@@ -123,7 +128,7 @@ describe('a strip', () => {
   });
 
   it('marks the records that were read again', () => {
-    const shown = stretchesOf({ ...strip, again: { from: 15, to: 19 } }, 20).slice(0, 4);
+    const shown = segmentsOf({ ...strip, again: { from: 15, to: 19 } }, 20).slice(0, 4);
     expect(shown.map(({ fate, width }) => `${width * 20} ${fate}`)).toEqual([
       '5 committed',
       '4 again',
@@ -133,14 +138,14 @@ describe('a strip', () => {
   });
 
   it('begins where the log does, and has no place for what lies before it', () => {
-    expect(stretchesOf({ ...strip, start: 25 }, 20)[0]).toEqual({ fate: 'fetched', left: 0.75, width: 0.05 });
-    expect([9, 10, 30].map((offset) => placeOf(offset, strip, 20))).toEqual([null, 0, 1]);
+    expect(segmentsOf({ ...strip, start: 25 }, 20)[0]).toEqual({ fate: 'fetched', left: 0.75, width: 0.05 });
+    expect([9, 10, 30].map((offset) => positionOnStrip(offset, strip, 20))).toEqual([null, 0, 1]);
   });
 
   it('is as long as it takes for everything that is not done, the same for all', () => {
     expect(spanOf([strip])).toBe(36);
     expect(spanOf([strip, { ...strip, end: 330, mark: 330 }])).toBe(500);
     expect(spanOf([{ ...strip, end: 9000, committed: 0 }])).toBe(12_000);
-    expect(spanOf([{ ...strip, copies: [{ id: 'b3', end: 0, inSync: false }] }])).toBe(50);
+    expect(spanOf([{ ...strip, followers: [{ id: 'b3', end: 0, inSync: false }] }])).toBe(50);
   });
 });

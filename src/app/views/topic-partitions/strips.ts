@@ -7,7 +7,7 @@ import { counted } from '../../../scenario/wording';
 import { formatNumber } from '../../../ui/format';
 
 /** A follower replica and its log end offset. */
-export interface Copy {
+export interface Follower {
   id: string;
   end: number;
   inSync: boolean;
@@ -21,7 +21,7 @@ export interface Strip {
   start: number;
   end: number;
   mark: number;
-  copies: readonly Copy[];
+  followers: readonly Follower[];
   /** The owner of the partition in the group, and the group's committed offset. */
   owner: string;
   committed: number;
@@ -42,58 +42,58 @@ export interface Strip {
   readers: readonly { id: string; position: number; next: number; works: boolean }[];
 }
 
-type Picture = TopicPartitions['picture'];
+type NodeData = TopicPartitions['picture'];
 
 /** The view data of the nodes with a role, by node id. Nodes without data are left out. */
-export function toldBy<R extends Picture['role']>(
-  glances: readonly NodeSnapshot<TopicPartitions>[],
+export function dataByRole<R extends NodeData['role']>(
+  snapshots: readonly NodeSnapshot<TopicPartitions>[],
   role: R,
-): ReadonlyMap<string, Extract<Picture, { role: R }>> {
+): ReadonlyMap<string, Extract<NodeData, { role: R }>> {
   return new Map(
-    glances.flatMap(({ id, picture }) =>
+    snapshots.flatMap(({ id, picture }) =>
       picture !== null && hasRole(picture, role) ? [[id, picture] as const] : [],
     ),
   );
 }
 
-function hasRole<R extends Picture['role']>(
-  picture: Picture,
+function hasRole<R extends NodeData['role']>(
+  picture: NodeData,
   role: R,
-): picture is Extract<Picture, { role: R }> {
+): picture is Extract<NodeData, { role: R }> {
   return picture.role === role;
 }
 
 /** The first value of a map, or null. */
-export function firstOf<T>(told: ReadonlyMap<string, T>): T | null {
-  return told.values().next().value ?? null;
+export function firstValueOf<T>(byNode: ReadonlyMap<string, T>): T | null {
+  return byNode.values().next().value ?? null;
 }
 
 /** One strip for each topic partition; none until the controller has a partition map. */
-export function stripsOf(glances: readonly NodeSnapshot<TopicPartitions>[]): Strip[] {
-  const map = firstOf(toldBy(glances, 'controller'));
-  const members = firstOf(toldBy(glances, 'coordinator'));
-  const results = firstOf(toldBy(glances, 'results'));
-  const disks = toldBy(glances, 'broker');
-  const owners = [...toldBy(glances, 'owner')];
+export function stripsOf(snapshots: readonly NodeSnapshot<TopicPartitions>[]): Strip[] {
+  const map = firstValueOf(dataByRole(snapshots, 'controller'));
+  const members = firstValueOf(dataByRole(snapshots, 'coordinator'));
+  const results = firstValueOf(dataByRole(snapshots, 'results'));
+  const brokers = dataByRole(snapshots, 'broker');
+  const owners = [...dataByRole(snapshots, 'owner')];
   const consumers = [
-    ...toldBy(glances, 'consumer'),
+    ...dataByRole(snapshots, 'consumer'),
     ...owners.map(([id, { readings }]) => [id, { readings, works: -1 }] as const),
   ];
   const saved = owners.flatMap(([id, picture]) => picture.saved.map((one) => ({ id, ...one })));
-  const closed = firstOf(toldBy(glances, 'closer'))?.closed;
+  const closed = firstValueOf(dataByRole(snapshots, 'closer'))?.closed;
   return (map?.partitions ?? []).map(({ leader, replicas, inSync }, partition): Strip => {
-    const truth = disks.get(leader === '' ? (inSync[0] ?? '') : leader);
+    const leaderLog = brokers.get(leader === '' ? (inSync[0] ?? '') : leader);
     const own = saved.find((one) => one.partition === partition);
     return {
       partition,
       isClosed: closed?.includes(partition),
       leader,
-      start: truth?.starts[partition] ?? 0,
-      end: truth?.ends[partition] ?? 0,
-      mark: truth?.marks[partition] ?? 0,
-      copies: replicas
+      start: leaderLog?.starts[partition] ?? 0,
+      end: leaderLog?.ends[partition] ?? 0,
+      mark: leaderLog?.marks[partition] ?? 0,
+      followers: replicas
         .filter((id) => id !== leader)
-        .map((id) => ({ id, end: disks.get(id)?.ends[partition] ?? 0, inSync: inSync.includes(id) })),
+        .map((id) => ({ id, end: brokers.get(id)?.ends[partition] ?? 0, inSync: inSync.includes(id) })),
       again: results?.again.find((run) => run.partition === partition),
       skipped: results?.skipped.find((run) => run.partition === partition),
       owner: members?.owners[partition] ?? own?.id ?? '',
@@ -121,17 +121,17 @@ export function lagOf({ end, committed, reached = committed, start }: Strip): nu
 
 const SPANS = [36, 50, 100, 200, 500, 1000, 2000, 5000];
 /** Up to this number, each offset has its own cell. */
-export const CELLS = 50;
+export const MAX_CELLS = 50;
 
 /** The number of offsets on a strip. It is the same for all strips, and large enough for all unfinished records. */
 export function spanOf(strips: readonly Strip[]): number {
   const needed = Math.max(
     0,
     ...strips.map((strip) => {
-      const { end, copies, readers, committed, start } = strip;
+      const { end, followers: copies, readers, committed, start } = strip;
       const low = Math.min(
         committed,
-        ...copies.map((copy) => copy.end),
+        ...copies.map((follower) => follower.end),
         ...readers.map(({ position }) => position),
       );
       return end - Math.max(start, low);
@@ -145,17 +145,18 @@ export function spanOf(strips: readonly Strip[]): number {
  * The state of a record. `again`: processed twice. `early`: committed before it was processed. `done`: processed but
  * not committed. `tentative`: above the high watermark.
  */
-export type Fate = 'again' | 'skipped' | 'committed' | 'early' | 'done' | 'fetched' | 'waiting' | 'tentative';
+export type RecordState =
+  'again' | 'skipped' | 'committed' | 'early' | 'done' | 'fetched' | 'waiting' | 'tentative';
 
 /** Consecutive records in the same state. `left` and `width` are fractions of the strip's width. */
-export interface Stretch {
-  fate: Fate;
+export interface Segment {
+  fate: RecordState;
   left: number;
   width: number;
 }
 
 /** The states of the records on a strip whose right end is the newest record, the oldest first. */
-export function stretchesOf(strip: Strip, span: number): Stretch[] {
+export function segmentsOf(strip: Strip, span: number): Segment[] {
   const { start, end, mark, committed, readers } = strip;
   const marked = (['again', 'skipped'] as const)
     .flatMap((fate) => (strip[fate] ? [{ fate, ...strip[fate] }] : []))
@@ -163,7 +164,7 @@ export function stretchesOf(strip: Strip, span: number): Stretch[] {
   const from = end - span;
   const reader = readers[0];
   const done = Math.max(committed, reader?.position ?? 0);
-  const borders: [Fate, number][] = [
+  const borders: [RecordState, number][] = [
     ['committed', Math.min(committed, reader?.position ?? committed)],
     ['early', committed],
     ['done', done],
@@ -171,9 +172,9 @@ export function stretchesOf(strip: Strip, span: number): Stretch[] {
     ['waiting', mark],
     ['tentative', end],
   ];
-  const found: Stretch[] = [];
+  const found: Segment[] = [];
   let at = Math.max(start, from);
-  const add = (fate: Fate, to: number): void => {
+  const add = (fate: RecordState, to: number): void => {
     if (to <= at) return;
     found.push({ fate, left: (at - from) / span, width: (to - at) / span });
     at = to;
@@ -190,22 +191,24 @@ export function stretchesOf(strip: Strip, span: number): Stretch[] {
 }
 
 /** The position of an offset, from 0 to 1; null outside the strip. */
-export function placeOf(offset: number, { end }: Strip, span: number): number | null {
+export function positionOnStrip(offset: number, { end }: Strip, span: number): number | null {
   const share = (offset - end + span) / span;
   return share < 0 || share > 1 ? null : share;
 }
 
 /** Two names overlap when their positions are closer than this share of a strip. */
-const NEAR = 0.09;
+const OVERLAP_SHARE = 0.09;
 
 /** For each reader, the number of earlier names that would overlap its name. */
-export function crowdsOf(strip: Strip, span: number): number[] {
-  const places = strip.readers.map(({ position }) => placeOf(position, strip, span) ?? 0);
-  return places.map((place, i) => places.slice(0, i).filter((one) => Math.abs(one - place) < NEAR).length);
+export function labelOverlapsOf(strip: Strip, span: number): number[] {
+  const places = strip.readers.map(({ position }) => positionOnStrip(position, strip, span) ?? 0);
+  return places.map(
+    (place, i) => places.slice(0, i).filter((one) => Math.abs(one - place) < OVERLAP_SHARE).length,
+  );
 }
 
 /** `c1 is out of the group, and reads on.`; empty when all readers belong to the group. */
-export function sayZombies(strips: readonly Strip[]): string {
+export function describeZombies(strips: readonly Strip[]): string {
   const ids = strips.flatMap(({ owner, readers }) =>
     readers.filter(({ id }) => id !== owner).map(({ id }) => id),
   );
@@ -217,11 +220,11 @@ export function sayZombies(strips: readonly Strip[]): string {
 }
 
 /** `Generation 3: 3 consumers read 6 partitions. 12 records behind.` */
-export function sayGroup(told: GroupPicture | null, strips: readonly Strip[]): string {
-  if (told === null) return 'The group has no coordinator.';
+export function describeGroup(group: GroupPicture | null, strips: readonly Strip[]): string {
+  if (group === null) return 'The group has no coordinator.';
   const behind = `${formatNumber(strips.reduce((sum, strip) => sum + lagOf(strip), 0))} records behind.`;
-  if (told.joining) return `The group is rebalancing. ${behind}`;
-  const members = new Set(told.owners.filter((owner) => owner !== '')).size;
+  if (group.joining) return `The group is rebalancing. ${behind}`;
+  const members = new Set(group.owners.filter((owner) => owner !== '')).size;
   const who = members === 1 ? '1 consumer reads' : `${counted(members, 'consumer')} read`;
-  return `Generation ${told.generation}: ${who} ${counted(strips.length, 'partition')}. ${behind}`;
+  return `Generation ${group.generation}: ${who} ${counted(strips.length, 'partition')}. ${behind}`;
 }

@@ -19,7 +19,7 @@ function cardsBeside(element: Element, canvas: Element): Record<string, number> 
 }
 
 /** A line from each strip to the card of its owner, dotted while the owner does not read. */
-export function Wires({
+export function OwnerLines({
   strips,
   colours,
 }: {
@@ -35,12 +35,12 @@ export function Wires({
     const measure = (): void => {
       setCards(cardsBeside(element, canvas));
     };
-    const [moves, sizes] = [new MutationObserver(measure), new ResizeObserver(measure)];
-    moves.observe(canvas, { subtree: true, attributeFilter: ['style'] });
-    sizes.observe(element);
+    const [moveObserver, sizeObserver] = [new MutationObserver(measure), new ResizeObserver(measure)];
+    moveObserver.observe(canvas, { subtree: true, attributeFilter: ['style'] });
+    sizeObserver.observe(element);
     return () => {
-      moves.disconnect();
-      sizes.disconnect();
+      moveObserver.disconnect();
+      sizeObserver.disconnect();
     };
   }, []);
   return (

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { OpenTransaction, Transactions } from '../../../nodes/commit/view';
-import { glance } from '../cluster/testing/glance';
-import { boardOf, endOf } from './board';
+import { nodeSnapshot } from '../cluster/testing/node-snapshot';
+import { boardOf, outcomeOf } from './board';
 
 const nothing = { transactions: [], ended: [], log: [], locks: [] };
 const open = (id: number, mode: OpenTransaction['mode'], blocked = false): OpenTransaction => ({
@@ -14,12 +14,12 @@ const open = (id: number, mode: OpenTransaction['mode'], blocked = false): OpenT
 
 describe('the board', () => {
   it('is empty where nobody tells of transactions', () => {
-    expect(boardOf([glance<Transactions>('web', null)])).toBeNull();
+    expect(boardOf([nodeSnapshot<Transactions>('web', null)])).toBeNull();
   });
 
   it('shows who holds a lock, in doubt or not, and who waits behind', () => {
     const board = boardOf([
-      glance<Transactions>('hotel', {
+      nodeSnapshot<Transactions>('hotel', {
         ...nothing,
         role: 'participant',
         transactions: [open(3, 'prepared', true), open(5, 'working')],
@@ -29,7 +29,7 @@ describe('the board', () => {
           { row: 2, holder: -4, waiting: [] },
         ],
       }),
-      glance<Transactions>('coordinator', {
+      nodeSnapshot<Transactions>('coordinator', {
         ...nothing,
         role: 'coordinator',
         transactions: [open(5, 'asking')],
@@ -52,7 +52,7 @@ describe('the board', () => {
   it('has the followed transaction on top, however old it is', () => {
     const transactions = Array.from({ length: 50 }, (_, i) => open(i + 1, 'prepared', i === 7));
     const board = boardOf(
-      [glance<Transactions>('car', { ...nothing, role: 'participant', transactions })],
+      [nodeSnapshot<Transactions>('car', { ...nothing, role: 'participant', transactions })],
       2,
     );
     expect(board?.transactions.slice(0, 3).map(({ id }) => id)).toEqual([2, 8, 50]);
@@ -65,9 +65,9 @@ describe('the board', () => {
       { transaction: 2, record: 'prepared', row: 3, atUs: 60 } as const,
     ];
     const board = boardOf([
-      glance<Transactions>('car', { ...nothing, role: 'participant', ended, log }, { up: false }),
+      nodeSnapshot<Transactions>('car', { ...nothing, role: 'participant', ended, log }, { up: false }),
     ]);
-    expect(board?.transactions.map(endOf)).toEqual(['under way', 'all booked']);
+    expect(board?.transactions.map(outcomeOf)).toEqual(['under way', 'all booked']);
     expect(board?.participants).toEqual([{ id: 'car', up: false }]);
     expect(board?.transactions).toEqual([
       { id: 2, row: 3, atUs: 60, blockedSinceUs: 60, cells: [{ standing: 'blocked', says: 'voted yes' }] },

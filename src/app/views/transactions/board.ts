@@ -15,10 +15,10 @@ import type { NodeSnapshot } from '../../../protocol/messages';
  * The status of a transaction at a node, which selects its colour and icon. `calm`: making progress. `doubt`: in doubt,
  * having voted yes without learning the decision.
  */
-export type Standing = 'none' | 'calm' | 'waits' | 'doubt' | 'blocked' | 'committed' | 'aborted';
+export type CellStatus = 'none' | 'calm' | 'waits' | 'doubt' | 'blocked' | 'committed' | 'aborted';
 
 export interface Cell {
-  standing: Standing;
+  standing: CellStatus;
   says: string;
 }
 
@@ -30,7 +30,7 @@ export interface TransactionRow {
   /** Only while a participant is blocked: the time of the first yes. */
   blockedSinceUs?: number;
   /** The coordinator is down, and participants that had voted yes have decided the outcome among themselves. */
-  isRescued?: true;
+  isResolvedByPeers?: true;
   /** One cell per node, in the order of the board. */
   cells: readonly Cell[];
 }
@@ -40,7 +40,7 @@ export interface Claimant {
   name: string;
   isGuest: boolean;
   count: number;
-  standing: Standing;
+  standing: CellStatus;
 }
 
 export interface LockRow {
@@ -59,17 +59,17 @@ export interface Board {
   hops: ReadonlyMap<number, readonly Hop[]>;
 }
 
-type Picture = CoordinatorPicture | ParticipantPicture;
+type RoleData = CoordinatorPicture | ParticipantPicture;
 
 /** The view data of a node, with its id and whether it is up. */
-type NodePicture<P extends Picture = Picture> = P & { id: string; up: boolean };
+type NodeData<P extends RoleData = RoleData> = P & { id: string; up: boolean };
 
 const NONE: Cell = { standing: 'none', says: '' };
 const UNDECIDED: Cell = { standing: 'waits', says: 'no decision' };
 
-const UNTOLD: Cell = { standing: 'waits', says: 'decided, not sent' };
+const DECISION_NOT_SENT: Cell = { standing: 'waits', says: 'decided, not sent' };
 
-const MODES: Readonly<Partial<Record<OpenTransaction['mode'], Cell>>> = {
+const CELL_BY_STATE: Readonly<Partial<Record<OpenTransaction['mode'], Cell>>> = {
   asking: { standing: 'calm', says: 'asks for votes' },
   preCommitting: { standing: 'calm', says: 'all voted yes' },
   finding: { standing: 'blocked', says: 'asks for outcome' },
@@ -88,59 +88,60 @@ const MODES: Readonly<Partial<Record<OpenTransaction['mode'], Cell>>> = {
 const GUEST = 'guest';
 
 /** The maximum number of transactions on the board. */
-const SHOWN = 40;
+const MAX_TRANSACTIONS = 40;
 
 /**
  * Builds the board; null when no node has data about transactions.
  * @param first the id of a transaction to list first
  */
 export function boardOf(
-  glances: readonly NodeSnapshot<Transactions>[],
+  snapshots: readonly NodeSnapshot<Transactions>[],
   first: number | null = null,
 ): Board | null {
-  const told = glances.flatMap(({ id, up, picture }): NodePicture[] =>
+  const nodeData = snapshots.flatMap(({ id, up, picture }): NodeData[] =>
     picture === null ? [] : [{ ...picture, id, up }],
   );
-  if (told.length === 0) return null;
+  if (nodeData.length === 0) return null;
   const ranks = { coordinator: 0, participant: 1 };
-  told.sort((a, b) => ranks[a.role] - ranks[b.role]);
-  const participants = told.filter((one) => one.role === 'participant');
-  const named = ({ id, up }: NodePicture) => ({ id, up });
+  nodeData.sort((a, b) => ranks[a.role] - ranks[b.role]);
+  const participants = nodeData.filter((one) => one.role === 'participant');
+  const identityOf = ({ id, up }: NodeData) => ({ id, up });
   return {
-    nodes: told.map(named),
-    participants: participants.map(named),
-    transactions: transactionsOf(told, first),
+    nodes: nodeData.map(identityOf),
+    participants: participants.map(identityOf),
+    transactions: transactionsOf(nodeData, first),
     locks: locksOf(participants),
-    hasPreCommit: told.some((one) => one.role === 'coordinator' && one.hasPreCommit),
-    hops: new Map(told.flatMap((one) => (one.role === 'coordinator' ? (one.hops ?? []) : []))),
+    hasPreCommit: nodeData.some((one) => one.role === 'coordinator' && one.hasPreCommit),
+    hops: new Map(nodeData.flatMap((one) => (one.role === 'coordinator' ? (one.hops ?? []) : []))),
   };
 }
 
-function transactionsOf(told: readonly NodePicture[], first: number | null): TransactionRow[] {
+function transactionsOf(nodeData: readonly NodeData[], first: number | null): TransactionRow[] {
   const rows = new Map<number, { row: number; atUs: number }>();
   const note = (id: number, row: number, atUs: number): void => {
     const known = rows.get(id);
     if (row >= 0 && (known === undefined || known.atUs < atUs)) rows.set(id, { row, atUs });
   };
-  for (const { transactions, ended, log } of told) {
+  for (const { transactions, ended, log } of nodeData) {
     for (const { transaction, row, atUs } of [...ended, ...log]) note(transaction, row, atUs);
     for (const { id, row, sinceUs } of transactions) note(id, row, sinceUs);
   }
-  const known = told.map(cellsOf);
-  const isLeadDown = told.some(({ role, up }) => role === 'coordinator' && !up);
+  const known = nodeData.map(cellsOf);
+  const isCoordinatorDown = nodeData.some(({ role, up }) => role === 'coordinator' && !up);
   const all = [...rows].map(([id, { row, atUs }]): TransactionRow => {
     const cells = known.map((states) => states.get(id) ?? NONE);
     const isBlocked = cells.some(
-      ({ standing }) => standing === 'blocked' || (isLeadDown && standing === 'doubt'),
+      ({ standing }) => standing === 'blocked' || (isCoordinatorDown && standing === 'doubt'),
     );
     const isOver = ({ standing }: Cell): boolean => standing === 'committed' || standing === 'aborted';
-    const hasVotes = told.some((one) => one.role === 'participant' && one.voted?.includes(id));
+    const hasVotes = nodeData.some((one) => one.role === 'participant' && one.voted?.includes(id));
     const isAgreed = cells.slice(1).every((cell) => isOver(cell) && cell.standing === cells[1]?.standing);
-    if (isLeadDown && hasVotes && cells[0] === NONE && isAgreed)
-      return { id, row, atUs, isRescued: true, cells: cells.with(0, UNDECIDED) };
+    if (isCoordinatorDown && hasVotes && cells[0] === NONE && isAgreed)
+      return { id, row, atUs, isResolvedByPeers: true, cells: cells.with(0, UNDECIDED) };
     if (!isBlocked) return { id, row, atUs, cells };
-    if (isLeadDown && isOver(cells[0] ?? NONE) && !cells.slice(1).some(isOver)) cells[0] = UNTOLD;
-    const votes = told.flatMap(({ log }) =>
+    if (isCoordinatorDown && isOver(cells[0] ?? NONE) && !cells.slice(1).some(isOver))
+      cells[0] = DECISION_NOT_SENT;
+    const votes = nodeData.flatMap(({ log }) =>
       log.filter((one) => one.transaction === id && one.record === 'prepared'),
     );
     return {
@@ -148,27 +149,29 @@ function transactionsOf(told: readonly NodePicture[], first: number | null): Tra
       row,
       atUs,
       blockedSinceUs: Math.min(atUs, ...votes.map((vote) => vote.atUs)),
-      cells: cells.map((cell, i) => (cell === NONE && told[i]?.role === 'coordinator' ? UNDECIDED : cell)),
+      cells: cells.map((cell, i) =>
+        cell === NONE && nodeData[i]?.role === 'coordinator' ? UNDECIDED : cell,
+      ),
     };
   });
-  const rank = ({ id, blockedSinceUs, isRescued }: TransactionRow): number =>
+  const rank = ({ id, blockedSinceUs, isResolvedByPeers: isRescued }: TransactionRow): number =>
     id === first ? 0 : blockedSinceUs === undefined && !isRescued ? 2 : 1;
-  return all.sort((a, b) => rank(a) - rank(b) || b.id - a.id).slice(0, SHOWN);
+  return all.sort((a, b) => rank(a) - rank(b) || b.id - a.id).slice(0, MAX_TRANSACTIONS);
 }
 
 /** The state of each transaction at a node. */
-function cellsOf(told: NodePicture): Map<number, Cell> {
-  const { up, transactions, ended, log } = told;
-  const locks = told.role === 'participant' ? told.locks : [];
+function cellsOf(nodeData: NodeData): Map<number, Cell> {
+  const { up, transactions, ended, log } = nodeData;
+  const locks = nodeData.role === 'participant' ? nodeData.locks : [];
   const cells = new Map<number, Cell>();
   for (const { transaction, committed } of ended) {
-    cells.set(transaction, MODES[committed ? 'committed' : 'aborted'] ?? NONE);
+    cells.set(transaction, CELL_BY_STATE[committed ? 'committed' : 'aborted'] ?? NONE);
   }
   for (const { id, mode, blocked, votes } of transactions) {
     const isCounting = mode === 'asking' && votes !== undefined && votes[0] > 0;
     const cell: Cell = isCounting
       ? { standing: 'calm', says: `${votes.join(' of ')} votes` }
-      : (MODES[mode] ?? NONE);
+      : (CELL_BY_STATE[mode] ?? NONE);
     const waits = mode === 'working' && locks.some(({ waiting }) => waiting.includes(id));
     if (waits) cells.set(id, { standing: 'waits', says: 'waits for lock' });
     else cells.set(id, blocked && cell.standing === 'doubt' ? { ...cell, standing: 'blocked' } : cell);
@@ -180,7 +183,7 @@ function cellsOf(told: NodePicture): Map<number, Cell> {
   return cells;
 }
 
-function locksOf(participants: readonly NodePicture<ParticipantPicture>[]): LockRow[] {
+function locksOf(participants: readonly NodeData<ParticipantPicture>[]): LockRow[] {
   const rows = new Set(participants.flatMap(({ locks }) => locks.map(({ row }) => row)));
   const cells = participants.map(cellsOf);
   return [...rows]
@@ -189,20 +192,20 @@ function locksOf(participants: readonly NodePicture<ParticipantPicture>[]): Lock
       row,
       cells: participants.map(({ locks }, i) => {
         const lock = locks.find((one) => one.row === row);
-        const claimant = (who: number, standing?: Standing): Claimant => ({
+        const claimant = (who: number, standing?: CellStatus): Claimant => ({
           name: who > 0 ? `trip ${who}` : GUEST,
           isGuest: who <= 0,
           count: 1,
           standing: standing ?? cells[i]?.get(who)?.standing ?? 'calm',
         });
         if (lock === undefined || lock.holder === 0) return [];
-        return [claimant(lock.holder), ...together(lock.waiting.map((who) => claimant(who, 'waits')))];
+        return [claimant(lock.holder), ...groupGuests(lock.waiting.map((who) => claimant(who, 'waits')))];
       }),
     }));
 }
 
 /** Combines consecutive guests in a queue into one group. */
-function together(waiting: readonly Claimant[]): Claimant[] {
+function groupGuests(waiting: readonly Claimant[]): Claimant[] {
   const groups: Claimant[] = [];
   for (const one of waiting) {
     const last = groups.at(-1);
@@ -218,7 +221,7 @@ function together(waiting: readonly Claimant[]): Claimant[] {
  * The locks of a participant as one queue: the blocked locks, or else those held by transactions, or else the one with
  * the most waiters. Several holders are shown as a count, because naming one would hide the others.
  */
-export function queueAt({ locks }: Board, participant: number): Claimant[] {
+export function lockQueueAt({ locks }: Board, participant: number): Claimant[] {
   const all = locks.map(({ cells }) => cells[participant] ?? []).filter((queue) => queue.length > 0);
   const shown =
     [
@@ -233,12 +236,12 @@ export function queueAt({ locks }: Board, participant: number): Claimant[] {
 }
 
 /** The outcome of a transaction across all nodes. */
-export function endOf({
+export function outcomeOf({
   cells,
-  isRescued,
+  isResolvedByPeers: isRescued,
 }: TransactionRow): 'all booked' | 'none booked' | 'partly booked' | 'under way' {
-  const standings = new Set(cells.slice(isRescued ? 1 : 0).map(({ standing }) => standing));
-  standings.delete('none');
-  if (standings.has('aborted')) return standings.has('committed') ? 'partly booked' : 'none booked';
-  return standings.size === 1 && standings.has('committed') ? 'all booked' : 'under way';
+  const statuses = new Set(cells.slice(isRescued ? 1 : 0).map(({ standing }) => standing));
+  statuses.delete('none');
+  if (statuses.has('aborted')) return statuses.has('committed') ? 'partly booked' : 'none booked';
+  return statuses.size === 1 && statuses.has('committed') ? 'all booked' : 'under way';
 }

@@ -8,32 +8,32 @@ import type { Transactions as Shown } from '../../../nodes/commit/view';
 import { formatMoment } from '../../../ui/format';
 import { useSize } from '../../../ui/use-size';
 import { Drawing } from '../../diagram/detail/drawing';
-import { sayArrow } from '../../diagram/widgets/arrows';
+import { describeArrow } from '../../diagram/widgets/arrows';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
-import { useGivers, usePictures } from '../cluster/use-pictures';
+import { useViewProviders, useViewData } from '../cluster/use-view-data';
 import { Empty, Loading } from '../frame';
 import { NodeName } from '../rows/node-name';
 import { useFollowed, type Followed } from '../rows/use-followed';
-import { Waited } from '../rows/waited';
-import { boardOf, endOf, queueAt, type Board, type Claimant, type TransactionRow } from './board';
+import { ElapsedTime } from '../rows/waited';
+import { boardOf, outcomeOf, lockQueueAt, type Board, type Claimant, type TransactionRow } from './board';
 import { arrowOf, drawLifelines } from './lifelines';
 import styles from './transactions.module.css';
-import { roundsOf, tripOf } from './trip';
+import { roundsOf, chooseTransaction } from './trip';
 
 /** Up to this speed, the messages of a trip can be watched one by one. */
-const SLOW = 0.25;
+const MAX_WATCHABLE_SPEED = 0.25;
 /** The height of a row in the list of transactions, and of the text below the list. */
 const LIST = { row: 48, foot: 60 };
 
 export function View() {
   const opened = useLab((state) => state.opened);
-  const nodes = useGivers<Shown>('transactions');
-  const glances = usePictures<Shown>('transactions', null, nodes);
+  const nodes = useViewProviders<Shown>('transactions');
+  const snapshots = useViewData<Shown>('transactions', null, nodes);
   const followed = useFollowed('trip');
   const board = useMemo(
-    () => (glances === null ? null : boardOf(glances, followed.id)),
-    [glances, followed.id],
+    () => (snapshots === null ? null : boardOf(snapshots, followed.id)),
+    [snapshots, followed.id],
   );
   if (opened && nodes.length === 0) {
     return (
@@ -42,20 +42,22 @@ export function View() {
       </Empty>
     );
   }
-  return board === null ? <Loading /> : <Drawn board={board} followed={followed} />;
+  return board === null ? <Loading /> : <TransactionBoard board={board} followed={followed} />;
 }
 
-function Drawn({ board, followed }: { board: Board; followed: Followed }) {
-  const room = useRef<HTMLDivElement>(null);
-  const size = useSize(room);
-  const isSlow = useLab(({ speed }) => speed <= SLOW);
-  const trip = board.transactions.find(({ id }) => id === followed.id) ?? tripOf(board, isSlow);
+function TransactionBoard({ board, followed }: { board: Board; followed: Followed }) {
+  const diagramBox = useRef<HTMLDivElement>(null);
+  const size = useSize(diagramBox);
+  const isSlow = useLab(({ speed }) => speed <= MAX_WATCHABLE_SPEED);
+  const trip = board.transactions.find(({ id }) => id === followed.id) ?? chooseTransaction(board, isSlow);
   const { nodes, participants, hasPreCommit } = board;
   const width = size?.width ?? 0;
-  const side = width > 860 ? 170 : width > 500 ? 100 : 52;
-  const queues = participants.map((_, i) => queueAt(board, i));
+  const gutterWidth = width > 860 ? 170 : width > 500 ? 100 : 52;
+  const queues = participants.map((_, i) => lockQueueAt(board, i));
   const isBlocked = queues.some((queue) => queue.at(0)?.standing === 'blocked');
-  const style: CSSProperties = { gridTemplateColumns: `${side}px repeat(${nodes.length}, minmax(0, 1fr))` };
+  const style: CSSProperties = {
+    gridTemplateColumns: `${gutterWidth}px repeat(${nodes.length}, minmax(0, 1fr))`,
+  };
   return (
     <section className={styles.view} aria-label="Transactions">
       <div className={styles.trip} style={style} role="group" aria-label="One trip">
@@ -65,20 +67,20 @@ function Drawn({ board, followed }: { board: Board; followed: Followed }) {
             <NodeName id={id} />
           </div>
         ))}
-        <div ref={room} className={styles.lifelines}>
+        <div ref={diagramBox} className={styles.lifelines}>
           <svg aria-hidden="true">
-            {size && trip && <Drawing marks={drawLifelines(board, trip, size, side)} />}
+            {size && trip && <Drawing marks={drawLifelines(board, trip, size, gutterWidth)} />}
           </svg>
           <ol className="visually-hidden" aria-label="Messages">
             {(trip ? roundsOf(board, trip) : [])
-              .flatMap(({ hops }) => hops.map((hop) => sayArrow(arrowOf(hop, hasPreCommit))))
+              .flatMap(({ hops }) => hops.map((hop) => describeArrow(arrowOf(hop, hasPreCommit))))
               .map((says, i) => (
                 <li key={i}>{says}</li>
               ))}
           </ol>
         </div>
         <b data-bad={trip?.blockedSinceUs !== undefined || undefined}>
-          {trip && (trip.blockedSinceUs === undefined ? endOf(trip) : 'waits')}
+          {trip && (trip.blockedSinceUs === undefined ? outcomeOf(trip) : 'waits')}
         </b>
         {nodes.map(({ id }, i) => (
           <span
@@ -101,7 +103,7 @@ function Drawn({ board, followed }: { board: Board; followed: Followed }) {
               {claimants && <span className="visually-hidden">Locks of {id}: </span>}
               {claimants &&
                 (up ? (
-                  <Queue claimants={claimants} followed={followed.id} />
+                  <LockHolder claimants={claimants} followed={followed.id} />
                 ) : (
                   <span className={styles.pill}>down</span>
                 ))}
@@ -114,7 +116,7 @@ function Drawn({ board, followed }: { board: Board; followed: Followed }) {
           {board.transactions
             .slice(0, Math.max(1, Math.floor(((size?.height ?? 0) + LIST.foot) / LIST.row)))
             .map((one) => (
-              <Listed key={one.id} trip={one} isShown={one === trip} />
+              <TransactionListItem key={one.id} trip={one} isShown={one === trip} />
             ))}
         </ol>
         <p data-bad={isBlocked || undefined}>
@@ -126,7 +128,7 @@ function Drawn({ board, followed }: { board: Board; followed: Followed }) {
 }
 
 /** The owner of a lock. Its title names those that wait. */
-function Queue({ claimants, followed }: { claimants: readonly Claimant[]; followed: number | null }) {
+function LockHolder({ claimants, followed }: { claimants: readonly Claimant[]; followed: number | null }) {
   const holder = claimants.at(0);
   if (holder === undefined) return <span className={styles.pill}>all free</span>;
   return (
@@ -142,10 +144,10 @@ function Queue({ claimants, followed }: { claimants: readonly Claimant[]; follow
   );
 }
 
-function Listed({ trip, isShown }: { trip: TransactionRow; isShown: boolean }) {
+function TransactionListItem({ trip, isShown }: { trip: TransactionRow; isShown: boolean }) {
   const { id, row, atUs, blockedSinceUs } = trip;
-  const end = endOf(trip);
-  const isBad = blockedSinceUs !== undefined || end === 'partly booked';
+  const outcome = outcomeOf(trip);
+  const isBad = blockedSinceUs !== undefined || outcome === 'partly booked';
   return (
     <li style={{ height: LIST.row }} aria-current={isShown || undefined} data-bad={isBad || undefined}>
       <button
@@ -155,7 +157,7 @@ function Listed({ trip, isShown }: { trip: TransactionRow; isShown: boolean }) {
       >
         trip {id}
       </button>
-      {blockedSinceUs === undefined ? end : <Waited sinceUs={blockedSinceUs}>blocked</Waited>}
+      {blockedSinceUs === undefined ? outcome : <ElapsedTime sinceUs={blockedSinceUs}>blocked</ElapsedTime>}
     </li>
   );
 }

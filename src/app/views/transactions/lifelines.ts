@@ -8,9 +8,9 @@ import type { Size } from '../../../ui/use-size';
 import { arrowMarks } from '../../diagram/widgets/arrows';
 import { box, group, line, type Ink, type Mark } from '../../diagram/widgets/marks';
 import { cross, itemMarks, itemWidth } from '../../diagram/widgets/signs';
-import { fitted, paragraph } from '../../diagram/widgets/type';
+import { fitText, paragraph } from '../../diagram/widgets/text';
 import type { Board, TransactionRow } from './board';
-import { answerOf, isDecision, roundsOf, type Round } from './trip';
+import { terminationOutcomeOf, isDecision, roundsOf, type Round } from './trip';
 
 /** The label and arrow style of each message type. `|` separates alternative labels, longest first. */
 const LABELS: Readonly<Record<Hop['says'], readonly [text: string, look: Arrow['look']]>> = {
@@ -45,9 +45,9 @@ interface Item {
 }
 
 /** The bounds of the row height. Labels are two rows high, so adjacent rows must use different pairs of lifelines. */
-const PITCH = { least: 10, most: 22 };
+const ROW_HEIGHT = { least: 10, most: 22 };
 
-interface Sheet extends Size {
+interface DiagramLayout extends Size {
   board: Board;
   trip: TransactionRow;
   items: readonly Item[];
@@ -58,10 +58,10 @@ interface Sheet extends Size {
 }
 
 const columnOf = ({ nodes }: Board, id: string): number => nodes.findIndex((node) => node.id === id);
-const xOf = ({ side, gap }: Sheet, column: number): number => side + (column + 0.5) * gap;
-const farOf = (board: Board, { from, to }: Hop): number =>
+const xOf = ({ side, gap }: DiagramLayout, column: number): number => side + (column + 0.5) * gap;
+const rightmostColumnOf = (board: Board, { from, to }: Hop): number =>
   Math.max(columnOf(board, from), columnOf(board, to));
-const isAt = (id: string, hop?: Hop): boolean => hop?.from === id || (hop?.to === id && !hop.fate);
+const involvesNode = (id: string, hop?: Hop): boolean => hop?.from === id || (hop?.to === id && !hop.fate);
 
 /** Assigns a row to each message and crash. The crash of a node that is down is placed after its last message. */
 function itemsOf(board: Board, rounds: readonly Round[]): Item[] {
@@ -69,28 +69,29 @@ function itemsOf(board: Board, rounds: readonly Round[]): Item[] {
     round.hops.length > 0 ? round.hops.map((hop) => ({ round, hop, at: 0 })) : [{ round, at: 0 }],
   );
   board.nodes.forEach(({ id, up }, crashed) => {
-    const last = items.findLastIndex(({ hop }) => isAt(id, hop));
+    const last = items.findLastIndex(({ hop }) => involvesNode(id, hop));
     const { round } = items[Math.max(0, last)] ?? {};
     if (!up && round) items.splice(last + 1, 0, { round, crashed, at: 0 });
   });
   let at = 0;
   return items.map((item, i) => {
     const before = items[i - 1];
-    const isFree = before?.hop && item.hop && farOf(board, before.hop) !== farOf(board, item.hop);
-    at += !before || (isFree && before.round === item.round) ? 1 : 2;
+    const canShareHeight =
+      before?.hop && item.hop && rightmostColumnOf(board, before.hop) !== rightmostColumnOf(board, item.hop);
+    at += !before || (canShareHeight && before.round === item.round) ? 1 : 2;
     if (!item.hop && item.crashed === undefined) at += 0.5;
     else if (before && !before.hop && before.crashed === undefined) at += 0.5;
     return { ...item, at };
   });
 }
 
-function wordsOf(
+function roundLabelsOf(
   round: Round,
   { hasPreCommit, nodes }: Board,
 ): { title: string[]; detail: string; ink: Ink } {
   const { id, hops } = round;
   if (id === 'ask') {
-    const { says, isSolved } = answerOf(round, hasPreCommit);
+    const { says, isSolved } = terminationOutcomeOf(round, hasPreCommit);
     const asker = hops.at(0)?.from ?? '';
     const title = [`${asker} asks the others`, `${asker} asks`, 'ask'];
     return { title, detail: says, ink: isSolved ? 'ok' : says === '' ? 'warn' : 'bad' };
@@ -103,28 +104,28 @@ function wordsOf(
   const title = [`Phase ${phase}: ${name}`, `${phase}: ${name}`, `${name}`, `${phase}: ${id}`];
   if (hops.length === 0) return { title, detail: 'never sent', ink: 'you' };
   // Pre-commit helps only when the coordinator is down. Otherwise its messages are overhead.
-  const isCost = id === 'pre' && nodes.at(0)?.up === true;
-  const detail = counted(hops.length, isCost ? 'extra message' : 'message');
-  return { title, detail, ink: isCost ? 'warn' : 'ink' };
+  const isOverhead = id === 'pre' && nodes.at(0)?.up === true;
+  const detail = counted(hops.length, isOverhead ? 'extra message' : 'message');
+  return { title, detail, ink: isOverhead ? 'warn' : 'ink' };
 }
 
-const BANDS: Partial<Record<Ink, Ink>> = { ok: 'ok2', bad: 'bad2', warn: 'warn2' };
+const BAND_FILLS: Partial<Record<Ink, Ink>> = { ok: 'ok2', bad: 'bad2', warn: 'warn2' };
 
-function band(round: Round, { board, items, side, width, pitch }: Sheet): Mark[] {
+function roundBandMarks(round: Round, { board, items, side, width, pitch }: DiagramLayout): Mark[] {
   const rows = items.filter((item) => item.round === round);
   const edge = round.hops.length === 0 ? 1.5 : 1;
   const [y, bottom] = [
     ((rows.at(0)?.at ?? 0) - edge) * pitch + 1,
     ((rows.at(-1)?.at ?? 0) + edge) * pitch - 1,
   ];
-  const { title, detail, ink } = wordsOf(round, board);
+  const { title, detail, ink } = roundLabelsOf(round, board);
   const [size, x] = side > 160 ? [15, 12] : [12, 4];
   const top = y + 0.5 * size + 4;
   const lines = Math.floor((bottom - top - 4) / (size + 1));
-  const small = { size: Math.max(12, size - 2), ink: BANDS[ink] ? ink : 'ink2' } as const;
+  const small = { size: Math.max(12, size - 2), ink: BAND_FILLS[ink] ? ink : 'ink2' } as const;
   return [
-    box({ x: 0, y, width, height: bottom - y }, 8, { fill: BANDS[ink] ?? 'panel' }),
-    ...fitted(title, { x, y: top }, side + 6, { size, ink, isBold: true }),
+    box({ x: 0, y, width, height: bottom - y }, 8, { fill: BAND_FILLS[ink] ?? 'panel' }),
+    ...fitText(title, { x, y: top }, side + 6, { size, ink, isBold: true }),
     ...paragraph(detail, { x, y: top + size + 3 }, side + 16, lines, small),
   ];
 }
@@ -133,9 +134,9 @@ function band(round: Round, { board, items, side, width, pitch }: Sheet): Mark[]
  * Draws a node's lifeline, which ends at a crash. It is thick from the yes vote to the decision, while the lock is
  * held.
  */
-function lifeline(column: number, sheet: Sheet): Mark[] {
-  const { board, trip, items, pitch, height, gap } = sheet;
-  const [id, x] = [board.nodes[column]?.id ?? '', xOf(sheet, column)];
+function lifelineMarks(column: number, layout: DiagramLayout): Mark[] {
+  const { board, trip, items, pitch, height, gap } = layout;
+  const [id, x] = [board.nodes[column]?.id ?? '', xOf(layout, column)];
   const crash = items.find(({ crashed }) => crashed === column);
   const endY = crash ? crash.at * pitch : height;
   const marks: Mark[] = [
@@ -147,7 +148,7 @@ function lifeline(column: number, sheet: Sheet): Mark[] {
       { stroke: 'link' },
     ),
   ];
-  const own = items.filter(({ hop }) => isAt(id, hop));
+  const own = items.filter(({ hop }) => involvesNode(id, hop));
   const vote = own.find(({ hop }) => hop?.from === id && (hop.says === 'yes' || hop.says === 'begin'));
   const { standing, says } = trip.cells[column] ?? {};
   if (vote) {
@@ -158,36 +159,36 @@ function lifeline(column: number, sheet: Sheet): Mark[] {
     marks.push(box({ x: x - 4, y, width: 8, height: Math.max(6, bottom - y) }, 3, { fill }));
   }
   if (!crash) return marks;
-  const isSilent = column === 0 && !own.some(({ hop }) => hop && isDecision(hop));
+  const sentNoDecision = column === 0 && !own.some(({ hop }) => hop && isDecision(hop));
   const hasDecided = says === 'decided, not sent' || standing === 'committed';
-  const why = isSilent ? [hasDecided ? 'decides, then crashes' : 'crashes before it decides'] : [];
-  const way = column === 0 ? 1 : -1;
+  const why = sentNoDecision ? [hasDecided ? 'decides, then crashes' : 'crashes before it decides'] : [];
+  const direction = column === 0 ? 1 : -1;
   const type = {
     size: gap > 190 ? 15 : 12,
     ink: 'you',
     isBold: true,
-    align: way > 0 ? 'start' : 'end',
+    align: direction > 0 ? 'start' : 'end',
   } as const;
   return [
     ...marks,
     ...cross({ x, y: endY }, 7, 'you'),
-    ...fitted([...why, 'crashes'], { x: x + 13 * way, y: endY }, gap - 18, type),
+    ...fitText([...why, 'crashes'], { x: x + 13 * direction, y: endY }, gap - 18, type),
   ];
 }
 
 /** Draws a message. Its label is placed beside the participant, not in the middle of a long arrow. */
-function message(hop: Hop, y: number, sheet: Sheet): Mark[] {
-  const { board, gap, pitch } = sheet;
+function messageMarks(hop: Hop, y: number, layout: DiagramLayout): Mark[] {
+  const { board, gap, pitch } = layout;
   const arrow = arrowOf(hop, board.hasPreCommit);
-  const [from, to] = [xOf(sheet, columnOf(board, hop.from)), xOf(sheet, columnOf(board, hop.to))];
-  const way = Math.sign(to - from);
+  const [from, to] = [xOf(layout, columnOf(board, hop.from)), xOf(layout, columnOf(board, hop.to))];
+  const direction = Math.sign(to - from);
   const height = Math.min(24, 2 * pitch - 4);
-  const room = hop.fate ? 0.68 * gap : gap - 12;
+  const maxLabelWidth = hop.fate ? 0.68 * gap : gap - 12;
   const items = arrow.text.split('|').map((text) => ({ text, look: arrow.look }));
-  const item = items.find((one) => itemWidth(one, height) <= room) ?? items.at(-1);
-  const x = xOf(sheet, farOf(board, hop)) - gap / 2 - way * (hop.fate ? 0.12 * gap : 3);
+  const item = items.find((one) => itemWidth(one, height) <= maxLabelWidth) ?? items.at(-1);
+  const x = xOf(layout, rightmostColumnOf(board, hop)) - gap / 2 - direction * (hop.fate ? 0.12 * gap : 3);
   return [
-    ...arrowMarks({ x: from + 4 * way, y }, { x: to - 5 * way, y }, { ...arrow, text: '' }, 0),
+    ...arrowMarks({ x: from + 4 * direction, y }, { x: to - 5 * direction, y }, { ...arrow, text: '' }, 0),
     ...(item ? [group(`${hop.from} ${hop.to} ${hop.says} ${y}`, { x, y }, itemMarks(item, height))] : []),
   ];
 }
@@ -199,15 +200,15 @@ function message(hop: Hop, y: number, sheet: Sheet): Mark[] {
 export function drawLifelines(board: Board, trip: TransactionRow, size: Size, side: number): Mark[] {
   const rounds = roundsOf(board, trip);
   const pitchOf = (items: readonly Item[]): number => size.height / ((items.at(-1)?.at ?? 0) + 1.5);
-  while (rounds.length > 1 && pitchOf(itemsOf(board, rounds)) < PITCH.least) rounds.shift();
+  while (rounds.length > 1 && pitchOf(itemsOf(board, rounds)) < ROW_HEIGHT.least) rounds.shift();
   const items = itemsOf(board, rounds);
-  const pitch = Math.min(PITCH.most, Math.max(PITCH.least, pitchOf(items)));
-  const sheet = { ...size, board, trip, items, side, pitch, gap: (size.width - side) / board.nodes.length };
+  const pitch = Math.min(ROW_HEIGHT.most, Math.max(ROW_HEIGHT.least, pitchOf(items)));
+  const layout = { ...size, board, trip, items, side, pitch, gap: (size.width - side) / board.nodes.length };
   return [
-    ...rounds.flatMap((round) => band(round, sheet)),
-    ...board.nodes.flatMap((_, column) => lifeline(column, sheet)),
+    ...rounds.flatMap((round) => roundBandMarks(round, layout)),
+    ...board.nodes.flatMap((_, column) => lifelineMarks(column, layout)),
     ...items.flatMap(({ hop, at }) =>
-      hop && (at + 0.5) * pitch <= size.height ? message(hop, at * pitch, sheet) : [],
+      hop && (at + 0.5) * pitch <= size.height ? messageMarks(hop, at * pitch, layout) : [],
     ),
   ];
 }

@@ -4,17 +4,25 @@
 import type { Transactions } from '../../../nodes/commit/view';
 import { cellOf, type Entry } from '../../diagram/widgets/log/cell';
 import { around, box, ORIGIN, type Mark } from '../../diagram/widgets/marks';
-import { broken, fitted } from '../../diagram/widgets/type';
+import { wrapText, fitText } from '../../diagram/widgets/text';
 import { bodyMarks, headMarks } from '../../diagram/still/condition';
-import { flattened, keyMarks, type Key, type ViewStill } from '../../diagram/still/part';
-import { boardOf, endOf, queueAt, type Board, type Cell, type Standing, type TransactionRow } from './board';
+import { flattenMarks, legendMarks, type LegendEntry, type ViewStill } from '../../diagram/still/part';
+import {
+  boardOf,
+  outcomeOf,
+  lockQueueAt,
+  type Board,
+  type Cell,
+  type CellStatus,
+  type TransactionRow,
+} from './board';
 import { drawLifelines } from './lifelines';
-import { answerOf, roundsOf, tripOf } from './trip';
+import { terminationOutcomeOf, roundsOf, chooseTransaction } from './trip';
 
-const HEAD = 50;
+const HEADER_HEIGHT = 50;
 const HEIGHT = { twoPhases: 330, threePhases: 400 };
-const CELL = 36;
-const LOOKS: Readonly<Record<Standing, Entry['state']>> = {
+const CELL_HEIGHT = 36;
+const CELL_STYLES: Readonly<Record<CellStatus, Entry['state']>> = {
   none: 'due',
   calm: 'late',
   waits: 'waits',
@@ -25,25 +33,27 @@ const LOOKS: Readonly<Record<Standing, Entry['state']>> = {
 };
 
 function cellMarks({ standing, says }: Cell, x: number, y: number, width: number): Mark[] {
-  const { marks, ink } = cellOf({ state: LOOKS[standing] }, around({ x, y }, width, CELL));
+  const { marks, ink } = cellOf({ state: CELL_STYLES[standing] }, around({ x, y }, width, CELL_HEIGHT));
   const type = { size: width < 120 ? 12 : 14, ink, isBold: width >= 120, align: 'middle' } as const;
-  const lines = broken(says, width - 2, type).slice(0, 2);
+  const lines = wrapText(says, width - 2, type).slice(0, 2);
   return [
     ...marks,
-    ...lines.flatMap((one, i) => fitted([one], { x, y: y + 14 * (i - (lines.length - 1) / 2) }, width, type)),
+    ...lines.flatMap((one, i) =>
+      fitText([one], { x, y: y + 14 * (i - (lines.length - 1) / 2) }, width, type),
+    ),
   ];
 }
 
 /** The legend: the meaning of the bars, and the explanations that do not fit beside the rounds. */
-function keysOf(board: Board, trip: TransactionRow, isNarrow: boolean): Key[] {
+function legendOf(board: Board, trip: TransactionRow, isNarrow: boolean): LegendEntry[] {
   const bar = box(around(ORIGIN, 8, 14), 3, { fill: trip.blockedSinceUs === undefined ? 'warn' : 'bad' });
-  const asked = roundsOf(board, trip).find(({ id }) => id === 'ask');
-  const answer = isNarrow && asked ? answerOf(asked, board.hasPreCommit).says : '';
+  const askRound = roundsOf(board, trip).find(({ id }) => id === 'ask');
+  const answer = isNarrow && askRound ? terminationOutcomeOf(askRound, board.hasPreCommit).says : '';
   const added = `Pre-commit${isNarrow ? ' (pre)' : ''} is the added phase, before the decision.`;
   const blocked = 'A lock counts as blocked if its database has to ask for the decision.';
   return [
     { sign: [bar], says: 'It has voted yes, and must keep its lock.' },
-    ...[board.hasPreCommit ? added : '', answer && `${answer}.`, asked ? blocked : '']
+    ...[board.hasPreCommit ? added : '', answer && `${answer}.`, askRound ? blocked : '']
       .filter(Boolean)
       .map((says) => ({ sign: [], says })),
   ];
@@ -51,33 +61,40 @@ function keysOf(board: Board, trip: TransactionRow, isNarrow: boolean): Key[] {
 
 export const transactionsStill: ViewStill = (sight, width) => {
   const board = boardOf(sight.pictures<Transactions>('transactions', null));
-  const trip = board && tripOf(board);
+  const trip = board && chooseTransaction(board);
   if (!trip) return null;
-  const side = width > 500 ? 170 : 52;
-  const gap = (width - side) / board.nodes.length;
+  const gutterWidth = width > 500 ? 170 : 52;
+  const columnWidth = (width - gutterWidth) / board.nodes.length;
   const height = board.hasPreCommit ? HEIGHT.threePhases : HEIGHT.twoPhases;
-  const [stateY, locksY] = [HEAD + height + 4 + CELL / 2, HEAD + height + 10 + 1.5 * CELL];
-  const end = trip.blockedSinceUs === undefined ? endOf(trip) : 'waits';
-  const label = { size: side > 100 ? 15 : 12, isBold: true, ink: 'ink' } as const;
+  const [stateY, locksY] = [
+    HEADER_HEIGHT + height + 4 + CELL_HEIGHT / 2,
+    HEADER_HEIGHT + height + 10 + 1.5 * CELL_HEIGHT,
+  ];
+  const end = trip.blockedSinceUs === undefined ? outcomeOf(trip) : 'waits';
+  const label = { size: gutterWidth > 100 ? 15 : 12, isBold: true, ink: 'ink' } as const;
   const columns = board.nodes.map(({ id, up }, i) => {
     const [x, cell, summary] = [
-      side + (i + 0.5) * gap,
+      gutterWidth + (i + 0.5) * columnWidth,
       trip.cells[i],
       sight.summaries.find((one) => one.id === id),
     ];
     const participant = board.participants.findIndex((one) => one.id === id);
-    const [holder] = queueAt(board, participant);
+    const [holder] = lockQueueAt(board, participant);
     const lock: Cell = holder
       ? { ...holder, says: `${holder.name === `trip ${trip.id}` ? 'for' : 'already for'} ${holder.name}` }
       : { standing: 'none', says: 'all free' };
-    const head = { x: x - gap / 2 - 3, y: 0, width: gap + 6, height: HEAD - 6 };
+    const head = { x: x - columnWidth / 2 - 3, y: 0, width: columnWidth + 6, height: HEADER_HEIGHT - 6 };
     const marks = [
       ...(summary && !up ? bodyMarks(head, 10, summary, {}) : []),
       ...(summary
-        ? headMarks(up ? { ...summary, chip: null, meters: [] } : summary, { x, y: up ? 28 : 14 }, gap + 8)
+        ? headMarks(
+            up ? { ...summary, chip: null, meters: [] } : summary,
+            { x, y: up ? 28 : 14 },
+            columnWidth + 8,
+          )
         : []),
-      ...(cell?.says ? cellMarks(cell, x, stateY, gap - 4) : []),
-      ...(participant >= 0 && up ? cellMarks(lock, x, locksY, gap - 4) : []),
+      ...(cell?.says ? cellMarks(cell, x, stateY, columnWidth - 4) : []),
+      ...(participant >= 0 && up ? cellMarks(lock, x, locksY, columnWidth - 4) : []),
     ];
     return {
       marks,
@@ -86,16 +103,20 @@ export const transactionsStill: ViewStill = (sight, width) => {
   });
   return {
     marks: [
-      ...fitted([`trip ${trip.id}`], { x: 0, y: 28 }, side, label),
-      ...flattened(drawLifelines(board, trip, { width, height }, side), { x: 0, y: HEAD }),
-      ...fitted(
+      ...fitText([`trip ${trip.id}`], { x: 0, y: 28 }, gutterWidth, label),
+      ...flattenMarks(drawLifelines(board, trip, { width, height }, gutterWidth), { x: 0, y: HEADER_HEIGHT }),
+      ...fitText(
         [end, 'State'],
         { x: 0, y: stateY },
-        side,
+        gutterWidth,
         end === 'waits' ? { ...label, ink: 'bad' } : label,
       ),
-      ...fitted(['Locks now', 'Locks'], { x: 0, y: locksY }, side, label),
-      ...keyMarks(keysOf(board, trip, side < 100), { x: 0, y: locksY + CELL / 2 + 6 }, width)[0],
+      ...fitText(['Locks now', 'Locks'], { x: 0, y: locksY }, gutterWidth, label),
+      ...legendMarks(
+        legendOf(board, trip, gutterWidth < 100),
+        { x: 0, y: locksY + CELL_HEIGHT / 2 + 6 },
+        width,
+      )[0],
       ...columns.flatMap(({ marks }) => marks),
     ],
     says: [`The messages of trip ${trip.id}: ${end}`, ...columns.map(({ says }) => says)],

@@ -1,6 +1,6 @@
 /** Chooses the transaction (a *trip* booking) to draw, and groups its messages (*hops*) into protocol rounds. Pure. */
 import type { Hop } from '../../../nodes/commit/view';
-import { endOf, type Board, type TransactionRow } from './board';
+import { outcomeOf, type Board, type TransactionRow } from './board';
 
 /** `pre` is pre-commit. `ask` is the termination protocol: a participant without a decision queries the others. */
 export type RoundId = 'vote' | 'pre' | 'decide' | 'ask';
@@ -12,62 +12,65 @@ export interface Round {
 }
 
 /** The typical outcome is that of the majority of this many recent transactions. */
-const LAST = 7;
+const RECENT_COUNT = 7;
 
 /**
  * A transaction that a fault has affected, or else the newest one with the typical outcome. Of several affected ones it
  * picks the newest, which is the one during which the coordinator crashed.
  * @param isSlow the run is slow enough to watch a transaction in progress
  */
-export function tripOf(board: Board, isSlow = false): TransactionRow | undefined {
+export function chooseTransaction(board: Board, isSlow = false): TransactionRow | undefined {
   const { transactions, nodes } = board;
   const hopsOf = ({ id }: TransactionRow): readonly Hop[] => board.hops.get(id) ?? [];
   const trips = transactions.filter((trip) => hopsOf(trip).length > 0).sort((a, b) => b.id - a.id);
-  const hit = [
-    trips.filter((trip) => endOf(trip) === 'partly booked'),
+  const affected = [
+    trips.filter((trip) => outcomeOf(trip) === 'partly booked'),
     trips.filter(({ blockedSinceUs }) => blockedSinceUs !== undefined),
     trips.filter((trip) => !nodes.at(0)?.up && hopsOf(trip).some(({ says }) => says === 'ask')),
   ].find((some) => some.length > 0);
-  if (hit) return hit.at(0);
+  if (affected) return affected.at(0);
   const isOver = (trip: TransactionRow): boolean =>
-    endOf(trip) !== 'under way' &&
+    outcomeOf(trip) !== 'under way' &&
     trip.cells.every(({ standing }) => ['none', 'committed', 'aborted'].includes(standing)) &&
     hopsOf(trip).every(({ fate }) => fate !== 'on-its-way');
   const open = isSlow ? trips.findLast((trip) => !isOver(trip)) : undefined;
-  const last = trips.filter(isOver).slice(0, LAST);
-  const booked = last.filter((trip) => endOf(trip) === 'all booked');
-  const usual = 2 * booked.length >= last.length ? booked : last.filter((trip) => !booked.includes(trip));
-  return open ?? usual.at(0) ?? trips.at(-1);
+  const last = trips.filter(isOver).slice(0, RECENT_COUNT);
+  const booked = last.filter((trip) => outcomeOf(trip) === 'all booked');
+  const typical = 2 * booked.length >= last.length ? booked : last.filter((trip) => !booked.includes(trip));
+  return open ?? typical.at(0) ?? trips.at(-1);
 }
 
 export const isDecision = ({ says }: Hop): boolean => says === 'commit' || says === 'abort';
 
-function roundOf({ from, to, says }: Hop, lead: string): RoundId {
-  if ((from !== lead && to !== lead) || ['ask', 'unsure', 'lost'].includes(says)) return 'ask';
+function roundOf({ from, to, says }: Hop, coordinator: string): RoundId {
+  if ((from !== coordinator && to !== coordinator) || ['ask', 'unsure', 'lost'].includes(says)) return 'ask';
   if (says === 'preCommit' || says === 'ready') return 'pre';
   return ['commit', 'abort', 'done'].includes(says) ? 'decide' : 'vote';
 }
 
 /** All waiting participants send the same queries, so only those of the first one are shown. */
-function isShown(hop: Hop, lead: string, asker: string | undefined): boolean {
+function isShown(hop: Hop, coordinator: string, asker: string | undefined): boolean {
   const { from, to, says, fate } = hop;
   if (says === 'done') return fate !== 'lost' || asker === undefined;
-  if (roundOf(hop, lead) !== 'ask' || isDecision(hop)) return true;
+  if (roundOf(hop, coordinator) !== 'ask' || isDecision(hop)) return true;
   return says === 'ask' || says === 'preCommit' ? from === asker : to === asker;
 }
 
 /** The rounds in chronological order. Within a round, messages are grouped by type and then ordered by column. */
 export function roundsOf({ nodes, hops: all, hasPreCommit }: Board, { id }: TransactionRow): Round[] {
   const columns = nodes.map((node) => node.id);
-  const [lead = ''] = columns;
+  const [coordinator = ''] = columns;
   const own = all.get(id) ?? [];
   const asker = own.find(({ says }) => says === 'ask')?.from;
-  const shown = own.filter((hop) => isShown(hop, lead, asker));
-  const far = ({ from, to }: Hop): number => Math.max(columns.indexOf(from), columns.indexOf(to));
-  const rounds = [...new Set(shown.map((hop) => roundOf(hop, lead)))].map((round): Round => {
-    const hops = shown.filter((hop) => roundOf(hop, lead) === round);
-    const turn = (hop: Hop): number => hops.findIndex(({ says }) => says === hop.says);
-    return { id: round, hops: hops.toSorted((a, b) => turn(a) - turn(b) || far(a) - far(b)) };
+  const shown = own.filter((hop) => isShown(hop, coordinator, asker));
+  const rightmostColumn = ({ from, to }: Hop): number => Math.max(columns.indexOf(from), columns.indexOf(to));
+  const rounds = [...new Set(shown.map((hop) => roundOf(hop, coordinator)))].map((round): Round => {
+    const hops = shown.filter((hop) => roundOf(hop, coordinator) === round);
+    const typeOrder = (hop: Hop): number => hops.findIndex(({ says }) => says === hop.says);
+    return {
+      id: round,
+      hops: hops.toSorted((a, b) => typeOrder(a) - typeOrder(b) || rightmostColumn(a) - rightmostColumn(b)),
+    };
   });
   const has = (round: RoundId): boolean => rounds.some((one) => one.id === round);
   if (nodes.at(0)?.up || has('decide')) return rounds;
@@ -76,7 +79,10 @@ export function roundsOf({ nodes, hops: all, hasPreCommit }: Board, { id }: Tran
 }
 
 /** The outcome of the termination protocol, from the messages of the `ask` round. */
-export function answerOf({ hops }: Round, hasPreCommit: boolean): { says: string; isSolved: boolean } {
+export function terminationOutcomeOf(
+  { hops }: Round,
+  hasPreCommit: boolean,
+): { says: string; isSolved: boolean } {
   const asker = hops.at(0)?.from;
   const decision = hops.find(isDecision);
   if (!decision) {

@@ -357,7 +357,7 @@ describe('a sweep', () => {
 
   it('begins with values from end to end of a knob', async () => {
     const { end } = await openPage();
-    const { firstValues } = await import('../sweep/sweeps');
+    const { suggestedValues: firstValues } = await import('../sweep/sweeps');
     const number = {
       type: 'number',
       integer: true,
@@ -391,7 +391,7 @@ describe('differences', () => {
   const row = { figure, index: 0, unit: 'ms', factor: 1, better: 'less' as const, here: 0, there: 0 };
 
   it('are better or worse by the metric’s own meaning', async () => {
-    const { changeOf, rowsOf } = await import('../comparison/differences');
+    const { changeOf, comparisonRows: rowsOf } = await import('../comparison/differences');
     expect(changeOf({ ...row, here: 90, there: 100 })).toEqual({ words: '−10, −10 %', verdict: 'better' });
     expect(changeOf({ ...row, here: 300, there: 100 })).toEqual({ words: '+200, ×3', verdict: 'worse' });
     expect(changeOf({ ...row, better: 'more', here: 90, there: 100 }).verdict).toBe('worse');

@@ -23,17 +23,17 @@ export function RunCaption({ side }: { side: Side }) {
       <span className={styles.knobs}>
         {knobs.length === 0 ? 'the same settings in both' : knobs.join(' · ')}
       </span>
-      <Broken own={own} />
+      <FirstViolation own={own} />
     </>
   );
 }
 
-function Broken({ own }: { own: boolean }) {
-  const here = useLab((state) => state.invariants);
-  const there = usePinnedRun((state) => state.invariants);
+function FirstViolation({ own }: { own: boolean }) {
+  const currentInvariants = useLab((state) => state.invariants);
+  const baselineInvariants = usePinnedRun((state) => state.invariants);
   const titles = useLab((state) => state.opened?.invariants);
-  const broken = (own ? here : there).filter(({ brokenAtUs }) => brokenAtUs >= 0);
-  const first = broken.toSorted((a, b) => a.brokenAtUs - b.brokenAtUs)[0];
+  const violated = (own ? currentInvariants : baselineInvariants).filter(({ brokenAtUs }) => brokenAtUs >= 0);
+  const first = violated.toSorted((a, b) => a.brokenAtUs - b.brokenAtUs)[0];
   if (!first) return null;
   const title = titles?.find(({ id }) => id === first.id)?.title ?? first.id;
   return (

@@ -6,10 +6,10 @@ import { controller } from '../../state/run/controller';
 import { select } from '../../state/run/store';
 import { WhyButton } from '../why-button';
 import styles from './waterfall.module.css';
-import { sayHop } from './words';
+import { describeHop } from './describe';
 
 /** Describes the call, with buttons that seek to its phases, and that select its message or its callee. */
-export function Details({
+export function CallDetails({
   hop,
   journey,
   onPin,
@@ -31,7 +31,7 @@ export function Details({
   ] as const;
   return (
     <div className={styles.details} role="region" aria-label="The chosen call">
-      <p>{sayHop(hop, journey)}.</p>
+      <p>{describeHop(hop, journey)}.</p>
       <div className={styles.ways}>
         {moments.map(
           ([title, us]) =>

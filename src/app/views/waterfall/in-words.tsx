@@ -3,10 +3,10 @@ import type { Journey } from '../../../protocol/messages';
 import { formatMoment } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
 import styles from './waterfall.module.css';
-import { drawnHops, sayHop } from './words';
+import { drawnHops, describeHop } from './describe';
 
 /** A sentence for each call of the request, in order. A click on one seeks to when the call was sent. */
-export function InWords({ journey, onPin }: { journey: Journey; onPin: (request: number) => void }) {
+export function CallList({ journey, onPin }: { journey: Journey; onPin: (request: number) => void }) {
   const { hops, left } = drawnHops(journey.hops, 200);
   return (
     <ol className={styles.sentences} aria-label="The journey in words">
@@ -20,7 +20,7 @@ export function InWords({ journey, onPin }: { journey: Journey; onPin: (request:
             }}
           >
             <span>{formatMoment(hop.sentUs)}</span>
-            {sayHop(hop, journey)}.
+            {describeHop(hop, journey)}.
           </button>
         </li>
       ))}

@@ -5,49 +5,49 @@ import type { Hop, Journey, JourneyQuery, JourneysView } from '../../../protocol
 import { Button } from '../../../ui/button';
 import { NONE, useLab } from '../../state/run/store';
 import { useWorkerQuery } from '../../state/run/use-worker-query';
-import { useGivers } from '../cluster/use-pictures';
+import { useViewProviders } from '../cluster/use-view-data';
 import { Empty, Loading } from '../frame';
-import { Details } from './details';
-import { hold, NOTHING_HELD } from './held';
-import { InWords } from './in-words';
-import { Key } from './key';
-import { Recent } from './recent';
-import { Rows } from './rows';
+import { CallDetails } from './details';
+import { updateHeldJourney, NOTHING_HELD } from './held';
+import { CallList } from './in-words';
+import { WaterfallLegend } from './key';
+import { RecentRequests } from './recent';
+import { WaterfallChart } from './rows';
 import { Traces } from './traces';
 import styles from './waterfall.module.css';
-import { sayJourney, slowestOf } from './words';
+import { describeJourney, slowestOf } from './describe';
 
 /** With a trace collector, only the traces that it has kept are shown, as in a real system. */
 export function View() {
-  const collector = useGivers<Kept>('traces').at(0);
+  const collector = useViewProviders<Kept>('traces').at(0);
   return collector === undefined ? <Journeys /> : <Traces collector={collector} />;
 }
 
 /** The waterfall from the simulator's own trace. A *journey* is one request with all calls (*hops*) made for it. */
 function Journeys() {
-  const [of, setOf] = useState<JourneyQuery>({ which: 'slowest' });
+  const [of, setQuery] = useState<JourneyQuery>({ which: 'slowest' });
   const [inWords, setInWords] = useState(false);
-  const answer = useWorkerQuery('journeys', { of });
-  const journey = useHeld(answer, of);
-  if (!answer) return <Loading />;
-  if (answer.recent.length === 0 && journey === null && of.client === undefined) return <Nothing />;
+  const response = useWorkerQuery('journeys', { of });
+  const journey = useHeldJourney(response, of);
+  if (!response) return <Loading />;
+  if (response.recent.length === 0 && journey === null && of.client === undefined) return <NoRequests />;
   const pin = (request: number): void => {
-    setOf({ which: 'request', request, client: of.client });
+    setQuery({ which: 'request', request, client: of.client });
   };
   return (
     <section className={styles.view} aria-label="Waterfall">
-      <Tools of={of} onChoose={setOf} inWords={inWords} onWords={setInWords} />
-      <Recent requests={answer.recent} shown={journey?.request ?? 0} onChoose={pin} />
+      <Tools of={of} onChoose={setQuery} inWords={inWords} onWords={setInWords} />
+      <RecentRequests requests={response.recent} shown={journey?.request ?? 0} onChoose={pin} />
       {journey === null ? (
         <p className={styles.says}>The trace no longer contains this request.</p>
       ) : (
-        <Shown key={journey.request} journey={journey} inWords={inWords} onPin={pin} />
+        <JourneyPanel key={journey.request} journey={journey} inWords={inWords} onPin={pin} />
       )}
     </section>
   );
 }
 
-function Nothing() {
+function NoRequests() {
   return (
     <Empty label="Waterfall">
       <p>No request of a client has ended yet.</p>
@@ -59,17 +59,17 @@ function Nothing() {
  * The journey to show. It changes slowly enough to be read, and stays complete when the user goes back to an earlier
  * time.
  */
-function useHeld(answer: JourneysView | null, of: JourneyQuery): Journey | null {
+function useHeldJourney(response: JourneysView | null, of: JourneyQuery): Journey | null {
   const log = useLab((state) => state.log);
-  const runs = useLab((state) => state.life === 'running');
+  const isPlaying = useLab((state) => state.life === 'running');
   const [held, setHeld] = useState(NOTHING_HELD);
-  if (answer === null || held.answer === answer) return held.journey;
-  const next = hold(held, answer, JSON.stringify(of), log, runs);
+  if (response === null || held.response === response) return held.journey;
+  const next = updateHeldJourney(held, response, JSON.stringify(of), log, isPlaying);
   setHeld(next);
   return next.journey;
 }
 
-const WAYS = [
+const QUERY_BUTTONS = [
   { which: 'slowest', title: 'Slowest' },
   { which: 'newest', title: 'Newest' },
 ] as const;
@@ -90,7 +90,7 @@ function Tools({
   const message = selection?.kind === 'message' ? selection : null;
   return (
     <div className={styles.tools} role="group" aria-label="Which request">
-      {WAYS.map(({ which, title }) => (
+      {QUERY_BUTTONS.map(({ which, title }) => (
         <Button
           key={which}
           size="small"
@@ -143,7 +143,7 @@ function Tools({
   );
 }
 
-function Shown({
+function JourneyPanel({
   journey,
   inWords,
   onPin,
@@ -152,33 +152,33 @@ function Shown({
   inWords: boolean;
   onPin: (request: number) => void;
 }) {
-  const [place, setPlace] = useState<string | null>(null);
-  const chosen = journey.hops.find((hop) => nameOf(hop) === place) ?? null;
+  const [selectedKey, setSelectedKey] = useState<string | null>(null);
+  const chosen = journey.hops.find((hop) => hopKeyOf(hop) === selectedKey) ?? null;
   return (
     <div className={styles.body} role="region" tabIndex={0} aria-label="The journey of a request">
-      <p className={styles.says}>{sayJourney(journey)}</p>
+      <p className={styles.says}>{describeJourney(journey)}</p>
       {inWords ? (
-        <InWords journey={journey} onPin={onPin} />
+        <CallList journey={journey} onPin={onPin} />
       ) : (
         <>
-          <Rows
+          <WaterfallChart
             journey={journey}
             slowest={slowestOf(journey)}
             chosen={chosen}
             onChoose={(hop) => {
-              setPlace(hop === chosen ? null : nameOf(hop));
+              setSelectedKey(hop === chosen ? null : hopKeyOf(hop));
             }}
             onPin={onPin}
           />
-          <Key />
+          <WaterfallLegend />
         </>
       )}
-      {chosen && <Details hop={chosen} journey={journey} onPin={onPin} />}
+      {chosen && <CallDetails hop={chosen} journey={journey} onPin={onPin} />}
     </div>
   );
 }
 
 /** The identity of a call, which stays the same when the journey is loaded again. */
-function nameOf({ from, call, attempt }: Hop): string {
+function hopKeyOf({ from, call, attempt }: Hop): string {
   return `${from} ${call} ${attempt}`;
 }

@@ -3,7 +3,7 @@ import { KeyList } from '../frame';
 import styles from './waterfall.module.css';
 
 /** Only a collected trace has the item "waits for a call", because a span records the calls that it makes. */
-export function Key({ isOfTrace = false }: { isOfTrace?: boolean }) {
+export function WaterfallLegend({ isOfTrace = false }: { isOfTrace?: boolean }) {
   const marks = [
     { mark: styles.way, text: 'in flight' },
     { mark: styles.span, name: 'waiting', text: 'waits in a queue' },

@@ -2,13 +2,13 @@
 import type { KeyboardEvent } from 'react';
 import type { EndedRequest } from '../../../protocol/messages';
 import styles from './waterfall.module.css';
-import { saySpan } from './words';
+import { formatLatency } from './describe';
 
 /**
  * The requests that ended last, as bars. The height of a bar is the duration of its request. Arrow keys move between
  * them.
  */
-export function Recent({
+export function RecentRequests({
   requests,
   shown,
   onChoose,
@@ -19,8 +19,8 @@ export function Recent({
   onChoose: (request: number) => void;
   noun?: 'Request' | 'Trace';
 }) {
-  const took = ({ startedUs, endedUs }: EndedRequest): number => endedUs - startedUs;
-  const longest = Math.max(1, ...requests.map(took));
+  const latencyOf = ({ startedUs, endedUs }: EndedRequest): number => endedUs - startedUs;
+  const longest = Math.max(1, ...requests.map(latencyOf));
   const current = requests.some(({ request }) => request === shown) ? shown : requests.at(-1)?.request;
   const onKey = (event: KeyboardEvent): void => {
     const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
@@ -36,7 +36,7 @@ export function Recent({
   };
   return (
     <div className={styles.recent}>
-      <span className={styles.longest}>{saySpan(longest)}</span>
+      <span className={styles.longest}>{formatLatency(longest)}</span>
       <div
         className={styles.strip}
         role="group"
@@ -45,7 +45,7 @@ export function Recent({
       >
         {requests.map((one) => {
           const { request, good } = one;
-          const says = `${noun} ${request}: ${good ? '' : 'no answer, '}${saySpan(took(one))}`;
+          const says = `${noun} ${request}: ${good ? '' : 'no answer, '}${formatLatency(latencyOf(one))}`;
           return (
             <button
               key={request}
@@ -60,7 +60,7 @@ export function Recent({
                 onChoose(request);
               }}
             >
-              <i style={{ height: `${((100 * took(one)) / longest).toFixed(1)}%` }} />
+              <i style={{ height: `${((100 * latencyOf(one)) / longest).toFixed(1)}%` }} />
             </button>
           );
         })}

@@ -7,17 +7,24 @@ import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { ticksIn } from '../role-timeline/window';
 import styles from './waterfall.module.css';
-import { drawnHops, heldUpUs, sayAttempt, sayHop, saySpan, SPAN } from './words';
+import {
+  drawnHops,
+  criticalPathUs,
+  attemptLabel,
+  describeHop,
+  formatLatency,
+  SPAN_HOP_TYPE,
+} from './describe';
 
 const TICK_EVERY_PX = 90;
 
-interface Span {
+interface TimeRange {
   fromUs: number;
   toUs: number;
 }
 
 /** The position of a time range within the whole journey, as a CSS style. */
-function placed({ fromUs, toUs }: Span, whole: Span): CSSProperties {
+function barStyleOf({ fromUs, toUs }: TimeRange, whole: TimeRange): CSSProperties {
   const length = whole.toUs - whole.fromUs;
   const left = (100 * (fromUs - whole.fromUs)) / length;
   return { left: `${left.toFixed(3)}%`, width: `${((100 * (toUs - fromUs)) / length).toFixed(3)}%` };
@@ -26,7 +33,7 @@ function placed({ fromUs, toUs }: Span, whole: Span): CSSProperties {
 /**
  * The time range of the chart. It ends with the last call of the request, even if that response was no longer needed.
  */
-function wholeOf({ startedUs, endedUs, hops }: Journey): Span {
+function timeRangeOf({ startedUs, endedUs, hops }: Journey): TimeRange {
   const last = Math.max(
     endedUs ?? startedUs,
     ...hops.flatMap((hop) => [hop.endedUs ?? hop.sentUs, ...hop.spans.map(({ toUs }) => toUs)]),
@@ -37,7 +44,7 @@ function wholeOf({ startedUs, endedUs, hops }: Journey): Span {
 }
 
 /** One row per call. Arrow keys move between the rows, and a click on the time axis goes to that time. */
-export function Rows({
+export function WaterfallChart({
   journey,
   slowest,
   chosen,
@@ -50,7 +57,7 @@ export function Rows({
   onChoose: (hop: Hop) => void;
   onPin: (request: number) => void;
 }) {
-  const whole = wholeOf(journey);
+  const whole = timeRangeOf(journey);
   const { hops, left } = drawnHops(journey.hops);
   const reached = chosen ?? slowest ?? hops[0];
   const onKey = (event: KeyboardEvent<HTMLElement>): void => {
@@ -95,7 +102,7 @@ function Row({
 }: {
   hop: Hop;
   journey: Journey;
-  whole: Span;
+  whole: TimeRange;
   slowest: boolean;
   chosen: boolean;
   /** The Tab key moves the focus to this row. */
@@ -104,15 +111,15 @@ function Row({
 }) {
   const { to, depth, sentUs, arrivedUs, answeredUs, endedUs, end, spans, critical } = hop;
   const selected = useLab((state) => state.selection?.kind === 'node' && state.selection.id === to);
-  const attempt = sayAttempt(hop, journey.hops);
-  const says = sayHop(hop, journey);
+  const attempt = attemptLabel(hop, journey.hops);
+  const says = describeHop(hop, journey);
   const until = endedUs ?? whole.toUs;
   // The duration of a span excludes the network time to its service and back.
-  const tookUs = hop.type === SPAN ? (answeredUs ?? until) - (arrivedUs ?? sentUs) : until - sentUs;
+  const tookUs = hop.type === SPAN_HOP_TYPE ? (answeredUs ?? until) - (arrivedUs ?? sentUs) : until - sentUs;
   return (
     <button
       type="button"
-      className={classes(styles.row, heldUpUs(hop) > 0 && styles.decisive)}
+      className={classes(styles.row, criticalPathUs(hop) > 0 && styles.decisive)}
       aria-pressed={chosen}
       aria-label={says}
       title={says}
@@ -129,11 +136,11 @@ function Row({
         {attempt !== '' && <small>{attempt}</small>}
       </span>
       <span className={styles.track}>
-        <i className={styles.way} style={placed({ fromUs: sentUs, toUs: until }, whole)} />
+        <i className={styles.way} style={barStyleOf({ fromUs: sentUs, toUs: until }, whole)} />
         {arrivedUs !== null && (
           <i
             className={styles.inside}
-            style={placed({ fromUs: arrivedUs, toUs: answeredUs ?? until }, whole)}
+            style={barStyleOf({ fromUs: arrivedUs, toUs: answeredUs ?? until }, whole)}
           />
         )}
         {spans.map((span) => (
@@ -141,15 +148,15 @@ function Row({
             key={`${span.name} ${span.fromUs}`}
             className={styles.span}
             data-name={span.name}
-            title={`${span.name} ${saySpan(span.toUs - span.fromUs)}`}
-            style={placed(span, whole)}
+            title={`${span.name} ${formatLatency(span.toUs - span.fromUs)}`}
+            style={barStyleOf(span, whole)}
           />
         ))}
-        {critical.map((stretch) => (
-          <i key={stretch.fromUs} className={styles.critical} style={placed(stretch, whole)} />
+        {critical.map((interval) => (
+          <i key={interval.fromUs} className={styles.critical} style={barStyleOf(interval, whole)} />
         ))}
       </span>
-      <span className={styles.took}>{saySpan(tookUs)}</span>
+      <span className={styles.took}>{formatLatency(tookUs)}</span>
     </button>
   );
 }
@@ -159,7 +166,7 @@ function Ruler({
   request,
   onPin,
 }: {
-  whole: Span;
+  whole: TimeRange;
   request: number;
   onPin: (request: number) => void;
 }) {
@@ -179,7 +186,7 @@ function Ruler({
     >
       {ticksIn({ fromUs: 0, toUs: length }, width / TICK_EVERY_PX).map((us) => (
         <span key={us} style={{ left: `${((100 * us) / length).toFixed(3)}%` }}>
-          {us === 0 ? '0' : saySpan(us)}
+          {us === 0 ? '0' : formatLatency(us)}
         </span>
       ))}
     </div>
@@ -187,7 +194,7 @@ function Ruler({
 }
 
 /** The playhead, while it is within the journey. It is updated with every frame without a React render. */
-function Playhead({ whole: { fromUs, toUs } }: { whole: Span }) {
+function Playhead({ whole: { fromUs, toUs } }: { whole: TimeRange }) {
   const line = useRef<HTMLDivElement>(null);
   useEffect(
     () =>

@@ -5,39 +5,46 @@ import type { NodeSnapshot } from '../../../protocol/messages';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { useLessonStepNodes } from '../../state/lesson/about';
-import { usePictures } from '../cluster/use-pictures';
+import { useViewData } from '../cluster/use-view-data';
 import { Loading } from '../frame';
-import { Key } from './key';
-import { Recent } from './recent';
-import { Rows } from './rows';
-import { culpritOf, failedTrace, journeyOf, sayRow, sayTrace, traceNear } from './trace-words';
+import { WaterfallLegend } from './key';
+import { RecentRequests } from './recent';
+import { WaterfallChart } from './rows';
+import {
+  culpritOf,
+  failedTrace,
+  journeyOf,
+  describeSpanRow,
+  describeTrace,
+  traceNearDuration,
+} from './collected-trace';
 import styles from './waterfall.module.css';
-import { saySpan } from './words';
+import { formatLatency } from './describe';
 
 /** Which trace to show: the name of a percentile, `FAILED`, or the number of one trace. */
-type Wish = string | number;
+type TraceChoice = string | number;
 
 const FAILED = 'Failed';
 
 /** Lets the user go from a latency percentile to a trace of about that duration, and then to its spans. */
 export function Traces({ collector }: { collector: string }) {
-  const [own, setWish] = useState<Wish | null>(null);
+  const [userChoice, setChoice] = useState<TraceChoice | null>(null);
   // While a lesson step is about the collector, default to a trace with an error.
-  const isAbout = useLessonStepNodes().includes(collector);
-  const wish = own ?? (isAbout ? FAILED : 'p99');
+  const isLessonSubject = useLessonStepNodes().includes(collector);
+  const wish = userChoice ?? (isLessonSubject ? FAILED : 'p99');
   const [number, setNumber] = useState<number | null>(null);
-  const store = usePictures<Monitoring>('monitoring', null)?.[0];
-  const listed = usePictures<Heads>('traces', null, [collector])?.[0];
-  const trace = usePictures<Trace>('trace', number ?? 0, [collector])?.[0]?.picture;
+  const store = useViewData<Monitoring>('monitoring', null)?.[0];
+  const listed = useViewData<Heads>('traces', null, [collector])?.[0];
+  const trace = useViewData<Trace>('trace', number ?? 0, [collector])?.[0]?.picture;
   const heads = listed?.picture ?? [];
-  const next = chosen(wish, heads, store?.picture, number);
+  const next = resolveTraceChoice(wish, heads, store?.picture, number);
   if (next !== number) setNumber(next);
   if (!listed) return <Loading />;
   return (
     <section className={classes(styles.view, styles.traces)} aria-label="Waterfall">
-      <Percentiles store={store} wish={wish} onChoose={setWish} />
+      <Percentiles store={store} wish={wish} onChoose={setChoice} />
       <Alert store={store} />
-      <Recent
+      <RecentRequests
         noun="Trace"
         requests={heads.map((head) => ({
           request: head.number,
@@ -46,10 +53,10 @@ export function Traces({ collector }: { collector: string }) {
           good: !head.hasError,
         }))}
         shown={number ?? 0}
-        onChoose={setWish}
+        onChoose={setChoice}
       />
       {trace ? (
-        <Shown key={trace.id} trace={trace} onPin={setWish} />
+        <TracePanel key={trace.id} trace={trace} onPin={setChoice} />
       ) : (
         <p className={styles.says}>
           {listed.up
@@ -61,8 +68,8 @@ export function Traces({ collector }: { collector: string }) {
   );
 }
 
-function chosen(
-  wish: Wish,
+function resolveTraceChoice(
+  wish: TraceChoice,
   heads: readonly TraceHead[],
   metrics: Monitoring['picture'] | null | undefined,
   shown: number | null,
@@ -72,7 +79,7 @@ function chosen(
   const ms = metrics?.percentiles.find(({ name }) => name === wish)?.ms ?? null;
   // Without metrics, the slowest trace is the most informative.
   const us = ms === null ? Math.max(0, ...heads.map(({ fromUs, toUs }) => toUs - fromUs)) : ms * 1000;
-  return traceNear(heads, us, shown);
+  return traceNearDuration(heads, us, shown);
 }
 
 function Percentiles({
@@ -81,14 +88,14 @@ function Percentiles({
   onChoose,
 }: {
   store: NodeSnapshot<Monitoring> | undefined;
-  wish: Wish;
-  onChoose: (wish: Wish) => void;
+  wish: TraceChoice;
+  onChoose: (wish: TraceChoice) => void;
 }) {
   const metrics = store?.picture;
   const choices = [
     ...(metrics?.percentiles ?? []).map(({ name, ms }) => ({
       name,
-      title: `${name} ${ms === null ? '–' : saySpan(ms * 1000)}`,
+      title: `${name} ${ms === null ? '–' : formatLatency(ms * 1000)}`,
       refusal: ms === null ? 'The metrics have no recent requests.' : null,
     })),
     { name: FAILED, title: FAILED, refusal: null },
@@ -129,24 +136,24 @@ function Alert({ store }: { store: NodeSnapshot<Monitoring> | undefined }) {
   );
 }
 
-function Shown({ trace, onPin }: { trace: Trace['picture']; onPin: (number: number) => void }) {
-  const [place, setPlace] = useState(-1);
+function TracePanel({ trace, onPin }: { trace: Trace['picture']; onPin: (number: number) => void }) {
+  const [selectedIndex, setSelectedIndex] = useState(-1);
   const journey = journeyOf(trace);
-  const row = trace.rows[place];
+  const row = trace.rows[selectedIndex];
   return (
     <div className={styles.body} role="region" tabIndex={0} aria-label="A trace">
-      <p className={styles.says}>{sayTrace(trace)}</p>
-      <Rows
+      <p className={styles.says}>{describeTrace(trace)}</p>
+      <WaterfallChart
         journey={journey}
         slowest={journey.hops[culpritOf(trace.rows)] ?? null}
-        chosen={journey.hops[place] ?? null}
+        chosen={journey.hops[selectedIndex] ?? null}
         onChoose={({ call }) => {
           onPin(trace.number);
-          setPlace(call === place ? -1 : call);
+          setSelectedIndex(call === selectedIndex ? -1 : call);
         }}
         onPin={onPin}
       />
-      {row ? <SpanDetails row={row} traceId={trace.id} /> : <Key isOfTrace />}
+      {row ? <SpanDetails row={row} traceId={trace.id} /> : <WaterfallLegend isOfTrace />}
     </div>
   );
 }
@@ -159,7 +166,7 @@ function SpanDetails({ row, traceId }: { row: TraceRow; traceId: string }) {
   const { span } = row;
   return (
     <div ref={bringIntoView} className={styles.details} role="region" aria-label="The chosen span">
-      <p>{sayRow(row)}</p>
+      <p>{describeSpanRow(row)}</p>
       {span && (
         <code>
           {span.log || `trace ${traceId}, span ${span.id}${span.parentId && `, parent ${span.parentId}`}`}

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Hop, Journey, JourneysView } from '../../../protocol/messages';
-import { hold, NOTHING_HELD } from './held';
-import { drawnHops, sayAttempt, sayHop, sayJourney, slowestOf } from './words';
+import { updateHeldJourney, NOTHING_HELD } from './held';
+import { drawnHops, attemptLabel, describeHop, describeJourney, slowestOf } from './describe';
 
 const MS = 1_000;
 
@@ -57,23 +57,23 @@ const journey: Journey = {
 describe('a journey in words', () => {
   it('names who was waited for longest, and whether in vain', () => {
     expect(slowestOf(journey)).toBe(late);
-    expect(sayJourney(journey)).toBe(
+    expect(describeJourney(journey)).toBe(
       'Request 7 took 400 ms. It waited longest for a1: 170 ms, without an answer.',
     );
     const answered = { ...journey, hops: [whole, copy] };
-    expect(sayJourney(answered)).toBe(
+    expect(describeJourney(answered)).toBe(
       'Request 7 took 400 ms. It waited longest for a2: 110 ms, 40 ms of that in its queue.',
     );
-    expect(sayJourney({ ...journey, endedUs: null })).toBe('Request 7 is under way.');
-    expect(sayJourney({ ...journey, good: false, hops: [] })).toBe(
+    expect(describeJourney({ ...journey, endedUs: null })).toBe('Request 7 is under way.');
+    expect(describeJourney({ ...journey, good: false, hops: [] })).toBe(
       'Request 7 ended without an answer after 400 ms.',
     );
   });
 
   it('tells a copy from another try', () => {
-    expect(sayAttempt(copy, journey.hops)).toBe('copy');
-    expect(sayAttempt(copy, [{ ...late, endedUs: 200 * MS }, copy])).toBe('again');
-    expect(sayHop(copy, journey)).toBe(
+    expect(attemptLabel(copy, journey.hops)).toBe('copy');
+    expect(attemptLabel(copy, [{ ...late, endedUs: 200 * MS }, copy])).toBe('again');
+    expect(describeHop(copy, journey)).toBe(
       'root asks a2 for a copy at 230 ms: answered after 110 ms, waiting 40 ms, the request waited 110 ms for it',
     );
   });
@@ -94,29 +94,34 @@ describe('what is shown', () => {
     recent: [],
     journey: part && { ...journey, ...part },
   });
-  const first = hold(NOTHING_HELD, answer({}), 'slowest', log, true);
+  const first = updateHeldJourney(NOTHING_HELD, answer({}), 'slowest', log, true);
 
   it('stays long enough to be read while the run goes on, unless something else is chosen', () => {
     const other = answer({ request: 8 });
     const seen = (choice: string, of: unknown, runs: boolean): number | undefined =>
-      hold(first, other, choice, of, runs).journey?.request;
+      updateHeldJourney(first, other, choice, of, runs).journey?.request;
     expect(seen('slowest', log, true)).toBe(7);
     expect(seen('slowest', log, false)).toBe(8);
     expect(seen('newest', log, true)).toBe(8);
     expect(seen('slowest', {}, true)).toBe(8);
     let held = first;
-    for (let looks = 0; looks < 12; looks++) held = hold(held, other, 'slowest', log, true);
+    for (let looks = 0; looks < 12; looks++) held = updateHeldJourney(held, other, 'slowest', log, true);
     expect(held.journey?.request).toBe(8);
   });
 
   it('stays whole when one goes back into it, and not before it or in another run', () => {
     const back = answer({ endedUs: null, hops: [] }, 100);
-    expect(hold(first, back, 'request', log, false).journey?.hops).toHaveLength(3);
-    expect(hold(first, answer(null, 100), 'request', log, false).journey?.hops).toHaveLength(3);
-    expect(hold(first, back, 'request', {}, false).journey?.hops).toHaveLength(0);
+    expect(updateHeldJourney(first, back, 'request', log, false).journey?.hops).toHaveLength(3);
+    expect(updateHeldJourney(first, answer(null, 100), 'request', log, false).journey?.hops).toHaveLength(3);
+    expect(updateHeldJourney(first, back, 'request', {}, false).journey?.hops).toHaveLength(0);
     expect(
-      hold({ ...first, journey: { ...journey, startedUs: 200 * MS } }, back, 'request', log, false).journey
-        ?.hops,
+      updateHeldJourney(
+        { ...first, journey: { ...journey, startedUs: 200 * MS } },
+        back,
+        'request',
+        log,
+        false,
+      ).journey?.hops,
     ).toEqual([]);
   });
 });

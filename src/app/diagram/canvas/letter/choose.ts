@@ -12,7 +12,7 @@ export interface MessageRef {
 }
 
 /** The selected message, and the window position at which it was clicked. */
-export const useChosen = create<{ message: MessageRef | null; at: Point | null }>(() => ({
+export const useChosenMessage = create<{ message: MessageRef | null; at: Point | null }>(() => ({
   message: null,
   at: null,
 }));
@@ -26,7 +26,7 @@ export async function chooseMessage({ link, number }: MessageRef, at: Point | nu
   if (seen && !(await controller.tryRequest('message', { link, number })))
     await controller.seek(seen.us, seen.events);
   const message = { kind: 'message', link, number } as const;
-  useChosen.setState({ message, at });
+  useChosenMessage.setState({ message, at });
   select(message);
 }
 
@@ -39,15 +39,15 @@ export function chooseNextMessage(): void {
     return { link, number, dueUs };
   })
     .sort((a, b) => a.dueUs - b.dueUs)
-    .filter((one, i, sorted) => sorted.findIndex((other) => isSame(one, other)) === i);
+    .filter((one, i, sorted) => sorted.findIndex((other) => isSameMessage(one, other)) === i);
   const next =
     selection?.kind === 'message'
-      ? all[(all.findIndex((one) => isSame(one, selection)) + 1) % all.length]
+      ? all[(all.findIndex((one) => isSameMessage(one, selection)) + 1) % all.length]
       : (step?.next?.letter ?? all[0]);
   if (next) void chooseMessage(next);
   else notify('No single message is in flight.');
 }
 
-export function isSame(a: MessageRef, b: MessageRef | null | undefined): boolean {
+export function isSameMessage(a: MessageRef, b: MessageRef | null | undefined): boolean {
   return a.link === b?.link && a.number === b.number;
 }

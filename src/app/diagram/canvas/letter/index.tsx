@@ -3,23 +3,23 @@
  * events, and the action bar of the selected message.
  */
 import { useLab } from '../../../state/run/store';
-import { ReplayOnPicture } from '../../replay/index';
-import { useChosen } from './choose';
+import { ReplayOnDiagram } from '../../replay/index';
+import { useChosenMessage } from './choose';
 import { MessageBar, OnWire } from './parts';
-import type { LetterProps } from './props';
+import type { DiagramOverlayProps } from './props';
 
 /**
  * Shows the next message on its link while the user steps, or else the captions of a *Why?* replay. Both overlays fill
  * their positioned parent.
  */
-export function NextLetter(props: LetterProps) {
+export function NextMessage(props: DiagramOverlayProps) {
   const letter = useLab(({ step }) => step?.next?.letter);
-  return letter ? <OnWire letter={letter} {...props} /> : <ReplayOnPicture {...props} />;
+  return letter ? <OnWire letter={letter} {...props} /> : <ReplayOnDiagram {...props} />;
 }
 
 /** The bar of the message that was clicked, while it is selected. */
 export function ChosenMessage() {
-  const { message, at } = useChosen();
+  const { message, at } = useChosenMessage();
   const isSelected = useLab(({ selection }) => selection === message);
   return message && isSelected ? (
     <MessageBar key={JSON.stringify(message)} message={message} at={at} />

@@ -10,12 +10,12 @@ import { PlainText, PlainTree } from '../../inspect/plain-tree';
 import { select, useLab } from '../../../state/run/store';
 import { TOUCH_SCREEN } from '../../../state/sheet';
 import { useMedia } from '../../../../ui/use-media';
-import { Bar } from '../action-buttons';
+import { ButtonBar } from '../action-buttons';
 import type { Point } from '../geometry';
-import { isSame, useChosen, type MessageRef } from './choose';
+import { isSameMessage, useChosenMessage, type MessageRef } from './choose';
 import styles from './letter.module.css';
 import { centreOf } from '../place-card';
-import { Sheet } from './sheet';
+import { MessageFields } from './sheet';
 import { boxOf, useFloating } from '../use-floating';
 import { useMessage } from './use-message';
 
@@ -27,12 +27,12 @@ export function MessageBar({ message, at }: { message: MessageRef; at: Point | n
   const details = useMessage(message);
   const isOver = useLab(({ life }) => life === 'running' || (life === 'paused' && details === null));
   useEffect(() => {
-    if (isOver) useChosen.setState({ message: null });
+    if (isOver) useChosenMessage.setState({ message: null });
   }, [isOver]);
-  return details ? createPortal(<Opened {...{ message, details, at }} />, document.body) : null;
+  return details ? createPortal(<MessagePopover {...{ message, details, at }} />, document.body) : null;
 }
 
-function Opened({
+function MessagePopover({
   message,
   details,
   at,
@@ -43,16 +43,16 @@ function Opened({
 }) {
   const { from, to, letter } = details;
   const card = useRef<HTMLDivElement>(null);
-  const [isWhole, setWhole] = useState(details.text !== undefined);
-  const isThumb = useMedia(TOUCH_SCREEN);
-  const isLetter = useLab(({ step }) => isSame(message, step?.next?.letter));
+  const [showsAllFields, setShowsAllFields] = useState(details.text !== undefined);
+  const isTouch = useMedia(TOUCH_SCREEN);
+  const isNextMessage = useLab(({ step }) => isSameMessage(message, step?.next?.letter));
   const waitUs = useLab(({ position }) => details.arrivesAtUs - position.us);
-  const ask = useCallback(() => {
-    const own = isLetter && !at ? document.querySelector(LETTER) : null;
-    const keeps = `[aria-label="What happens"]${isLetter ? '' : `, ${LETTER}`}`;
+  const getAnchor = useCallback(() => {
+    const own = isNextMessage && !at ? document.querySelector(LETTER) : null;
+    const keeps = `[aria-label="What happens"]${isNextMessage ? '' : `, ${LETTER}`}`;
     return { nodes: [from, to], at: own ? centreOf(boxOf(own)) : at, keeps, liesOn: own !== null };
-  }, [from, to, at, isLetter]);
-  const placed = useFloating(card, ask);
+  }, [from, to, at, isNextMessage]);
+  const placed = useFloating(card, getAnchor);
   useEffect(() => {
     const [before, own] = [document.activeElement, card.current];
     own?.focus({ preventScroll: true });
@@ -62,15 +62,15 @@ function Opened({
     };
   }, []);
   useEffect(() => {
-    document.body.toggleAttribute('data-reads-letter', isLetter && !isThumb);
+    document.body.toggleAttribute('data-reads-letter', isNextMessage && !isTouch);
     return () => {
       document.body.removeAttribute('data-reads-letter');
     };
-  }, [isLetter, isThumb]);
+  }, [isNextMessage, isTouch]);
   const choices = messageActions(from, to, message.number)
     .flatMap(({ actions }) => actions)
     .map(({ title, help, run }, i) => ({ title, help, run, Icon: ICONS[i] ?? MailX }));
-  const tie = !isThumb && at && placed?.tie;
+  const tie = !isTouch && at && placed?.tie;
   return (
     <>
       {tie && (
@@ -80,21 +80,21 @@ function Opened({
       )}
       <div
         ref={card}
-        className={classes(styles.opened, isThumb && styles.underThumb)}
-        style={isThumb ? undefined : placed ? { left: placed.x, top: placed.y } : { opacity: 0 }}
+        className={classes(styles.opened, isTouch && styles.underThumb)}
+        style={isTouch ? undefined : placed ? { left: placed.x, top: placed.y } : { opacity: 0 }}
         role="group"
         aria-label={`Message ${letter.title} from ${from} to ${to}`}
         tabIndex={-1}
-        data-opened-letter={(isLetter && !isThumb) || undefined}
+        data-opened-letter={(isNextMessage && !isTouch) || undefined}
       >
         <div className={styles.letter}>
-          <Sheet letter={{ ...letter, from, to }} />
+          <MessageFields letter={{ ...letter, from, to }} />
           <div className={styles.foot}>
             <button
               type="button"
-              aria-expanded={isWhole}
+              aria-expanded={showsAllFields}
               onClick={() => {
-                setWhole(!isWhole);
+                setShowsAllFields(!showsAllFields);
               }}
             >
               <ChevronRight size={14} aria-hidden="true" /> All fields
@@ -110,23 +110,23 @@ function Opened({
               <X size={14} aria-hidden="true" />
             </button>
           </div>
-          {isWhole && (
+          {showsAllFields && (
             <div className={styles.whole} role="group" aria-label="All fields" tabIndex={0}>
               {details.text ? (
                 <PlainText title="JSON" text={details.text} />
               ) : (
-                <PlainTree value={wholeOf(details)} depth={4} />
+                <PlainTree value={allFieldsOf(details)} depth={4} />
               )}
             </div>
           )}
         </div>
-        <Bar about="" label="Actions on the message" choices={choices} />
+        <ButtonBar about="" label="Actions on the message" choices={choices} />
       </div>
     </>
   );
 }
 
-function wholeOf({ body, request, status, sentAtUs, bytes }: MessageDetails): Plain {
+function allFieldsOf({ body, request, status, sentAtUs, bytes }: MessageDetails): Plain {
   const isRecord = typeof body === 'object' && body?.constructor === Object;
   const fields = (isRecord ? body : body === null || body === undefined ? {} : { body }) as Record<
     string,

@@ -2,20 +2,20 @@
 import { useMemo, useRef } from 'react';
 import type { MessageLabel } from '../../../../protocol/messages';
 import { useSize } from '../../../../ui/use-size';
-import { placeOnTrack, type Box, type Point } from '../geometry';
+import { pointOnTrack, type Box, type Point } from '../geometry';
 import { chooseMessage } from './choose';
 import styles from './letter.module.css';
 import { centreOf, placeCard } from '../place-card';
-import type { LetterProps } from './props';
-import { Sheet } from './sheet';
+import type { DiagramOverlayProps } from './props';
+import { MessageFields } from './sheet';
 
 const SHARES = Array.from({ length: 41 }, (_, i) => i / 40);
-const UNMOVED = [0, 0, 1] as const;
+const IDENTITY_TRANSFORM = [0, 0, 1] as const;
 const NO_BOXES: readonly Box[] = [];
 
 /** The card and its highlighted link. Pan and zoom move the card but do not scale it. */
-export function OnWire({ letter, ...picture }: LetterProps & { letter: MessageLabel }) {
-  const { scene, boxes, avoid = NO_BOXES, transform = UNMOVED } = picture;
+export function OnWire({ letter, ...picture }: DiagramOverlayProps & { letter: MessageLabel }) {
+  const { scene, boxes, avoid = NO_BOXES, transform = IDENTITY_TRANSFORM } = picture;
   const layer = useRef<HTMLDivElement>(null);
   const card = useRef<HTMLDivElement>(null);
   const [room, size] = [useSize(layer), useSize(card)];
@@ -26,7 +26,7 @@ export function OnWire({ letter, ...picture }: LetterProps & { letter: MessageLa
     const box = (one: Box): Box => ({ ...point(one), width: one.width * zoom, height: one.height * zoom });
     const ends = [to, from].flatMap((id) => boxes.get(id) ?? []).map(box);
     const track = scene.tracks[link];
-    const points = track ? SHARES.map((share) => point(placeOnTrack(track, share, { x: 0, y: 0 }))) : [];
+    const points = track ? SHARES.map((share) => point(pointOnTrack(track, share, { x: 0, y: 0 }))) : [];
     if (!room || !size || ends.length === 0) return { wire: points, placed: null };
     const others = [...new Set(boxes.values()), ...avoid].map(box);
     const at = track ? points : ends.slice(0, 1).map(centreOf);
@@ -57,7 +57,7 @@ export function OnWire({ letter, ...picture }: LetterProps & { letter: MessageLa
           }}
         >
           <span className="visually-hidden">Next message: </span>
-          <Sheet letter={letter} />
+          <MessageFields letter={letter} />
         </button>
       </div>
     </div>

@@ -14,6 +14,6 @@ export const MessageBar = lazyComponent(
 );
 
 /** Loads the message card and the message bar ahead of their first use. */
-export function preloadLetters(): Promise<unknown> {
+export function preloadMessageCards(): Promise<unknown> {
   return Promise.all([OnWire.preload(), MessageBar.preload()]);
 }

@@ -2,7 +2,7 @@
 import type { Box } from '../geometry';
 import type { Scene } from '../scene';
 
-export interface LetterProps {
+export interface DiagramOverlayProps {
   scene: Pick<Scene, 'tracks'>;
   /** The box of each visible node. */
   boxes: ReadonlyMap<string, Box>;

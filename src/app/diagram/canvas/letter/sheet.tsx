@@ -2,10 +2,10 @@
 import type { MessageLabel } from '../../../../protocol/messages';
 import styles from './letter.module.css';
 
-export type Written = Pick<MessageLabel, 'title' | 'fields' | 'from' | 'to'>;
+export type MessageContent = Pick<MessageLabel, 'title' | 'fields' | 'from' | 'to'>;
 
 /** What stands on a letter: its name, its ends and its fields. */
-export function Sheet({ letter: { title, from, to, fields } }: { letter: Written }) {
+export function MessageFields({ letter: { title, from, to, fields } }: { letter: MessageContent }) {
   return (
     <>
       <span className={styles.head}>

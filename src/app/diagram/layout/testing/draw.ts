@@ -1,12 +1,12 @@
 /** Draws many layouts on one SVG sheet, for visual review. */
 import { curvePath } from '../../canvas/geometry';
-import type { Card, Picture, PictureNode, Room } from '../types';
+import type { Card, Diagram, DiagramNode, LayoutSpace } from '../types';
 
 export interface Drawn {
   title: string;
-  nodes: readonly PictureNode[];
-  room: Room;
-  picture: Picture;
+  nodes: readonly DiagramNode[];
+  room: LayoutSpace;
+  picture: Diagram;
 }
 
 const MARGIN = 24;
@@ -40,7 +40,7 @@ function drawCard(card: Card, isSource: boolean): string {
   return `${box}${text(x + 36, y + 27, 15, id)}${word}${number}${level === 'full' && !isSource ? meter : ''}`;
 }
 
-function drawPicture({ title, nodes, room, picture }: Drawn): string {
+function drawDiagram({ title, nodes, room, picture }: Drawn): string {
   const sources = new Set(nodes.filter(({ isSource }) => isSource).map(({ id }) => id));
   const height = Math.max(room.height, picture.height);
   const corner = room.corner ?? { width: 0, height: 0 };
@@ -76,7 +76,7 @@ export function drawSheet(drawn: readonly Drawn[], across: number): string {
   for (let first = 0; first < drawn.length; first += across) {
     const row = drawn.slice(first, first + across);
     for (const [i, one] of row.entries())
-      groups.push(`<g transform="translate(${i * pitch + MARGIN},${y + HEADING})">${drawPicture(one)}</g>`);
+      groups.push(`<g transform="translate(${i * pitch + MARGIN},${y + HEADING})">${drawDiagram(one)}</g>`);
     y += Math.max(...row.map(heightOf)) + HEADING + MARGIN;
   }
   const width = pitch * Math.min(across, drawn.length);

@@ -1,34 +1,38 @@
 /** Checks a layout for defects, such as overlapping cards or lines through cards, and describes each. */
 import { curvePoint, type Box, type Curve } from '../../canvas/geometry';
 import { nameWidth } from '../sizes';
-import type { Card, Picture, Room } from '../types';
+import type { Card, Diagram, LayoutSpace } from '../types';
 
 const SAMPLES = 40;
 /** The tolerance for rounding and for a card's border. */
-const TOUCH = 1;
+const TOLERANCE = 1;
 
 const overlap = (a: Box, b: Box): boolean =>
-  a.x < b.x + b.width - TOUCH &&
-  b.x < a.x + a.width - TOUCH &&
-  a.y < b.y + b.height - TOUCH &&
-  b.y < a.y + a.height - TOUCH;
+  a.x < b.x + b.width - TOLERANCE &&
+  b.x < a.x + a.width - TOLERANCE &&
+  a.y < b.y + b.height - TOLERANCE &&
+  b.y < a.y + a.height - TOLERANCE;
 
 const isWithin = (inner: Box, { width, height }: { width: number; height: number }): boolean =>
-  inner.x >= -TOUCH &&
-  inner.y >= -TOUCH &&
-  inner.x + inner.width <= width + TOUCH &&
-  inner.y + inner.height <= height + TOUCH;
+  inner.x >= -TOLERANCE &&
+  inner.y >= -TOLERANCE &&
+  inner.x + inner.width <= width + TOLERANCE &&
+  inner.y + inner.height <= height + TOLERANCE;
 
 function runsOver(curves: readonly Curve[], { x, y, width, height }: Box): boolean {
   return curves.some((curve) =>
     Array.from({ length: SAMPLES + 1 }, (_, i) => curvePoint(curve, i / SAMPLES)).some(
-      (at) => at.x > x + TOUCH && at.x < x + width - TOUCH && at.y > y + TOUCH && at.y < y + height - TOUCH,
+      (at) =>
+        at.x > x + TOLERANCE &&
+        at.x < x + width - TOLERANCE &&
+        at.y > y + TOLERANCE &&
+        at.y < y + height - TOLERANCE,
     ),
   );
 }
 
 /** The minimum width of a card, for its name in 15 px and its number in 24 px (28 px on tall cards). */
-const NEEDS: Readonly<Record<Card['level'], (name: number) => number>> = {
+const MIN_WIDTHS: Readonly<Record<Card['level'], (name: number) => number>> = {
   full: (name) => Math.max(name + 36 + 90, 230),
   plain: (name) => Math.max(name + 36 + 12, 120),
   line: (name) => name + 34 + 82,
@@ -41,21 +45,21 @@ const NEEDS: Readonly<Record<Card['level'], (name: number) => number>> = {
 
 /** @param members ids of each group, whose lines may end at its cards */
 export function flawsOf(
-  picture: Picture,
-  room: Room,
+  diagram: Diagram,
+  room: LayoutSpace,
   members: ReadonlyMap<string, readonly string[]>,
 ): string[] {
-  const { cards, lines, ways, frames } = picture;
+  const { cards, lines, ways, frames } = diagram;
   const found: string[] = [];
   for (const [i, card] of cards.entries()) {
     const { id, bar } = card;
     for (const other of cards.slice(i + 1)) if (overlap(card, other)) found.push(`${id} covers ${other.id}`);
-    const extent = room.isPhone ? { width: room.width, height: picture.height } : room;
-    if (!picture.pans && !isWithin(card, extent)) found.push(`${id} stands outside`);
-    if (card.width < NEEDS[card.level](nameWidth(id))) found.push(`${id} is too narrow for its words`);
+    const extent = room.isPhone ? { width: room.width, height: diagram.height } : room;
+    if (!diagram.pans && !isWithin(card, extent)) found.push(`${id} stands outside`);
+    if (card.width < MIN_WIDTHS[card.level](nameWidth(id))) found.push(`${id} is too narrow for its words`);
     if (room.corner) {
       const { width, height } = room.corner;
-      if (!picture.pans && overlap(card, { x: 0, y: room.height - height, width, height }))
+      if (!diagram.pans && overlap(card, { x: 0, y: room.height - height, width, height }))
         found.push(`${id} covers the quiet buttons`);
     }
     if (!bar) continue;
@@ -78,7 +82,7 @@ export function flawsOf(
   for (const curves of ways) {
     for (const [i, curve] of (curves ?? []).entries()) {
       const before = curves?.[i - 1];
-      if (before && Math.hypot(before.to.x - curve.from.x, before.to.y - curve.from.y) > TOUCH)
+      if (before && Math.hypot(before.to.x - curve.from.x, before.to.y - curve.from.y) > TOLERANCE)
         found.push(`a way is torn at ${Math.round(curve.from.x)}, ${Math.round(curve.from.y)}`);
     }
   }

@@ -3,25 +3,25 @@
  * retries form a staircase.
  */
 import type { Size } from '../../../../ui/use-size';
-import type { Drawer, Named } from '../drawers';
+import type { WidgetRenderer, WidgetData } from '../renderers';
 import { box, group, line, text, type Mark } from '../marks';
 import { cross, diamond, tick } from '../signs';
-import { fitted } from '../type';
+import { fitText } from '../text';
 import { formatSpan } from '../../../../ui/format';
-import { drawLanes, sayLanes, type Lanes } from './lanes';
-import { drawParts, sayParts, type Parts } from './parts';
-import { drawRace, sayRace, type Race } from './race';
-import { drawShares, sayShares, type Shares } from './shares';
+import { drawLanes, describeLanes, type Lanes } from './lanes';
+import { drawParts, describeParts, type Parts } from './parts';
+import { drawRace, describeRace, type Race } from './race';
+import { drawShares, describeShares, type Shares } from './shares';
 
-type Attempts = Exclude<Named<'attempts'>, Lanes | Parts | Race | Shares>;
+type Attempts = Exclude<WidgetData<'attempts'>, Lanes | Parts | Race | Shares>;
 type Row = Attempts['rows'][number];
 
-const AXIS = 20;
+const AXIS_HEIGHT = 20;
 const PITCH = { least: 25, most: 36 };
 /** The minimum width of an attempt's bar, so that its number is legible. */
-const SHORTEST = 18;
+const MIN_BAR_WIDTH = 18;
 /** Below this width, request ids are omitted. */
-const ROOMY = 340;
+const MIN_WIDTH_FOR_IDS = 340;
 
 interface Scale {
   /** The distance of a time from the beginning of a row. */
@@ -37,7 +37,7 @@ function endMarks({ end, why }: Row, x: number, room: number): Mark[] {
   const at = { x: x + 9, y: 0 };
   if (end === 'answered') return [tick(at)];
   const wordings = why === undefined ? ['failed'] : [`failed: ${why} was left`, `${why}: failed`, why];
-  const words = fitted(wordings, { x: x + 21, y: 0 }, room - 21, { ink: 'bad', isBold: true });
+  const words = fitText(wordings, { x: x + 21, y: 0 }, room - 21, { ink: 'bad', isBold: true });
   return [...(why === undefined ? cross(at) : diamond(at, true)), ...words];
 }
 
@@ -46,7 +46,7 @@ function rowMarks(row: Row, { along, room, height, nowUs }: Scale): Mark[] {
   let end = 0;
   for (const [i, bar] of row.bars.entries()) {
     const x = Math.max(along(bar.fromUs), end + (i > 0 ? 2 : 0));
-    const width = Math.max(SHORTEST, along(bar.untilUs ?? nowUs) - x - 2);
+    const width = Math.max(MIN_BAR_WIDTH, along(bar.untilUs ?? nowUs) - x - 2);
     // An attempt that has only just started does not yet fit left of the present.
     if (x + width > (i > 0 && bar.untilUs === undefined ? along(nowUs) + 4 : room)) break;
     const wait = [
@@ -54,10 +54,10 @@ function rowMarks(row: Row, { along, room, height, nowUs }: Scale): Mark[] {
       [x - 3, 0],
     ] as const;
     if (x - end > 10) marks.push(line(wait, { stroke: 'ink3', dash: [2, 4] }));
-    const type = { ink: 'on-acc', isBold: true, align: 'middle' } as const;
+    const textStyle = { ink: 'on-acc', isBold: true, align: 'middle' } as const;
     marks.push(
       box({ x, y: -height / 2, width, height }, 5, { fill: bar.try > 1 ? 'warn' : 'acc' }),
-      ...fitted([`try ${bar.try}`, String(bar.try)], { x: x + width / 2, y: 0 }, width - 3, type),
+      ...fitText([`try ${bar.try}`, String(bar.try)], { x: x + width / 2, y: 0 }, width - 3, textStyle),
     );
     end = x + width;
     if (bar.end !== 'error' || i === row.bars.length - 1 || end + 12 > room) continue;
@@ -68,16 +68,16 @@ function rowMarks(row: Row, { along, room, height, nowUs }: Scale): Mark[] {
 }
 
 function draw({ rows, spanUs }: Attempts, { width, height }: Size, nowUs: number): Mark[] {
-  const left = width >= ROOMY ? 52 : 0;
-  const right = width - (width >= ROOMY ? 62 : 40);
+  const left = width >= MIN_WIDTH_FOR_IDS ? 52 : 0;
+  const right = width - (width >= MIN_WIDTH_FOR_IDS ? 62 : 40);
   const xOf = (us: number): number => right - ((right - left) * (nowUs - us)) / spanUs;
-  const places = Math.max(1, Math.min(10, Math.floor((height - AXIS) / PITCH.least)));
-  const pitch = Math.min(PITCH.most, (height - AXIS) / places);
+  const rowCapacity = Math.max(1, Math.min(10, Math.floor((height - AXIS_HEIGHT) / PITCH.least)));
+  const pitch = Math.min(PITCH.most, (height - AXIS_HEIGHT) / rowCapacity);
   // If fewer rows fit, sample the requests by their start time.
-  const every = Math.ceil(10 / places);
+  const every = Math.ceil(10 / rowCapacity);
   const stepOf = ({ bars }: Row): number => Math.floor((10 * (bars[0]?.fromUs ?? 0)) / spanUs);
-  const shown = rows.filter((row) => stepOf(row) % every === 0).slice(-places);
-  const bottom = height - AXIS;
+  const shown = rows.filter((row) => stepOf(row) % every === 0).slice(-rowCapacity);
+  const bottom = height - AXIS_HEIGHT;
   const grid = [0, 1, 2, 3, 4, 5].map((i) => {
     const x = left + ((right - left) * i) / 5;
     return line(
@@ -89,7 +89,7 @@ function draw({ rows, spanUs }: Attempts, { width, height }: Size, nowUs: number
     );
   });
   const axis = [
-    ...fitted([`${formatSpan(spanUs)} ago`], { x: left, y: height - 8 }, right - left - 24, { size: 12 }),
+    ...fitText([`${formatSpan(spanUs)} ago`], { x: left, y: height - 8 }, right - left - 24, { size: 12 }),
     text('now', { x: right, y: height - 8 }, { size: 12, align: 'middle' }),
   ];
   const step = Math.max(pitch, Math.min(PITCH.most, (bottom * every) / 10, bottom / shown.length));
@@ -101,7 +101,7 @@ function draw({ rows, spanUs }: Attempts, { width, height }: Size, nowUs: number
       height: Math.min(22, pitch - 5),
       nowUs,
     };
-    const name = fitted([`#${row.request}`], { x: 0, y: 0 }, left - 4, { size: 12, ink: 'ink3' });
+    const name = fitText([`#${row.request}`], { x: 0, y: 0 }, left - 4, { size: 12, ink: 'ink3' });
     return [
       group(`name ${row.request}`, { x: 0, y }, name),
       { ...group(row.request, { x, y }, rowMarks(row, scale)), request: row.request },
@@ -110,7 +110,7 @@ function draw({ rows, spanUs }: Attempts, { width, height }: Size, nowUs: number
   return [...grid, ...axis, ...drawn];
 }
 
-function say({ rows }: Attempts): string[] {
+function describe({ rows }: Attempts): string[] {
   return [
     'A sample of the last requests, with their tries.',
     ...rows.map(({ request, bars, end = 'waits', why }) => {
@@ -120,18 +120,18 @@ function say({ rows }: Attempts): string[] {
   ];
 }
 
-export const drawer: Drawer<Named<'attempts'>> = {
-  wants: () => ({ least: 190, grows: 1 }),
+export const drawer: WidgetRenderer<WidgetData<'attempts'>> = {
+  widthNeeds: () => ({ least: 190, grows: 1 }),
   draw: (data, place) => {
     if (data.form === 'race') return drawRace(data, place);
     if (data.form === 'shares') return drawShares(data, place);
     if (data.form === 'lanes') return drawLanes(data, place, place.nowUs);
     return data.form === 'parts' ? drawParts(data, place, place.nowUs) : draw(data, place, place.nowUs);
   },
-  say: (data) => {
-    if (data.form === 'race') return sayRace(data);
-    if (data.form === 'shares') return sayShares(data);
-    if (data.form === 'lanes') return sayLanes(data);
-    return data.form === 'parts' ? sayParts(data) : say(data);
+  describe: (data) => {
+    if (data.form === 'race') return describeRace(data);
+    if (data.form === 'shares') return describeShares(data);
+    if (data.form === 'lanes') return describeLanes(data);
+    return data.form === 'parts' ? describeParts(data) : describe(data);
   },
 };

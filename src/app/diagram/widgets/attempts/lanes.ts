@@ -2,23 +2,23 @@
 import type { Point } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
 import { formatSpan } from '../../../../ui/format';
-import { levelsWithin } from '../../layout/levels';
-import type { Named } from '../drawers';
-import { around, box, group, line, outline, text, type Leg, type Mark, type Paint } from '../marks';
+import { rowSpacingInWidgets } from '../../layout/levels';
+import type { WidgetData } from '../renderers';
+import { around, box, group, line, outline, text, type PathSegment, type Mark, type Paint } from '../marks';
 import { DEFENCE_HEIGHT, defenceMarks, noteMarks } from '../note';
 import { cross, tick } from '../signs';
 import { widthOf } from '../../../../ui/text-width';
-import { fitted } from '../type';
+import { fitText } from '../text';
 
-export type Lanes = Extract<Named<'attempts'>, { form: 'lanes' }>;
+export type Lanes = Extract<WidgetData<'attempts'>, { form: 'lanes' }>;
 type Row = Lanes['rows'][number];
 
 const NAME = { size: 15, ink: 'ink', isBold: true } as const;
-const PLATE = { ink: 'on-acc', isBold: true, align: 'middle' } as const;
-const AXIS = 18;
+const BADGE_STYLE = { ink: 'on-acc', isBold: true, align: 'middle' } as const;
+const AXIS_HEIGHT = 18;
 /** From this row height on, the text is drawn above the band of icons. */
 const TWO_LINES = 42;
-const LEAST = 16;
+const MIN_ROW_HEIGHT = 16;
 
 interface Band {
   xOf: (us: number) => number;
@@ -30,7 +30,7 @@ interface Band {
 }
 
 function heart({ x, y }: Point, r: number): Mark {
-  const legs: Leg[] = [
+  const legs: PathSegment[] = [
     [x, y + r],
     [x - 1.9 * r, y - 0.3 * r, x - 0.6 * r, y - 1.5 * r, x, y - 0.5 * r],
     [x + 0.6 * r, y - 1.5 * r, x + 1.9 * r, y - 0.3 * r, x, y + r],
@@ -53,7 +53,7 @@ function leaseMarks({ lease, note }: Row, { xOf, left, right, y, high, nowX }: B
   const says = [`lease of ${formatSpan(lease.untilUs - lease.fromUs)}`, 'lease'];
   return [
     box({ x, y: y - high / 2, width: end - x, height: high }, 6, paint),
-    ...(high < 15 ? [] : fitted(says, { x: from + 14, y }, to - from - 18, NAME)),
+    ...(high < 15 ? [] : fitText(says, { x: from + 14, y }, to - from - 18, NAME)),
   ];
 }
 
@@ -68,7 +68,7 @@ function leaseWords({ lease }: Row, nowUs: number): string[] {
 function bandMarks(row: Row, { word }: Lanes, band: Band): Mark[] {
   const { xOf, left, right, y, high } = band;
   const { action, signs } = row;
-  const wide = widthOf(action?.says ?? '', PLATE) + 12;
+  const wide = widthOf(action?.says ?? '', BADGE_STYLE) + 12;
   const at = {
     x: Math.max(left + wide / 2, Math.min(right - wide / 2, xOf(action?.atUs ?? 0) + wide / 2)),
     y,
@@ -87,19 +87,19 @@ function bandMarks(row: Row, { word }: Lanes, band: Band): Mark[] {
     ...leaseMarks(row, band),
     ...drawn,
     ...(action
-      ? [box(around(at, wide, Math.min(24, high)), 6, { fill: 'warn' }), text(action.says, at, PLATE)]
+      ? [box(around(at, wide, Math.min(24, high)), 6, { fill: 'warn' }), text(action.says, at, BADGE_STYLE)]
       : []),
   ];
 }
 
 /** Lays out the rows, the axis and the defence banner. Rows align with their servers' cards if there is space. */
-function placesOf({ rows, defence }: Lanes, height: number) {
-  const levels = levelsWithin(rows.length, height);
+function layoutRows({ rows, defence }: Lanes, height: number) {
+  const levels = rowSpacingInWidgets(rows.length, height);
   const foot =
     defence && (levels !== null || height >= rows.length * TWO_LINES + DEFENCE_HEIGHT) ? DEFENCE_HEIGHT : 0;
-  const hasAxis = levels !== null || height - foot >= rows.length * TWO_LINES + AXIS;
-  const room = height - foot - (hasAxis ? AXIS : 0);
-  const shown = rows.slice(0, Math.max(1, Math.floor(room / LEAST)));
+  const hasAxis = levels !== null || height - foot >= rows.length * TWO_LINES + AXIS_HEIGHT;
+  const room = height - foot - (hasAxis ? AXIS_HEIGHT : 0);
+  const shown = rows.slice(0, Math.max(1, Math.floor(room / MIN_ROW_HEIGHT)));
   const pitch = levels?.pitch ?? room / Math.max(1, shown.length);
   const first = levels?.first ?? pitch / 2 + (pitch >= TWO_LINES ? 11 : 0);
   return { shown, first, pitch, foot, hasAxis };
@@ -107,18 +107,18 @@ function placesOf({ rows, defence }: Lanes, height: number) {
 
 export function drawLanes(data: Lanes, { width, height }: Size, nowUs: number): Mark[] {
   const { spanUs, aheadUs = 0, word, defence } = data;
-  const { shown, first, pitch, foot, hasAxis } = placesOf(data, height);
-  const isHigh = pitch >= TWO_LINES;
+  const { shown, first, pitch, foot, hasAxis } = layoutRows(data, height);
+  const hasTwoLines = pitch >= TWO_LINES;
   const nameEnd = Math.max(...shown.map(({ name }) => widthOf(name, NAME)), 0) + 10;
-  const left = isHigh ? 0 : Math.min(nameEnd, width / 3);
+  const left = hasTwoLines ? 0 : Math.min(nameEnd, width / 3);
   const xOf = (us: number): number =>
     left + 14 + ((width - left - 28) * (us - nowUs + spanUs)) / (spanUs + aheadUs);
-  const [high, nowX] = [isHigh ? Math.min(34, pitch - 26) : Math.min(30, pitch - 3), xOf(nowUs)];
+  const [high, nowX] = [hasTwoLines ? Math.min(34, pitch - 26) : Math.min(30, pitch - 3), xOf(nowUs)];
   const band = { xOf, left, right: width, high, y: 0, nowX };
-  const wordsY = isHigh ? -high / 2 - 14 : 0;
+  const wordsY = hasTwoLines ? -high / 2 - 14 : 0;
   // In a narrow card the text needs the full width, so the "now" line crosses only the bands.
   const isSplit = aheadUs > 0 && nowX - nameEnd >= 164;
-  const upright = (top: number, bottom: number): Mark =>
+  const nowLine = (top: number, bottom: number): Mark =>
     line(
       [
         [nowX, top],
@@ -131,19 +131,19 @@ export function drawLanes(data: Lanes, { width, height }: Size, nowUs: number): 
     const words = [
       ...noteMarks(row.note, { x: nameEnd, y: wordsY }, (isSplit ? nowX - 6 : width) - nameEnd, 1, quiet),
       ...(isSplit
-        ? fitted(leaseWords(row, nowUs), { x: nowX + 10, y: wordsY }, width - nowX - 10, { size: 15 })
+        ? fitText(leaseWords(row, nowUs), { x: nowX + 10, y: wordsY }, width - nowX - 10, { size: 15 })
         : []),
     ];
     return group(row.name, { x: 0, y: first + i * pitch }, [
-      ...fitted([row.name], { x: 0, y: wordsY }, isHigh ? width / 3 : left, NAME),
-      ...(isHigh ? words : []),
+      ...fitText([row.name], { x: 0, y: wordsY }, hasTwoLines ? width / 3 : left, NAME),
+      ...(hasTwoLines ? words : []),
       ...bandMarks(row, data, band),
-      ...(aheadUs > 0 && !isSplit ? [upright(-high / 2, high / 2)] : []),
+      ...(aheadUs > 0 && !isSplit ? [nowLine(-high / 2, high / 2)] : []),
     ]);
   });
   const y = height - foot - 7;
   const axis = [
-    ...fitted([`${word}s of the last ${formatSpan(spanUs)}`, `${word}s`], { x: 0, y }, nowX - 20, {
+    ...fitText([`${word}s of the last ${formatSpan(spanUs)}`, `${word}s`], { x: 0, y }, nowX - 20, {
       ink: word === 'probe' ? 'ink2' : 'ok',
     }),
     text('now', { x: nowX, y }, { align: 'middle', ...(aheadUs > 0 && { ink: 'ink', isBold: true }) }),
@@ -154,11 +154,11 @@ export function drawLanes(data: Lanes, { width, height }: Size, nowUs: number): 
       : []),
     ...(hasAxis ? axis : []),
     ...drawn,
-    ...(isSplit ? [upright(Math.max(0, first - high - 10), y - 10)] : []),
+    ...(isSplit ? [nowLine(Math.max(0, first - high - 10), y - 10)] : []),
   ];
 }
 
-export function sayLanes({ rows, word, spanUs, defence }: Lanes): string[] {
+export function describeLanes({ rows, word, spanUs, defence }: Lanes): string[] {
   return [
     `The ${word}s of the last ${formatSpan(spanUs)}${defence ? `; ${defence.says[0] ?? ''}` : ''}.`,
     ...rows.map(({ name, signs, note }) => {

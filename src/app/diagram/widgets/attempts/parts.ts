@@ -4,13 +4,13 @@
  */
 import type { Size } from '../../../../ui/use-size';
 import { formatNumber, formatSpan } from '../../../../ui/format';
-import type { Named } from '../drawers';
-import { box, group, line, text, type Ink, type Mark, type Type } from '../marks';
+import type { WidgetData } from '../renderers';
+import { box, group, line, text, type Ink, type Mark, type TextStyle } from '../marks';
 import { DEFENCE_HEIGHT, defenceMarks, noteMarks } from '../note';
 import { widthOf } from '../../../../ui/text-width';
-import { broken, fitted, paragraph, labelledValueMarks, labelledValueWords } from '../type';
+import { wrapText, fitText, paragraph, labelledValueMarks, labelledValueText } from '../text';
 
-export type Parts = Extract<Named<'attempts'>, { form: 'parts' }>;
+export type Parts = Extract<WidgetData<'attempts'>, { form: 'parts' }>;
 type Row = Parts['rows'][number];
 type Lane = Row['lanes'][number];
 
@@ -18,8 +18,8 @@ const LANE = { least: 13, good: 18, most: 52 };
 /** The height of the heading above a row's lanes. `GAP` is the space below them. */
 const HEADING = 24;
 const GAP = 12;
-const MOST_ROWS = 3;
-const NAME: Type = { isBold: true, align: 'end' };
+const MAX_ROWS = 3;
+const NAME: TextStyle = { isBold: true, align: 'end' };
 const BOLD = { size: 15, isBold: true } as const;
 
 interface Scale {
@@ -67,19 +67,19 @@ function barsMarks(one: Lane, row: Row, { xOf, left, width, lane, nowUs }: Scale
     free = to + 2;
     const [ink, isWasted] = [inkOf(bar, one), bar.try > 1 && bar.end === 'cancelled'];
     const words = high >= 13 && bar.says !== undefined ? bar.says.split('|') : [];
-    const type = {
+    const textStyle = {
       ink: isWasted ? ink : ink === 'link' ? 'ink' : 'on-acc',
       isBold: true,
       align: 'middle',
     } as const;
-    const within = fitted(words, { x: (x + to) / 2, y }, to - x - 3, type);
+    const within = fitText(words, { x: (x + to) / 2, y }, to - x - 3, textStyle);
     const [before, behind] = [
-      fitted(words, { x: x - 6, y }, i === 0 && bar.try === 1 ? x - left - 6 : 0, {
+      fitText(words, { x: x - 6, y }, i === 0 && bar.try === 1 ? x - left - 6 : 0, {
         ...BOLD,
         ink,
         align: 'end',
       }),
-      fitted(words, { x: to + 6, y }, i === length - 1 ? width - to - (one.said ? 86 : 6) : 0, {
+      fitText(words, { x: to + 6, y }, i === length - 1 ? width - to - (one.said ? 86 : 6) : 0, {
         ...BOLD,
         ink,
       }),
@@ -100,7 +100,7 @@ function laneMarks(one: Lane, row: Row, scale: Scale, y: number): Mark[] {
   const { left, width, lane } = scale;
   const size = lane >= 24 ? 15 : lane >= 15 ? 13 : 12;
   return [
-    ...fitted([one.name], { x: left - 8, y }, left - 8, { ...NAME, size, ink: one.isLate ? 'bad' : 'ink2' }),
+    ...fitText([one.name], { x: left - 8, y }, left - 8, { ...NAME, size, ink: one.isLate ? 'bad' : 'ink2' }),
     ...barsMarks(one, row, scale, y),
     ...(one.said && lane >= 16
       ? labelledValueMarks(one.said, { x: width, y }, lane >= 24 ? 20 : 15, 'end')
@@ -114,15 +114,17 @@ function hedgeMarks({ lanes, fromUs }: Row, { xOf, left, lane }: Scale, bottom: 
   if (at < 0) return [];
   const x = xOf((lanes[at]?.bars[0]?.fromUs ?? fromUs) - fromUs);
   const words = ['late: ask a second server', 'late: ask again', 'late'];
-  const type = { ink: 'warn', isBold: true, align: 'end' } as const;
+  const textStyle = { ink: 'warn', isBold: true, align: 'end' } as const;
   return [
     box({ x: x - 2, y: HEADING - 2, width: 2, height: bottom - HEADING + 4 }, 1, { fill: 'warn' }),
-    ...(lane >= 15 ? fitted(words, { x: x - 8, y: HEADING + (at + 0.5) * lane }, x - left - 8, type) : []),
+    ...(lane >= 15
+      ? fitText(words, { x: x - 8, y: HEADING + (at + 0.5) * lane }, x - left - 8, textStyle)
+      : []),
   ];
 }
 
 /** Marks the time at which the response reaches the user, one network hop after the last bar. */
-function answerMarks(row: Row, { xOf, lane }: Scale, limitX: number): Mark[] {
+function responseMarks(row: Row, { xOf, lane }: Scale, limitX: number): Mark[] {
   if (row.hasFailed || row.untilUs === undefined || lane < 15) return [];
   const x = xOf(row.untilUs - row.fromUs);
   // Skip lanes with a labelled bar, since the label may extend past the bar's end.
@@ -130,7 +132,7 @@ function answerMarks(row: Row, { xOf, lane }: Scale, limitX: number): Mark[] {
   const words = ['the answer reaches the user', 'answered'];
   return free.flatMap((y, i) => [
     box({ x: x - 1, y, width: 2, height: lane }, 0, { fill: 'acc' }),
-    ...(i === 0 ? fitted(words, { x: x + 8, y: y + lane / 2 }, limitX - x - 14, { ink: 'acc' }) : []),
+    ...(i === 0 ? fitText(words, { x: x + 8, y: y + lane / 2 }, limitX - x - 14, { ink: 'acc' }) : []),
   ]);
 }
 
@@ -149,17 +151,17 @@ function rowMarks(row: Row, { limitUs }: Parts, scale: Scale): Mark[] {
     ...noteMarks({ words: headingOf(row, limitUs !== undefined), stress }, { x: 0, y: 10 }, scale.width),
     ...(limitUs === undefined
       ? []
-      : [limit, ...hedgeMarks(row, scale, bottom), ...answerMarks(row, scale, x)]),
+      : [limit, ...hedgeMarks(row, scale, bottom), ...responseMarks(row, scale, x)]),
     ...row.lanes.flatMap((one, i) => laneMarks(one, row, scale, HEADING + (i + 0.5) * scale.lane)),
   ];
 }
 
 function missingMarks(words: string, { width, height }: Size): Mark[] {
-  const type = { size: 17, isBold: true, ink: 'bad', align: 'middle' } as const;
-  const y = height / 2 - 10 * (broken(words, width - 32, type).length - 1);
+  const textStyle = { size: 17, isBold: true, ink: 'bad', align: 'middle' } as const;
+  const y = height / 2 - 10 * (wrapText(words, width - 32, textStyle).length - 1);
   return [
     box({ x: 1, y: 1, width: width - 2, height: height - 2 }, 12, { stroke: 'bad', thick: 2, dash: [6, 6] }),
-    ...paragraph(words, { x: width / 2, y }, width - 32, Math.floor(height / 21), type),
+    ...paragraph(words, { x: width / 2, y }, width - 32, Math.floor(height / 21), textStyle),
   ];
 }
 
@@ -169,27 +171,32 @@ function axisMarks({ limitUs, spanUs }: Parts, { xOf, left }: Scale, y: number):
   const words = limitUs === undefined ? [span] : [`the user gives up after ${span}`, span];
   const x = xOf(limitUs ?? spanUs);
   const first = limitUs !== undefined && x - left > 300 ? 'the user asks' : '0';
-  return [text(first, { x: left, y }), ...fitted(words, { x, y }, x - left - 16, { align: 'end' })];
+  return [text(first, { x: left, y }), ...fitText(words, { x, y }, x - left - 16, { align: 'end' })];
 }
 
 /**
  * Draws a sidecar as a frame around its calls for one request. The calls have equal widths, whatever their duration.
  */
-function hopMarks({ rows }: Parts, proxy: NonNullable<Parts['proxy']>, size: Size, nowUs: number): Mark[] {
+function sidecarMarks(
+  { rows }: Parts,
+  proxy: NonNullable<Parts['proxy']>,
+  size: Size,
+  nowUs: number,
+): Mark[] {
   const { width, height } = size;
   if (height < 24) return [];
   const top = proxy.isFront && height >= 60 ? HEADING - 2 : 0;
   const [high, left, right] = [Math.min(58, height - top - 2), HOP.proxy + 4, width - HOP.said - 8];
   const [x, y, hasRule] = [HOP.proxy / 2 + 2, (top + height) / 2, high >= 38];
-  const type = { ...BOLD, ink: 'ink', align: 'middle' } as const;
+  const textStyle = { ...BOLD, ink: 'ink', align: 'middle' } as const;
   const sidecar = [
     box({ x: 1, y: y - high / 2, width: right + 6, height: high }, 8, {
       thick: 2,
       stroke: proxy.isOff ? 'ink3' : 'ok',
     }),
-    text('sidecar', { x, y: hasRule ? y - 9 : y }, type),
+    text('sidecar', { x, y: hasRule ? y - 9 : y }, textStyle),
     ...(hasRule
-      ? fitted(proxy.says, { x, y: y + 9 }, HOP.proxy - 6, { ...type, ink: proxy.isOff ? 'you' : 'ok' })
+      ? fitText(proxy.says, { x, y: y + 9 }, HOP.proxy - 6, { ...textStyle, ink: proxy.isOff ? 'you' : 'ok' })
       : []),
   ];
   const [row, one] = [rows.at(0), rows.at(0)?.lanes.at(0)];
@@ -210,33 +217,33 @@ function hopMarks({ rows }: Parts, proxy: NonNullable<Parts['proxy']>, size: Siz
     ...barsMarks({ ...one, bars }, { ...row, fromUs: 0 }, scale, y),
     ...(one.said ? labelledValueMarks(one.said, { x: width, y }, 24, 'end') : []),
   ];
-  const told = top > 0 ? noteMarks(heading, { x: 2, y: 9 }, width - 2) : [];
-  return [...sidecar, ...told, { ...group('calls', { x: 0, y: 0 }, calls), request: row.request }];
+  const headingMarks = top > 0 ? noteMarks(heading, { x: 2, y: 9 }, width - 2) : [];
+  return [...sidecar, ...headingMarks, { ...group('calls', { x: 0, y: 0 }, calls), request: row.request }];
 }
 
 export function drawParts(data: Parts, size: Size, nowUs: number): Mark[] {
   const { rows, spanUs, defence, missing } = data;
   const { width, height } = size;
   if (missing !== undefined) return missingMarks(missing, size);
-  if (data.proxy) return hopMarks(data, data.proxy, size, nowUs);
+  if (data.proxy) return sidecarMarks(data, data.proxy, size, nowUs);
   const top = defence && height >= 170 ? DEFENCE_HEIGHT : 0;
   const bottom = height - (height >= 130 ? 16 : 0);
-  const laneOf = (some: readonly Row[]): number =>
+  const laneHeightFor = (some: readonly Row[]): number =>
     (bottom - top - some.length * (HEADING + GAP) + GAP / 2) /
     some.reduce((sum, row) => sum + row.lanes.length, 0);
-  let shown = rows.slice(-MOST_ROWS);
-  while (shown.length > 1 && laneOf(shown) < LANE.good) shown = shown.slice(1);
-  const lane = Math.max(LANE.least, Math.min(LANE.most, laneOf(shown)));
-  const most = Math.floor((bottom - top - HEADING - 2) / lane + 0.01);
+  let shown = rows.slice(-MAX_ROWS);
+  while (shown.length > 1 && laneHeightFor(shown) < LANE.good) shown = shown.slice(1);
+  const lane = Math.max(LANE.least, Math.min(LANE.most, laneHeightFor(shown)));
+  const maxLanes = Math.floor((bottom - top - HEADING - 2) / lane + 0.01);
   const lanes = shown.flatMap((row) => row.lanes);
   const left = Math.min(width / 2, Math.max(16, ...lanes.map(({ name }) => widthOf(name, BOLD))) + 10);
   const right = width - (lanes.some(({ said }) => said) ? 76 : 3);
   const xOf = (us: number): number => left + (right - left) * Math.max(0, Math.min(1, us / spanUs));
   const scale = { xOf, left, width, lane, nowUs };
-  const spare = Math.max(0, ((laneOf(shown) - lane) * lanes.length) / shown.length);
+  const spare = Math.max(0, ((laneHeightFor(shown) - lane) * lanes.length) / shown.length);
   let y = top + spare / 2;
-  const drawn = (most > 0 ? shown : []).map((row) => {
-    const marks = rowMarks({ ...row, lanes: row.lanes.slice(0, most) }, data, scale);
+  const drawn = (maxLanes > 0 ? shown : []).map((row) => {
+    const marks = rowMarks({ ...row, lanes: row.lanes.slice(0, maxLanes) }, data, scale);
     const placed = { ...group(row.request, { x: 0, y }, marks), request: row.request };
     y += HEADING + GAP + row.lanes.length * lane + spare;
     return placed;
@@ -248,13 +255,13 @@ export function drawParts(data: Parts, size: Size, nowUs: number): Mark[] {
   ];
 }
 
-export function sayParts({ rows, missing, proxy, defence = proxy }: Parts): string[] {
+export function describeParts({ rows, missing, proxy, defence = proxy }: Parts): string[] {
   return [
     missing ??
       `A sample of the last requests, with their parts${defence ? `; ${defence.says[0] ?? ''}` : ''}.`,
     ...rows.map((row) => {
       const counts = row.lanes.flatMap(({ name, said }) =>
-        said ? `${labelledValueWords(said)} ${proxy ? 'by' : 'to'} ${name}` : [],
+        said ? `${labelledValueText(said)} ${proxy ? 'by' : 'to'} ${name}` : [],
       );
       return `${[headingOf(row)[0], ...counts].join('; ')} (number ${formatNumber(row.request)}).`;
     }),

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { flawsOfMarks } from '../testing/flaws';
-import { drawRace, sayRace, type Race } from './race';
+import { drawRace, describeRace, type Race } from './race';
 
 const race: Race = {
   is: 'attempts',
@@ -26,5 +26,5 @@ it.each([
 });
 
 it('tells a screen reader who did what to the value', () => {
-  expect(sayRace(race)).toContain('B: plan 5, overwrites, record: plan 5');
+  expect(describeRace(race)).toContain('B: plan 5, overwrites, record: plan 5');
 });

@@ -1,17 +1,17 @@
 /** The `race` form of the attempts widget: a value over time, between the lanes of two competing writers. */
 import type { Box } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
-import type { Named } from '../drawers';
-import { box, line, outline, text, type Ink, type Leg, type Mark, type Paint } from '../marks';
+import type { WidgetData } from '../renderers';
+import { box, line, outline, text, type Ink, type PathSegment, type Mark, type Paint } from '../marks';
 import { cross } from '../signs';
-import { fitted, paragraph } from '../type';
+import { fitText, paragraph } from '../text';
 
-export type Race = Extract<Named<'attempts'>, { form: 'race' }>;
+export type Race = Extract<WidgetData<'attempts'>, { form: 'race' }>;
 type Step = Race['steps'][number];
 type Placed = Step & { x: number; width: number };
 
 /** `lane`: where the step is drawn. `wide`: its share of the width. */
-const LOOKS: Readonly<Record<Step['does'], { lane: 0 | 2; wide: number; ink: Ink }>> = {
+const STEP_STYLES: Readonly<Record<Step['does'], { lane: 0 | 2; wide: number; ink: Ink }>> = {
   writes: { lane: 0, wide: 1, ink: 'acc' },
   fails: { lane: 0, wide: 1.05, ink: 'warn' },
   deletes: { lane: 0, wide: 1.6, ink: 'bad' },
@@ -21,13 +21,13 @@ const LOOKS: Readonly<Record<Step['does'], { lane: 0 | 2; wide: number; ink: Ink
   'gives-up': { lane: 2, wide: 1.5, ink: 'warn' },
   repairs: { lane: 2, wide: 1.5, ink: 'ok' },
 };
-const HELD: Readonly<Partial<Record<Step['does'], Paint>>> = {
+const VALUE_PAINTS: Readonly<Partial<Record<Step['does'], Paint>>> = {
   overwrites: { fill: 'bad2', stroke: 'bad', thick: 2 },
   deletes: { stroke: 'bad', thick: 2, dash: [6, 5] },
   repairs: { fill: 'ok2', stroke: 'ok', thick: 2 },
 };
 /** The width is divided for at least this many steps, so that the first few do not fill it. */
-const LEAST_STEPS = 6;
+const MIN_STEPS = 6;
 
 interface Frame {
   /** The middle of each lane. */
@@ -48,25 +48,25 @@ function tile(
   const shown = lines.slice(0, height >= 38 ? 2 : 1);
   const words = shown.flatMap((says, i) => {
     const at = { x: x + width / 2, y: y + height / 2 + (i - (shown.length - 1) / 2) * (size + 3) };
-    const type = { ink, isBold: true, align: 'middle' } as const;
+    const textStyle = { ink, isBold: true, align: 'middle' } as const;
     // Prefer a smaller font to a shorter wording. As a last resort, the text may use the tile's padding.
     const roomy = says.flatMap((one) =>
-      [size, 12].flatMap((own) => fitted([one], at, width - 6, { ...type, size: own })),
+      [size, 12].flatMap((own) => fitText([one], at, width - 6, { ...textStyle, size: own })),
     );
-    return [...roomy, ...fitted(says, at, width - 2, { ...type, size: 12 })].slice(0, 1);
+    return [...roomy, ...fitText(says, at, width - 2, { ...textStyle, size: 12 })].slice(0, 1);
   });
   return [box(place, 6, paint), ...words];
 }
 
 /** A vertical arrow. For a failed write it stops short and ends in a cross. */
 function arrow(x: number, from: number, to: number, ink: Ink, hasFailed: boolean): Mark[] {
-  const way = Math.sign(to - from);
-  const end = hasFailed ? from + 0.7 * (to - from) : to - 8 * way;
-  const shaft: Leg[] = [
+  const direction = Math.sign(to - from);
+  const end = hasFailed ? from + 0.7 * (to - from) : to - 8 * direction;
+  const shaft: PathSegment[] = [
     [x, from],
     [x, end],
   ];
-  const head: Leg[] = [
+  const head: PathSegment[] = [
     [x - 6, end],
     [x, to],
     [x + 6, end],
@@ -79,17 +79,17 @@ function arrow(x: number, from: number, to: number, ink: Ink, hasFailed: boolean
 
 function stepMarks(step: Placed, later: readonly Placed[], { ys, high, right, size }: Frame): Mark[] {
   const { does, x, width, says, note, leaves } = step;
-  const { lane, ink } = LOOKS[does];
-  const [middle, way] = [x + width / 2, lane === 0 ? 1 : -1];
+  const { lane, ink } = STEP_STYLES[does];
+  const [middle, direction] = [x + width / 2, lane === 0 ? 1 : -1];
   const placeIn = (i: 0 | 1 | 2, until: number): Box => ({
     x: x + 1,
     y: ys[i] - high / 2,
     width: until - x - 3,
     height: high,
   });
-  if (does === 'skips') return fitted(says, { x: middle, y: ys[0] }, width, { align: 'middle' });
+  if (does === 'skips') return fitText(says, { x: middle, y: ys[0] }, width, { align: 'middle' });
   if (does === 'waits') {
-    const until = later.find((one) => LOOKS[one.does].lane === lane)?.x ?? right;
+    const until = later.find((one) => STEP_STYLES[one.does].lane === lane)?.x ?? right;
     const paint: Paint = { fill: 'youbg', stroke: ink, thick: 2, dash: [6, 5] };
     return until - x < 8 ? [] : tile(placeIn(lane, until), paint, [says], ink, size);
   }
@@ -102,20 +102,23 @@ function stepMarks(step: Placed, later: readonly Placed[], { ys, high, right, si
       'on-acc',
       size,
     ),
-    ...arrow(middle, ys[lane] + (way * high) / 2, ys[1] - way * (high / 2 + 1), ink, !leaves),
+    ...arrow(middle, ys[lane] + (direction * high) / 2, ys[1] - direction * (high / 2 + 1), ink, !leaves),
   ];
   if (leaves) {
     const until = later.find((one) => one.leaves)?.x ?? right;
-    const paint = HELD[does] ?? { fill: 'acc2', stroke: 'acc' };
+    const paint = VALUE_PAINTS[does] ?? { fill: 'acc2', stroke: 'acc' };
     marks.push(...tile(placeIn(1, until), paint, [leaves], ink === 'bad' ? ink : 'ink', size));
   }
   if (!note || isInside || later.at(0)?.does === does || ys[0] - high / 2 < 18) return marks;
-  const type = { size, ink, isBold: true };
+  const textStyle = { size, ink, isBold: true };
   return lane === 0
-    ? [...marks, ...fitted(note, { x: x + width, y: ys[0] - high / 2 - 11 }, x, { ...type, align: 'end' })]
+    ? [
+        ...marks,
+        ...fitText(note, { x: x + width, y: ys[0] - high / 2 - 11 }, x, { ...textStyle, align: 'end' }),
+      ]
     : [
         ...marks,
-        ...fitted(note, { x: middle - 12, y: (ys[1] + ys[2]) / 2 }, x - 40, { ...type, align: 'end' }),
+        ...fitText(note, { x: middle - 12, y: (ys[1] + ys[2]) / 2 }, x - 40, { ...textStyle, align: 'end' }),
       ];
 }
 
@@ -125,14 +128,14 @@ export function drawRace({ lanes, steps }: Race, { width, height }: Size): Mark[
   const high = Math.min(56, (height - 2 * edge) / 4.6);
   const pitch = Math.min(140, (height - 2 * edge - high - 2) / 2);
   const ys = [height / 2 - pitch, height / 2, height / 2 + pitch] as const;
-  const wides = steps.map(({ does }) => LOOKS[does].wide);
-  const before = (i: number): number => wides.slice(0, i).reduce((sum, one) => sum + one, 0);
+  const widths = steps.map(({ does }) => STEP_STYLES[does].wide);
+  const before = (i: number): number => widths.slice(0, i).reduce((sum, one) => sum + one, 0);
   const ahead = steps.at(-1)?.does === 'deletes' ? 1.5 : 0;
-  const unit = (width - left) / Math.max(LEAST_STEPS, before(steps.length) + ahead);
+  const unit = (width - left) / Math.max(MIN_STEPS, before(steps.length) + ahead);
   const placed = steps.map((step, i) => ({
     ...step,
     x: left + unit * before(i),
-    width: unit * LOOKS[step.does].wide,
+    width: unit * STEP_STYLES[step.does].wide,
   }));
   const frame = { ys, high, right: width, size: unit >= 62 ? 15 : 13 };
   const names = lanes.flatMap(({ name, note }, i) => {
@@ -144,7 +147,7 @@ export function drawRace({ lanes, steps }: Race, { width, height }: Size): Mark[
         fill: 'line',
         tint: 0.35,
       }),
-      ...fitted(name, at, left - 2, { size: 15, ink: 'ink', isBold: true }),
+      ...fitText(name, at, left - 2, { size: 15, ink: 'ink', isBold: true }),
       ...below,
     ];
   });
@@ -152,7 +155,7 @@ export function drawRace({ lanes, steps }: Race, { width, height }: Size): Mark[
   return [...names, ...axis, ...placed.flatMap((step, i) => stepMarks(step, placed.slice(i + 1), frame))];
 }
 
-export function sayRace({ lanes, steps }: Race): string[] {
+export function describeRace({ lanes, steps }: Race): string[] {
   const [first, value, second] = lanes.map(({ name }) => name[0]);
   return [
     `What ${first} and ${second} have done to the ${value}, the oldest first.`,
@@ -160,7 +163,7 @@ export function sayRace({ lanes, steps }: Race): string[] {
       .filter(({ does }) => does !== 'skips')
       .map(({ does, says, note, leaves }) =>
         [
-          does === 'repairs' ? says[0] : `${LOOKS[does].lane === 0 ? first : second}: ${says[0]}`,
+          does === 'repairs' ? says[0] : `${STEP_STYLES[does].lane === 0 ? first : second}: ${says[0]}`,
           note?.[0],
           leaves && `${value}: ${leaves[0]}`,
         ]

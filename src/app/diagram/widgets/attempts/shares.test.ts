@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { sayShares } from './shares';
+import { describeShares } from './shares';
 
 function percentsOf(counts: readonly number[]): number[] {
   const total = counts.reduce((a, b) => a + b);
   const rows = counts.map((count, i) => ({ name: `s${i}`, share: count / total, dots: [] }));
-  return sayShares({ is: 'attempts', form: 'shares', rows })
+  return describeShares({ is: 'attempts', form: 'shares', rows })
     .slice(1)
     .map((line) => Number(/(\d+)\s%/.exec(line)?.[1]));
 }

@@ -1,26 +1,26 @@
 /** The `shares` form of the attempts widget: traffic enters at the left and splits into a stream per callee. */
 import type { Size } from '../../../../ui/use-size';
 import { formatPercent } from '../../../../ui/format';
-import { levelsWithin } from '../../layout/levels';
-import type { Named } from '../drawers';
-import { around, box, group, line, text, type Ink, type Leg, type Mark } from '../marks';
+import { rowSpacingInWidgets } from '../../layout/levels';
+import type { WidgetData } from '../renderers';
+import { around, box, group, line, text, type Ink, type PathSegment, type Mark } from '../marks';
 import { noteMarks } from '../note';
 import { widthOf } from '../../../../ui/text-width';
-import { STRESS } from '../type';
+import { STRESS_INK } from '../text';
 
-export type Shares = Extract<Named<'attempts'>, { form: 'shares' }>;
+export type Shares = Extract<WidgetData<'attempts'>, { form: 'shares' }>;
 type Row = Shares['rows'][number];
 
 const LABEL = { size: 15, isBold: true, align: 'middle' } as const;
 /** The card's header and bottom padding. Cards in the next column are spread over the full height, including these. */
 const CARD = { above: 42, below: 12 };
-const LEAST = 24;
+const MIN_ROW_HEIGHT = 24;
 
 const labelOf = ({ name, share }: Row): string =>
   share === null ? name : `${name}: ${formatPercent(share)}`;
 
 /** Rounds the shares to whole percentages that keep their sum, by the largest remainder method. */
-function rounded(rows: readonly Row[]): Row[] {
+function roundShares(rows: readonly Row[]): Row[] {
   const exact = rows.map(({ share }) => 100 * (share ?? 0));
   const spare = Math.round(exact.reduce((sum, one) => sum + (one % 1), 0));
   const up = [...exact.entries()]
@@ -36,8 +36,8 @@ function rounded(rows: readonly Row[]): Row[] {
 
 function rowMarks(row: Row, { width, height }: Size, y: number, pitch: number): [stream: Mark, rest: Mark] {
   const { share, dots, note } = row;
-  const isDamage = note?.stress === 'hurts';
-  const ink: Ink = isDamage ? 'bad' : share === null ? 'ink3' : 'acc';
+  const isFailing = note?.stress === 'hurts';
+  const ink: Ink = isFailing ? 'bad' : share === null ? 'ink3' : 'acc';
   const thick = share === null ? 2 : 3 + Math.min(0.45, share) * Math.min(60, pitch * 0.8);
   const [bend, wide] = [
     Math.min(76, width / 4),
@@ -45,7 +45,7 @@ function rowMarks(row: Row, { width, height }: Size, y: number, pitch: number): 
   ];
   const end = width - wide;
   const inlet = Math.max(height / 3, (height - CARD.above + CARD.below) / 2);
-  const legs: Leg[] = [
+  const legs: PathSegment[] = [
     [4, inlet],
     [bend * 0.6, inlet, bend * 0.3, y, bend, y],
     [end + 4, y],
@@ -53,7 +53,7 @@ function rowMarks(row: Row, { width, height }: Size, y: number, pitch: number): 
   const stream =
     share === null
       ? line(legs, { stroke: 'link', dash: [3, 6] })
-      : line(legs, { stroke: isDamage ? 'bad2' : 'acc2', thick });
+      : line(legs, { stroke: isFailing ? 'bad2' : 'acc2', thick });
   const places = dots.flatMap((far) => [bend + (end - bend - 6) * far, y]);
   const [middle, high] = [{ x: width - wide / 2 - 1, y }, Math.min(28, pitch - 2)];
   const noteY = y + Math.max(thick, high) / 2 + 13;
@@ -64,7 +64,7 @@ function rowMarks(row: Row, { width, height }: Size, y: number, pitch: number): 
       box(around(middle, wide, high), 8, { fill: 'panel', stroke: ink, thick: 2 }),
       text(labelOf(row), middle, {
         ...LABEL,
-        ink: isDamage ? STRESS.hurts : share === null ? 'ink2' : 'ink',
+        ink: isFailing ? STRESS_INK.hurts : share === null ? 'ink2' : 'ink',
       }),
       ...(pitch >= 58 && noteY + 8 <= height
         ? noteMarks(note, { x: width, y: noteY }, width - bend + 8, 1, { align: 'end' })
@@ -75,20 +75,22 @@ function rowMarks(row: Row, { width, height }: Size, y: number, pitch: number): 
 
 export function drawShares({ rows, isLevel }: Shares, size: Size): Mark[] {
   const { height } = size;
-  const shown = rounded(rows).slice(0, Math.max(1, Math.floor(height / LEAST)));
+  const shown = roundShares(rows).slice(0, Math.max(1, Math.floor(height / MIN_ROW_HEIGHT)));
   const even = (height + CARD.above + CARD.below) / shown.length;
   const first = Math.max(height >= 200 ? 24 : 13, even / 2 - CARD.above);
   const last = Math.min(height - (height >= 200 ? 42 : 13), first + (shown.length - 1) * even);
   const pitch = shown.length > 1 ? (last - first) / (shown.length - 1) : height;
-  const at = (isLevel ? levelsWithin(shown.length, height) : null) ?? { first, pitch };
+  const at = (isLevel ? rowSpacingInWidgets(shown.length, height) : null) ?? { first, pitch };
   const drawn = shown.map((row, i) => rowMarks(row, size, at.first + i * at.pitch, at.pitch));
   return [...drawn.map(([stream]) => stream), ...drawn.map(([, rest]) => rest)];
 }
 
-export function sayShares({ rows }: Shares): string[] {
+export function describeShares({ rows }: Shares): string[] {
   const used = rows.filter(({ share }) => share !== null).length;
   return [
     `${used} of ${rows.length} in use, with these shares of the requests.`,
-    ...rounded(rows).map((row) => `${[labelOf(row), ...(row.note?.words.slice(0, 1) ?? [])].join(', ')}.`),
+    ...roundShares(rows).map(
+      (row) => `${[labelOf(row), ...(row.note?.words.slice(0, 1) ?? [])].join(', ')}.`,
+    ),
   ];
 }

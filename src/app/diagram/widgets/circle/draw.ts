@@ -1,7 +1,7 @@
 /** Draws the `circle` widget: the members of a group as discs, arrows between them, and a legend of the colours. */
 import type { Box, Point } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
-import type { Drawer, Named } from '../drawers';
+import type { WidgetRenderer, WidgetData } from '../renderers';
 import {
   disc,
   line,
@@ -9,15 +9,15 @@ import {
   outline,
   text,
   type Ink,
-  type Leg,
+  type PathSegment,
   type Mark,
   type Paint,
-  type Type,
+  type TextStyle,
 } from '../marks';
 import { widthOf } from '../../../../ui/text-width';
-import { fitted, paragraph } from '../type';
+import { fitText, paragraph } from '../text';
 
-type Circle = Named<'circle'>;
+type Circle = WidgetData<'circle'>;
 type Tone = Circle['members'][number]['tone'];
 
 const INKS: Readonly<Record<Tone, Ink>> = {
@@ -27,27 +27,33 @@ const INKS: Readonly<Record<Tone, Ink>> = {
   hurts: 'bad',
   fault: 'you',
 };
-const LARGEST = 21;
+const MAX_RADIUS = 21;
 /** The maximum ratio of the ellipse's width to its height. */
-const STRETCH = 1.8;
+const MAX_ASPECT_RATIO = 1.8;
 
-/** @param pull the control point towards which the arrow bends */
-function arrow(from: Point, to: Point, pull: Point, tone: Tone, [start, clear] = [0, 0]): Mark[] {
+/** @param controlPoint the control point towards which the arrow bends */
+function arrow(from: Point, to: Point, controlPoint: Point, tone: Tone, [start, clear] = [0, 0]): Mark[] {
   const towards = ({ x, y }: Point, by: number, turn = 0): [number, number] => {
-    const heading = Math.atan2(pull.y - y, pull.x - x) + turn;
+    const heading = Math.atan2(controlPoint.y - y, controlPoint.x - x) + turn;
     return [x + by * Math.cos(heading), y + by * Math.sin(heading)];
   };
   const [x, y] = towards(to, clear);
   const paint: Paint = { stroke: INKS[tone], thick: 2, ...(tone === 'fault' && { dash: [6, 5], thick: 3 }) };
   return [
-    line([towards(from, start), [pull.x, pull.y, pull.x, pull.y, ...towards(to, clear + 8)]], paint),
+    line(
+      [
+        towards(from, start),
+        [controlPoint.x, controlPoint.y, controlPoint.x, controlPoint.y, ...towards(to, clear + 8)],
+      ],
+      paint,
+    ),
     outline([towards({ x, y }, 12, -0.4), [x, y], towards({ x, y }, 12, 0.4)], { fill: INKS[tone] }),
   ];
 }
 
 /** The remaining share of a countdown, clockwise from the top. */
-function dial({ x, y }: Point, radius: number, left: number): Mark[] {
-  const legs = Array.from({ length: 33 }, (_, i): Leg => {
+function countdownMarks({ x, y }: Point, radius: number, left: number): Mark[] {
+  const legs = Array.from({ length: 33 }, (_, i): PathSegment => {
     const angle = (Math.PI * left * i) / 16;
     return [x + radius * Math.sin(angle), y - radius * Math.cos(angle)];
   });
@@ -55,7 +61,7 @@ function dial({ x, y }: Point, radius: number, left: number): Mark[] {
 }
 
 /** Returns evenly spaced points on the ellipse that fills a box, and their spacing. */
-function placesIn({ x, y, width, height }: Box, count: number): [Point[], number] {
+function pointsOnEllipse({ x, y, width, height }: Box, count: number): [Point[], number] {
   const steps = Array.from({ length: 1441 }, (_, i): Point => ({
     x: x + (width / 2) * (1 + Math.sin((i * Math.PI) / 720)),
     y: y + (height / 2) * (1 - Math.cos((i * Math.PI) / 720)),
@@ -71,7 +77,7 @@ function placesIn({ x, y, width, height }: Box, count: number): [Point[], number
 }
 
 /** The control point that bends an arrow inwards while keeping it at least `clear` away from the centre. */
-function pullOf(a: Point, b: Point, middle: Point, clear: number): Point {
+function controlPointOf(a: Point, b: Point, middle: Point, clear: number): Point {
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const across = { x: (a.y - b.y) / length, y: (b.x - a.x) / length };
   const off = (a.x - middle.x) * across.x + (a.y - middle.y) * across.y;
@@ -82,9 +88,9 @@ function pullOf(a: Point, b: Point, middle: Point, clear: number): Point {
 
 /** Draws the members and arrows. The subject, the member that the others talk about, is in the centre. */
 function circleMarks({ members, arrows, lines }: Circle, { width, height }: Size): Mark[] {
-  const edge = Math.min(LARGEST + 5, 8 + height / 16);
+  const edge = Math.min(MAX_RADIUS + 5, 8 + height / 16);
   const inner = { x: edge, y: edge, width: width - 2 * edge, height: height - 2 * edge };
-  const [places, apart] = placesIn(inner, members.length);
+  const [places, apart] = pointsOnEllipse(inner, members.length);
   const small = Math.max(2, Math.min(edge - 5, apart / 2 - 3));
   const large = Math.max(small, Math.min(inner.width, inner.height) / 7);
   const middle = { x: width / 2, y: height / 2 };
@@ -92,29 +98,29 @@ function circleMarks({ members, arrows, lines }: Circle, { width, height }: Size
   const left = lines.find((one) => one.left !== undefined)?.left;
   const placeOf = (id: string): Point | undefined =>
     id === subject ? middle : places[members.findIndex(({ name }) => name === id)];
-  const clearOf = (id: string): number => (id === subject ? large + 12 : small + 2);
+  const clearanceOf = (id: string): number => (id === subject ? large + 12 : small + 2);
   return [
     ...arrows.flatMap(({ from, to, tone }) => {
       const [a, b] = [placeOf(from), placeOf(to)];
       if (!a || !b) return [];
       const isStraight = from === subject || to === subject;
-      const pull = isStraight
+      const controlPoint = isStraight
         ? { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 }
-        : pullOf(a, b, middle, subject === undefined ? 0 : large + 30);
-      return arrow(a, b, pull, tone, [clearOf(from), clearOf(to)]);
+        : controlPointOf(a, b, middle, subject === undefined ? 0 : large + 30);
+      return arrow(a, b, controlPoint, tone, [clearanceOf(from), clearanceOf(to)]);
     }),
     ...members.flatMap(({ name, tone, isSubject, isDown }) => {
       const [at, isPlain] = [placeOf(name) ?? ORIGIN, tone === 'calm' && !isSubject];
       const radius = isSubject ? large : small;
       const size = radius > 30 ? 24 : radius > 19 ? 14 : 12;
-      const type: Type = {
+      const textStyle: TextStyle = {
         size,
         ink: isPlain || isDown ? 'ink' : 'on-acc',
         isBold: true,
         align: 'middle',
       };
       return [
-        ...(isSubject && left !== undefined ? dial(at, radius + 6, left) : []),
+        ...(isSubject && left !== undefined ? countdownMarks(at, radius + 6, left) : []),
         ...(isSubject && !isDown && left === undefined
           ? [disc(at, radius + 2, { stroke: 'ink', thick: 2 })]
           : []),
@@ -127,52 +133,52 @@ function circleMarks({ members, arrows, lines }: Circle, { width, height }: Size
               ? { stroke: INKS[tone], thick: 2.5, dash: [4, 3] }
               : { fill: INKS[tone] },
         ),
-        ...(radius < 7 ? [] : fitted([name, name.replace(/^\D+(?=\d)/, '')], at, 2 * radius, type)),
+        ...(radius < 7 ? [] : fitText([name, name.replace(/^\D+(?=\d)/, '')], at, 2 * radius, textStyle)),
       ];
     }),
   ];
 }
 
-function linesMarks(lines: Circle['lines'], { x, width, height }: Box): Mark[] {
+function legendMarks(lines: Circle['lines'], { x, width, height }: Box): Mark[] {
   const isLarge = width >= 300 && height >= 260;
   const [size, large, gap] = isLarge ? [20, 38, 22] : width >= 200 ? [15, 22, 10] : [13, 17, 6];
   let y = isLarge ? 40 : 10;
   return lines.flatMap(({ count, isArrow, left: share, says, tone }, i) => {
     const ink = INKS[tone];
-    const number: Type = { size: large, ink, isBold: true };
+    const number: TextStyle = { size: large, ink, isBold: true };
     const isKey = isArrow === true || share !== undefined;
     const left = x + (count !== undefined ? widthOf(String(count), number) + 8 : isKey ? 2 * size + 8 : 0);
-    const type: Type = {
+    const textStyle: TextStyle = {
       size: i === 0 && isLarge ? 28 : size,
       ink: isKey ? 'ink2' : ink,
       isBold: !isKey,
     };
-    const words = paragraph(says, { x: left, y }, x + width - left, 3, type);
-    const [top, bottom] = [y, y + words.length * ((type.size ?? size) + 3)];
+    const words = paragraph(says, { x: left, y }, x + width - left, 3, textStyle);
+    const [top, bottom] = [y, y + words.length * ((textStyle.size ?? size) + 3)];
     if (words.length === 0 || bottom - size / 2 > height) return [];
     y = bottom + gap + (count === undefined ? 0 : 4);
     return [
       ...(count === undefined ? [] : [text(String(count), { x, y: top }, number)]),
       ...(isArrow ? arrow({ x, y: top }, { x: left - 8, y: top }, { x: x + 8, y: top }, tone) : []),
-      ...(share === undefined ? [] : dial({ x: x + size, y: top }, 0.55 * size, share)),
+      ...(share === undefined ? [] : countdownMarks({ x: x + size, y: top }, 0.55 * size, share)),
       ...words,
     ];
   });
 }
 
 function draw(data: Circle, { width, height }: Size): Mark[] {
-  const wide = Math.min(STRETCH * height, 0.58 * width);
+  const wide = Math.min(MAX_ASPECT_RATIO * height, 0.58 * width);
   const x = wide + Math.min(48, width / 30);
   return [
     ...circleMarks(data, { width: wide, height }),
-    ...linesMarks(data.lines, { x, y: 0, width: width - x, height }),
+    ...legendMarks(data.lines, { x, y: 0, width: width - x, height }),
   ];
 }
 
-export const drawer: Drawer<Circle> = {
-  wants: () => ({ least: 300, grows: 3 }),
+export const drawer: WidgetRenderer<Circle> = {
+  widthNeeds: () => ({ least: 300, grows: 3 }),
   draw,
-  say: ({ members, lines }) => [
+  describe: ({ members, lines }) => [
     `A circle of ${members.length} members.`,
     ...lines.map(({ count, says }) => `${count ?? ''} ${says}`.trim()),
   ],

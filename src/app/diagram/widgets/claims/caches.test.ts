@@ -2,17 +2,17 @@
 import { describe, expect, it } from 'vitest';
 import { openLab, testedLabs } from '../../../../labs/testing/open-lab';
 import { sumOfGauges } from '../../../../run/lesson/figure';
-import type { Named } from '../drawers';
-import { pausedStep, pressesOf } from '../testing/steps';
+import type { WidgetData } from '../renderers';
+import { pausedStep, stepStartsOf } from '../testing/steps';
 
-async function stepOf(id: string, index: number, press: ReturnType<typeof pressesOf>[number]) {
+async function stepOf(id: string, index: number, press: ReturnType<typeof stepStartsOf>[number]) {
   const { details, session } = await pausedStep(id, index, press);
   const first = (card: string) => details.cards[card]?.widgets[0];
   return {
     ...details,
     session,
-    slots: (card: string) => first(card) as Named<'slots'>,
-    phone: (card: string) => first(card) as Named<'screen'>,
+    slots: (card: string) => first(card) as WidgetData<'slots'>,
+    phone: (card: string) => first(card) as WidgetData<'screen'>,
     /** The first arrow between two nodes whose ids begin like this. */
     arrow: (from: string, to: string) =>
       details.arrows.find((one) => one.from.startsWith(from) && one.to.startsWith(to)),
@@ -108,7 +108,7 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
     expect([gainers(broken).length, gainers(cured).length]).toEqual([6, 1]);
   },
   'database-choice': (...steps) => {
-    const fates = steps.map(({ cards }) => (cards['key-value']?.widgets[0] as Named<'coins'>).are);
+    const fates = steps.map(({ cards }) => (cards['key-value']?.widgets[0] as WidgetData<'coins'>).are);
     expect(fates).toEqual(['lost', 'kept', 'given']);
   },
 };
@@ -121,7 +121,7 @@ const MORE_PRESSES_SEC: Partial<Record<string, number[]>> = {
 
 describe.each(testedLabs.filter(({ id }) => id in CLAIMS))('$id', ({ id }) => {
   it('shows what its steps claim', async () => {
-    const [first] = pressesOf((await openLab(id)).lab.scenario.seed);
+    const [first] = stepStartsOf((await openLab(id)).lab.scenario.seed);
     for (const press of [first, ...(MORE_PRESSES_SEC[id] ?? []).map((atSec) => ({ ...first, atSec }))])
       CLAIMS[id](await stepOf(id, 0, press), await stepOf(id, 1, press), await stepOf(id, 2, press));
   }, 120_000);

@@ -6,11 +6,11 @@ import { openLab, testedLabs } from '../../../../labs/testing/open-lab';
 import { runFor } from '../../../../labs/testing/runs';
 import type { Widget } from '../../../../protocol/messages';
 import { runViewOf } from '../../../../run/metrics/view';
-import { askOf, detailsAt } from '../testing/look';
-import { pausedStep, pressesOf } from '../testing/steps';
+import { detailsRequestOf, detailsAt } from '../testing/look';
+import { pausedStep, stepStartsOf } from '../testing/steps';
 
 async function stepOf(id: string, index: number) {
-  const [press] = pressesOf((await openLab(id)).lab.scenario.seed);
+  const [press] = stepStartsOf((await openLab(id)).lab.scenario.seed);
   const { session, details } = await pausedStep(id, index, press);
   const of = <N extends Widget['is']>(name: N, card?: string) =>
     Object.entries(details.cards)
@@ -130,7 +130,10 @@ describe.each(Object.keys(CLAIMS).filter((id) => testedLabs.some((lab) => lab.id
 it('the phone of a user who reaches no server of the quorum store says so', async () => {
   const { lab } = await openLab('quorum-store');
   const session = runFor(lab, 8, { inputs: ['2s isolate c1'] });
-  const { cards, arrows } = await detailsAt(session, askOf(lab, session, lab.opening?.opened ?? []));
+  const { cards, arrows } = await detailsAt(
+    session,
+    detailsRequestOf(lab, session, lab.opening?.opened ?? []),
+  );
   expect(cards.c1?.widgets).toMatchObject([{ items: [{ text: 'No answer' }], verdict: { stress: 'hurts' } }]);
   expect(arrows).toEqual([]);
 });

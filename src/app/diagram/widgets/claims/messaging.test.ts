@@ -3,10 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { openLab, testedLabs } from '../../../../labs/testing/open-lab';
 import { sumOfGauges } from '../../../../run/lesson/figure';
 import { runViewOf } from '../../../../run/metrics/view';
-import type { Named } from '../drawers';
-import { pausedStep, pressesOf } from '../testing/steps';
+import type { WidgetData } from '../renderers';
+import { pausedStep, stepStartsOf } from '../testing/steps';
 
-async function stepOf(id: string, index: number, press: ReturnType<typeof pressesOf>[number]) {
+async function stepOf(id: string, index: number, press: ReturnType<typeof stepStartsOf>[number]) {
   const { details, session } = await pausedStep(id, index, press);
   const all = (card: string) => details.cards[card]?.widgets ?? [];
   return {
@@ -14,9 +14,9 @@ async function stepOf(id: string, index: number, press: ReturnType<typeof presse
     all,
     gauge: (metric: string) => sumOfGauges(session, metric),
     count: (metric: string) => runViewOf(session).count(metric, press.atSec),
-    phone: (card: string) => all(card)[0] as Named<'screen'>,
-    pile: (card: string, at = 0) => all(card).at(at) as Named<'vessel'>,
-    rows: (card: string) => (all(card)[0] as Extract<Named<'log'>, { form: 'row' }>).rows,
+    phone: (card: string) => all(card)[0] as WidgetData<'screen'>,
+    pile: (card: string, at = 0) => all(card).at(at) as WidgetData<'vessel'>,
+    rows: (card: string) => (all(card)[0] as Extract<WidgetData<'log'>, { form: 'row' }>).rows,
     /** The first wording and the fate of each arrow between nodes whose ids begin like this. */
     between: (from: string, to: string) =>
       details.arrows
@@ -44,7 +44,7 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
   idempotency: (...steps) => {
     expect(steps.map((one) => one.between('pay', 'ledger').length)).toEqual([2, 1, 2]);
     const below = (card: string) =>
-      steps.map((one) => (one.all(card)[0] as Extract<Named<'log'>, { form: 'list' }>).below?.state);
+      steps.map((one) => (one.all(card)[0] as Extract<WidgetData<'log'>, { form: 'list' }>).below?.state);
     expect(below('pay1')).toEqual(['harm', 'good', 'harm']);
     expect(below('ledger')).toEqual(['harm', 'due', 'harm']);
   },
@@ -54,15 +54,17 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
     expect(cells(price, 'broker', 1, 'waits')).toBe(price.gauge('broker.waiting'));
   },
   'work-queue': (broken, cured, price) => {
-    expect((broken.all('c1')[0] as Named<'slots'>).lists?.[0].items).toHaveLength(
+    expect((broken.all('c1')[0] as WidgetData<'slots'>).lists?.[0].items).toHaveLength(
       broken.count('queue.losses'),
     );
-    const owed = (cured.all('c1')[0] as Named<'slots'>).lists?.[0].items ?? [];
+    const owed = (cured.all('c1')[0] as WidgetData<'slots'>).lists?.[0].items ?? [];
     expect(owed.filter(({ look }) => look === 'repeat')).toHaveLength(broken.count('queue.losses'));
     expect(broken.between('queue', 'c')).toEqual(['jobs']);
     expect(cured.between('queue', 'c')).toEqual(['jobs', 'sent again', 'sent again']);
     expect(price.between('c1', 'queue')).toEqual(['“done” is lost: lost']);
-    const twice = ['c2', 'c3'].flatMap((id) => (price.all(id)[0] as Named<'slots'>).lists?.[0].items ?? []);
+    const twice = ['c2', 'c3'].flatMap(
+      (id) => (price.all(id)[0] as WidgetData<'slots'>).lists?.[0].items ?? [],
+    );
     expect(twice.filter(({ look }) => look === 'wrong')).toHaveLength(price.count('ledger.repeatsKeptOut'));
   },
   outbox: (broken, cured, price) => {
@@ -138,7 +140,7 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
 
 describe.each(testedLabs.filter(({ id }) => id in CLAIMS))('$id', ({ id }) => {
   it('shows what its steps claim', async () => {
-    const [press] = pressesOf((await openLab(id)).lab.scenario.seed);
+    const [press] = stepStartsOf((await openLab(id)).lab.scenario.seed);
     CLAIMS[id](await stepOf(id, 0, press), await stepOf(id, 1, press), await stepOf(id, 2, press));
   }, 120_000);
 });

@@ -3,10 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { openLab, testedLabs } from '../../../../labs/testing/open-lab';
 import type { Widget } from '../../../../protocol/messages';
 import { runViewOf } from '../../../../run/metrics/view';
-import { pausedStep, pressesOf } from '../testing/steps';
+import { pausedStep, stepStartsOf } from '../testing/steps';
 
 async function stepOf(id: string, index: number) {
-  const [press] = pressesOf((await openLab(id)).lab.scenario.seed);
+  const [press] = stepStartsOf((await openLab(id)).lab.scenario.seed);
   const { session, details } = await pausedStep(id, index, press);
   const of = <N extends Widget['is']>(name: N, card: string) =>
     (details.cards[card]?.widgets ?? []).filter((one): one is Extract<Widget, { is: N }> => one.is === name);

@@ -4,18 +4,18 @@
  */
 import type { Box, Point } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
-import type { Drawer, Named } from '../drawers';
-import { box, group, line, ORIGIN, text, type Ink, type Mark, type Type } from '../marks';
+import type { WidgetRenderer, WidgetData } from '../renderers';
+import { box, group, line, ORIGIN, text, type Ink, type Mark, type TextStyle } from '../marks';
 import { cross, itemMarks, itemWidth } from '../signs';
-import { fitted, labelledValueMarks, labelledValueWidth, labelledValueWords, STRESS } from '../type';
+import { fitText, labelledValueMarks, labelledValueWidth, labelledValueText, STRESS_INK } from '../text';
 import { SHAPE_HEIGHT, shapeMarks } from './shape';
 
-type Coins = Named<'coins'>;
+type Coins = WidgetData<'coins'>;
 
 /** Below this height the text is beside the accounts, and the steps are omitted. */
-const LOW = 220;
-const WITH_SHAPE = 360;
-const BOLD: Type = { size: 15, ink: 'ink', isBold: true };
+const MIN_FULL_HEIGHT = 220;
+const MIN_HEIGHT_FOR_SHAPE = 360;
+const BOLD: TextStyle = { size: 15, ink: 'ink', isBold: true };
 
 /** A stack of coins whose base is at the origin. */
 function stack(amount: number, { width, height }: Size, fill: Ink): Mark[] {
@@ -57,7 +57,7 @@ function purseMarks({ amount, purses, are }: Coins, { width, height }: Size): Ma
   const x = { kept: left, given: right, lost: width / 2 }[are];
   const ends = purses.flatMap(({ name, place, isDown }, i) => {
     const middle = i === 0 ? left : right;
-    const type: Type = { align: 'middle', ink: isDown ? 'you' : 'ink2', isBold: isDown };
+    const textStyle: TextStyle = { align: 'middle', ink: isDown ? 'you' : 'ink2', isBold: isDown };
     const where = isDown ? [`${place} is down`, 'down'] : [`on ${place}`, place];
     const empty = { x: middle - size.width / 2, y: floor - size.height, ...size };
     return [
@@ -67,7 +67,7 @@ function purseMarks({ amount, purses, are }: Coins, { width, height }: Size): Ma
         { x: middle, y: floor + (hasPlaces ? 14 : 10) },
         { ...BOLD, size: nameSize, align: 'middle' },
       ),
-      ...(hasPlaces ? fitted(where, { x: middle, y: floor + 33 }, width * 0.4, type) : []),
+      ...(hasPlaces ? fitText(where, { x: middle, y: floor + 33 }, width * 0.4, textStyle) : []),
     ];
   });
   const [from, to] = [left + size.width / 2 + 10, right - size.width / 2 - 10];
@@ -87,7 +87,7 @@ function purseMarks({ amount, purses, are }: Coins, { width, height }: Size): Ma
     ...arrow({ x: from, y }, are === 'given' ? to : to - 18, are === 'given' ? 'acc' : 'link'),
     ...(are === 'given' ? [] : cross({ x: to - 5, y }, 5, 'you')),
     ...(hasPlaces
-      ? fitted([label], { x: width / 2, y: y - 22 }, to - from, { ...BOLD, align: 'middle' })
+      ? fitText([label], { x: width / 2, y: y - 22 }, to - from, { ...BOLD, align: 'middle' })
       : []),
   ];
 }
@@ -109,8 +109,8 @@ function stepMarks({ name, items }: Coins['steps'][number], room: Box): Mark[] {
   ];
 }
 
-const frameType = ({ frame }: Coins): Type => ({ ...BOLD, ink: frame.isOn ? 'ink' : 'you' });
-const verdictType = ({ verdict }: Coins): Type => ({ ...BOLD, ink: STRESS[verdict.stress] });
+const frameStyle = ({ frame }: Coins): TextStyle => ({ ...BOLD, ink: frame.isOn ? 'ink' : 'you' });
+const verdictStyle = ({ verdict }: Coins): TextStyle => ({ ...BOLD, ink: STRESS_INK[verdict.stress] });
 
 function frameMarks(data: Coins, room: Box): Mark[] {
   const { frame, steps, verdict } = data;
@@ -118,9 +118,9 @@ function frameMarks(data: Coins, room: Box): Mark[] {
   const high = (room.height - 54) / Math.max(1, steps.length);
   return [
     box(room, 12, frame.isOn ? { stroke: 'ink', thick: 2 } : { stroke: 'you', dash: [5, 4] }),
-    ...fitted([frame.name], { x, y: room.y + 16 }, width + 6, frameType(data)),
+    ...fitText([frame.name], { x, y: room.y + 16 }, width + 6, frameStyle(data)),
     ...steps.flatMap((step, i) => stepMarks(step, { x, y: room.y + 27 + i * high, width, height: high })),
-    ...fitted(verdict.words, { x, y: room.y + room.height - 15 }, width + 6, verdictType(data)),
+    ...fitText(verdict.words, { x, y: room.y + room.height - 15 }, width + 6, verdictStyle(data)),
   ];
 }
 
@@ -139,7 +139,7 @@ function lostMarks({ lost, amount }: Coins, { y, width, height }: Box): Mark[] {
 }
 
 /** The compact layout: the text is beside the accounts, or below them if the widget is narrow. */
-function drawLow(data: Coins, { width, height }: Size): Mark[] {
+function drawCompact(data: Coins, { width, height }: Size): Mark[] {
   const isNarrow = width < 270 && height >= 110;
   const purses = isNarrow
     ? { width, height: height - 60 }
@@ -149,16 +149,16 @@ function drawLow(data: Coins, { width, height }: Size): Mark[] {
     : [purses.width + 8, height / 2, Math.min(24, height / 3)];
   const at = (row: number): Point => ({ x, y: y + row * pitch });
   const small = { size: height < 70 || isNarrow ? 13 : 15 };
-  const lost: Type = { ...small, ink: STRESS[data.lost.stress ?? 'calm'] };
+  const lost: TextStyle = { ...small, ink: STRESS_INK[data.lost.stress ?? 'calm'] };
   return [
     ...purseMarks(data, purses),
-    ...fitted([data.frame.name], at(-1), width - x, { ...frameType(data), ...small }),
-    ...fitted(data.verdict.words, at(0), width - x, { ...verdictType(data), ...small }),
-    ...fitted([labelledValueWords(data.lost)], at(1), width - x, lost),
+    ...fitText([data.frame.name], at(-1), width - x, { ...frameStyle(data), ...small }),
+    ...fitText(data.verdict.words, at(0), width - x, { ...verdictStyle(data), ...small }),
+    ...fitText([labelledValueText(data.lost)], at(1), width - x, lost),
   ];
 }
 
-function drawHigh(data: Coins, { width, height }: Size): Mark[] {
+function drawFull(data: Coins, { width, height }: Size): Mark[] {
   const steps = Math.min(140, height * 0.53);
   const lost = Math.max(30, Math.min(76, height - steps - 136));
   const purses = Math.min(150, height - steps - lost - 16);
@@ -170,17 +170,17 @@ function drawHigh(data: Coins, { width, height }: Size): Mark[] {
 }
 
 function draw(data: Coins, { width, height }: Size): Mark[] {
-  if (height < LOW) return drawLow(data, { width, height });
-  if (height < WITH_SHAPE) return drawHigh(data, { width, height });
-  const below = drawHigh(data, { width, height: height - SHAPE_HEIGHT });
+  if (height < MIN_FULL_HEIGHT) return drawCompact(data, { width, height });
+  if (height < MIN_HEIGHT_FOR_SHAPE) return drawFull(data, { width, height });
+  const below = drawFull(data, { width, height: height - SHAPE_HEIGHT });
   return [...shapeMarks(data.shape, width), group('below', { x: 0, y: SHAPE_HEIGHT }, below)];
 }
 
-export const drawer: Drawer<Coins> = {
-  wants: () => ({ least: 190, grows: 1 }),
+export const drawer: WidgetRenderer<Coins> = {
+  widthNeeds: () => ({ least: 190, grows: 1 }),
   draw,
-  say: ({ amount, are, frame, steps, verdict, lost }) => [
-    `${frame.name}: ${amount} coins are ${are}. ${verdict.words[0] ?? ''}. ${labelledValueWords(lost)}.`,
+  describe: ({ amount, are, frame, steps, verdict, lost }) => [
+    `${frame.name}: ${amount} coins are ${are}. ${verdict.words[0] ?? ''}. ${labelledValueText(lost)}.`,
     ...steps.map(({ name, items }) => `${name}: ${items.map((item) => item.text).join(', ')}.`),
   ],
 };

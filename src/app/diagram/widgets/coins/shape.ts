@@ -1,9 +1,9 @@
 /** Draws a labelled icon of a database's data model: tables, documents, key-value pairs or wide rows. */
-import type { Named } from '../drawers';
+import type { WidgetData } from '../renderers';
 import { box, type Mark } from '../marks';
-import { fitted } from '../type';
+import { fitText } from '../text';
 
-type Shape = Named<'coins'>['shape'];
+type Shape = WidgetData<'coins'>['shape'];
 /** One rectangle of the icon. Keys are highlighted. */
 type Cell = readonly [x: number, row: number, width: number, isKey?: true];
 
@@ -47,6 +47,6 @@ export function shapeMarks(shape: Shape, width: number): Mark[] {
     ...cells.map(([x, row, wide, isKey]) =>
       box({ x, y: row * 8, width: wide, height: 6 }, 1.5, { fill: isKey ? 'ink' : 'link' }),
     ),
-    ...fitted(words, { x: 66, y: 11 }, width - 66),
+    ...fitText(words, { x: 66, y: 11 }, width - 66),
   ];
 }

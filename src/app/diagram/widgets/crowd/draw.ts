@@ -1,13 +1,13 @@
 /** Draws the `crowd` widget: exact counts above a field of dots. A label says how many things one dot stands for. */
 
 import type { Box, Point } from '../../canvas/geometry';
-import type { Drawer, Named, Place } from '../drawers';
+import type { WidgetRenderer, WidgetData, DrawContext } from '../renderers';
 import { around, box, disc, line, text, type Ink, type Mark } from '../marks';
 import { widthOf } from '../../../../ui/text-width';
-import { fitted, paragraph } from '../type';
-import { placesOf, unitOf } from './places';
+import { fitText, paragraph } from '../text';
+import { dotPositions, countPerDot } from './places';
 
-type Crowd = Named<'crowd'>;
+type Crowd = WidgetData<'crowd'>;
 type Part = Crowd['parts'][number];
 
 const INKS: Readonly<Record<Part['state'], Ink>> = {
@@ -18,11 +18,11 @@ const INKS: Readonly<Record<Part['state'], Ink>> = {
   lacks: 'bad',
 };
 const DOOR = { wide: 104, narrow: 14, half: 13 };
-const LINE = 26;
+const LINE_HEIGHT = 26;
 /** The width of the U-turn arrows for rejected clients, and the minimum field height at which they are drawn. */
-const TURN = { width: 76, from: 200 };
+const U_TURN = { width: 76, from: 200 };
 
-const exact = (count: number): string => Math.round(count).toLocaleString('en-US');
+const formatCount = (count: number): string => Math.round(count).toLocaleString('en-US');
 
 /** Draws the dots of one state. Those in the state `lacks` are hollow. */
 function dots(state: Part['state'], places: readonly number[], radius: number, isSquare = false): Mark[] {
@@ -36,21 +36,21 @@ function dots(state: Part['state'], places: readonly number[], radius: number, i
 }
 
 /** Draws the legend: a dot, the count and a label for each part. */
-function counts(parts: readonly Part[], width: number, isSquare?: boolean): Mark[] {
+function legendMarks(parts: readonly Part[], width: number, isSquare?: boolean): Mark[] {
   return parts.flatMap(({ state, count, says }, i) => {
-    const [y, ink] = [12 + i * LINE, state === 'calm' || count === 0 ? 'ink' : INKS[state]] as const;
-    const type = { size: 20, ink, isBold: true };
-    const x = 22 + widthOf(exact(count), type);
+    const [y, ink] = [12 + i * LINE_HEIGHT, state === 'calm' || count === 0 ? 'ink' : INKS[state]] as const;
+    const textStyle = { size: 20, ink, isBold: true };
+    const x = 22 + widthOf(formatCount(count), textStyle);
     return [
       ...dots(state, [5.5, y], 4.5, isSquare),
-      ...fitted([exact(count)], { x: 16, y }, width - 16, type),
-      ...fitted(says, { x, y: y + 2 }, width - x, { size: width > 260 ? 15 : 13, ink }),
+      ...fitText([formatCount(count)], { x: 16, y }, width - 16, textStyle),
+      ...fitText(says, { x, y: y + 2 }, width - x, { size: width > 260 ? 15 : 13, ink }),
     ];
   });
 }
 
 /** Draws U-turn arrows in front of the wall, for the clients that are rejected. */
-function turnMarks({ x, y, width, height }: Box): Mark[] {
+function rejectionMarks({ x, y, width, height }: Box): Mark[] {
   const [middle, right, paint] = [y + height / 2, x + width - 14, { stroke: 'bad', thick: 2.5 } as const];
   const turns = [-1, 1].flatMap((way) => {
     const [from, back] = [middle + way * 22, middle + way * 50];
@@ -74,8 +74,11 @@ function turnMarks({ x, y, width, height }: Box): Mark[] {
       ),
     ];
   });
-  const type = { size: 15, ink: 'bad', isBold: true, align: 'middle' } as const;
-  return [...turns, ...paragraph('refused, try again', { x: x + width / 2, y: middle + 70 }, width, 2, type)];
+  const textStyle = { size: 15, ink: 'bad', isBold: true, align: 'middle' } as const;
+  return [
+    ...turns,
+    ...paragraph('refused, try again', { x: x + width / 2, y: middle + 70 }, width, 2, textStyle),
+  ];
 }
 
 /** Draws the admission limit (`door`): a wall with a gap, an arrow through it, and the admitted rate. */
@@ -92,8 +95,8 @@ function doorMarks(
   const [left, room, end] = [x + 18, width - 18, x + 62];
   const through = { stroke: inPerSec > 0 ? 'acc' : 'link', thick: 2.5 } as const;
   const words = (count: number, what: string, top: number, ink: Ink): Mark[] => [
-    ...fitted([`${exact(count)}/s`], { x: left, y: top }, room, { size: 17, ink, isBold: true }),
-    ...fitted([what], { x: left, y: top + 17 }, room, { size: 15, ink }),
+    ...fitText([`${formatCount(count)}/s`], { x: left, y: top }, room, { size: 17, ink, isBold: true }),
+    ...fitText([what], { x: left, y: top + 17 }, room, { size: 15, ink }),
   ];
   const isLow = height < 100;
   const arrow = [
@@ -116,22 +119,27 @@ function doorMarks(
         through,
       ),
     );
-  const letIn = words(inPerSec, says, isLow ? middle - 8 : middle - 38, inPerSec > 0 ? 'acc' : 'ink2');
-  const most = mostPerSec === undefined || isLow ? '' : `has room for ${exact(mostPerSec)}/s`;
+  const admittedMarks = words(
+    inPerSec,
+    says,
+    isLow ? middle - 8 : middle - 38,
+    inPerSec > 0 ? 'acc' : 'ink2',
+  );
+  const most = mostPerSec === undefined || isLow ? '' : `has room for ${formatCount(mostPerSec)}/s`;
   const limit = most ? paragraph(most, { x: left, y: middle + 24 }, room, 2, { size: 15 }) : [];
-  return [...posts, ...arrow, ...(height >= 36 ? letIn : []), ...limit];
+  return [...posts, ...arrow, ...(height >= 36 ? admittedMarks : []), ...limit];
 }
 
-function offMarks(words: string, { width, height }: Place<Crowd>): Mark[] {
-  const type = { size: 15, ink: 'you', isBold: true, align: 'middle' } as const;
+function offMarks(words: string, { width, height }: DrawContext<Crowd>): Mark[] {
+  const textStyle = { size: 15, ink: 'you', isBold: true, align: 'middle' } as const;
   return [
     box({ x: 1, y: 1, width: width - 2, height: height - 2 }, 10, { stroke: 'you', thick: 2, dash: [6, 6] }),
-    ...paragraph(words, { x: width / 2, y: height / 2 }, width - 16, height >= 60 ? 2 : 1, type),
+    ...paragraph(words, { x: width / 2, y: height / 2 }, width - 16, height >= 60 ? 2 : 1, textStyle),
   ];
 }
 
 /** Circles the dot of the followed user, and labels it on the side that has space. */
-function youMarks(dot: Point | undefined, field: Box): Mark[] {
+function followedUserMarks(dot: Point | undefined, field: Box): Mark[] {
   if (!dot || field.height < 60) return [];
   const at = { x: dot.x + (dot.x - field.x > 50 ? -29 : 29), y: Math.max(field.y + 11, dot.y - 6) };
   return [
@@ -141,7 +149,7 @@ function youMarks(dot: Point | undefined, field: Box): Mark[] {
   ];
 }
 
-function draw(data: Crowd, place: Place<Crowd>): Mark[] {
+function draw(data: Crowd, place: DrawContext<Crowd>): Mark[] {
   const { noun, form, parts, door, off } = data;
   const { width, height, alike } = place;
   if (off !== undefined) return offMarks(off, place);
@@ -150,13 +158,13 @@ function draw(data: Crowd, place: Place<Crowd>): Mark[] {
   const isLow = height < 130 && width >= 420;
   const lines = Math.min(
     Math.max(...same.map((one) => one.parts.length)),
-    Math.floor(height / (isLow ? LINE : (data.isSquare ? 2 : 3) * LINE)) || 1,
+    Math.floor(height / (isLow ? LINE_HEIGHT : (data.isSquare ? 2 : 3) * LINE_HEIGHT)) || 1,
   );
   const named = parts.filter(({ count }, i) => count > 0 || i === 0).slice(-lines);
-  const [left, top] = isLow ? [Math.max(160, Math.min(280, width / 2.2)), 0] : [0, lines * LINE + 4];
+  const [left, top] = isLow ? [Math.max(160, Math.min(280, width / 2.2)), 0] : [0, lines * LINE_HEIGHT + 4];
   const hasUnit = height >= 60;
   const doorWidth = door ? (width - left >= 240 ? DOOR.wide : DOOR.narrow) : 0;
-  const turnWidth = door?.refusedPerSec && height - top >= TURN.from && width >= 360 ? TURN.width : 0;
+  const turnWidth = door?.refusedPerSec && height - top >= U_TURN.from && width >= 360 ? U_TURN.width : 0;
   const field = {
     x: left,
     y: top,
@@ -173,8 +181,8 @@ function draw(data: Crowd, place: Place<Crowd>): Mark[] {
   );
   // A small number of machines fit into one row.
   if (data.isSquare && size <= 12) field.height = Math.min(field.height, (1.5 * field.width) / size);
-  const unit = unitOf(size, field);
-  const { places, pitch } = placesOf(form, Math.ceil(size / unit), field);
+  const unit = countPerDot(size, field);
+  const { places, pitch } = dotPositions(form, Math.ceil(size / unit), field);
   const numbers = places.flatMap(({ x, y }) => [x, y]);
   const drawn = parts.flatMap(({ state, count }) =>
     dots(
@@ -185,28 +193,32 @@ function draw(data: Crowd, place: Place<Crowd>): Mark[] {
     ),
   );
   const free: Mark[] = door ? [] : [{ is: 'dots', places: numbers, radius: 1, fill: 'line2' }];
-  const says = `a dot is ${exact(unit)} ${noun}`;
+  const says = `a dot is ${formatCount(unit)} ${noun}`;
   return [
-    ...counts(named, isLow ? left - 4 : width, data.isSquare),
+    ...legendMarks(named, isLow ? left - 4 : width, data.isSquare),
     ...free,
     ...drawn,
-    ...(data.followed === undefined ? [] : youMarks(places[Math.floor(data.followed / unit)], field)),
+    ...(data.followed === undefined
+      ? []
+      : followedUserMarks(places[Math.floor(data.followed / unit)], field)),
     ...(door ? doorMarks(door, { ...field, x: width - doorWidth, width: doorWidth }) : []),
-    ...(turnWidth > 0 ? turnMarks({ ...field, x: field.x + field.width, width: turnWidth }) : []),
+    ...(turnWidth > 0 ? rejectionMarks({ ...field, x: field.x + field.width, width: turnWidth }) : []),
     ...(hasUnit && unit > 1
-      ? fitted([says], { x: 0, y: height - 7 }, isLow ? left : width, { size: 12 })
+      ? fitText([says], { x: 0, y: height - 7 }, isLow ? left : width, { size: 12 })
       : []),
   ];
 }
 
-export const drawer: Drawer<Crowd> = {
-  wants: ({ door }) => ({ least: door ? 170 : 130, grows: door ? 1.5 : 1 }),
+export const drawer: WidgetRenderer<Crowd> = {
+  widthNeeds: ({ door }) => ({ least: door ? 170 : 130, grows: door ? 1.5 : 1 }),
   draw,
-  say: ({ noun, parts, door, off }) => [
+  describe: ({ noun, parts, door, off }) => [
     off ?? `The ${noun}.`,
-    ...parts.map(({ count, says }) => `${exact(count)} ${says[0] ?? ''}.`),
+    ...parts.map(({ count, says }) => `${formatCount(count)} ${says[0] ?? ''}.`),
     ...(door
-      ? [`In a second, ${exact(door.inPerSec)} are ${door.says}, and ${exact(door.refusedPerSec)} refused.`]
+      ? [
+          `In a second, ${formatCount(door.inPerSec)} are ${door.says}, and ${formatCount(door.refusedPerSec)} refused.`,
+        ]
       : []),
   ],
 };

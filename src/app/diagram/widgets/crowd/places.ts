@@ -1,25 +1,25 @@
 /** Computes the positions of a crowd's dots, in the order in which they fill. They do not depend on the counts. */
 import type { Box, Point } from '../../canvas/geometry';
-import type { Named } from '../drawers';
+import type { WidgetData } from '../renderers';
 
-const MOST_DOTS = 1_000;
+const MAX_DOTS = 1_000;
 const PITCH = { least: 7, most: 34 };
 
 /** The number of things for which a dot stands: 1, 2 or 5 times a power of ten. */
-export function unitOf(size: number, { width, height }: Box): number {
-  const room = Math.min(MOST_DOTS, Math.floor(width / PITCH.least) * Math.floor(height / PITCH.least));
+export function countPerDot(size: number, { width, height }: Box): number {
+  const capacity = Math.min(MAX_DOTS, Math.floor(width / PITCH.least) * Math.floor(height / PITCH.least));
   for (let power = 1; ; power *= 10)
-    for (const step of [1, 2, 5]) if (size / (step * power) <= Math.max(1, room)) return step * power;
+    for (const step of [1, 2, 5]) if (size / (step * power) <= Math.max(1, capacity)) return step * power;
 }
 
 /** A deterministic pseudo-random number from 0 to 1. */
-function rough(cell: number): number {
+function hashToUnit(cell: number): number {
   const mixed = (value: number): number => Math.imul(value ^ (value >>> 15), 0x85ebca6b);
   return (mixed(mixed(Math.imul(cell + 1, 0x9e3779b1))) >>> 16) / 0x10000;
 }
 
-export function placesOf(
-  form: Named<'crowd'>['form'],
+export function dotPositions(
+  form: WidgetData<'crowd'>['form'],
   dots: number,
   field: Box,
 ): { places: Point[]; pitch: number } {
@@ -36,8 +36,8 @@ export function placesOf(
     const rank = {
       fills: column - row * across,
       spreads: i,
-      presses: toDoor * (1 + rough(i) / 3),
-      scattered: rough(i),
+      presses: toDoor * (1 + hashToUnit(i) / 3),
+      scattered: hashToUnit(i),
     };
     const x = field.x + field.width - (across - column - 0.5) * pitch;
     return { x, y: field.y + field.height - (down - row - 0.5) * pitch, rank: rank[form] };

@@ -3,7 +3,7 @@
  * rejects it.
  */
 import type { Size } from '../../../../ui/use-size';
-import type { Drawer, Named } from '../drawers';
+import type { WidgetRenderer, WidgetData } from '../renderers';
 import {
   around,
   box,
@@ -12,27 +12,27 @@ import {
   line,
   text,
   type Ink,
-  type Leg,
+  type PathSegment,
   type Mark,
   type Paint,
-  type Type,
+  type TextStyle,
 } from '../marks';
 import { tick } from '../signs';
 import { widthOf } from '../../../../ui/text-width';
-import { fitted, paragraph } from '../type';
+import { fitText, paragraph } from '../text';
 import { tableMarks } from './table';
 
-type Gates = Named<'gates'>;
+type Gates = WidgetData<'gates'>;
 type Lane = Gates['lanes'][number];
 
 const LANE = { least: 26, withPill: 46, most: 120 };
-const WHO: Type = { size: 15, isBold: true };
-const PILL: Type = { size: 14, ink: 'on-acc', isBold: true, align: 'middle' };
+const SENDER_STYLE: TextStyle = { size: 15, isBold: true };
+const PILL: TextStyle = { size: 14, ink: 'on-acc', isBold: true, align: 'middle' };
 /** From this width on, a lane shows what its sender carries. */
 const WIDE = 520;
 /** From this width on, the text is large. */
 const LARGE = 760;
-const QUOTE = 100;
+const QUOTE_HEIGHT = 100;
 /** The card's padding and header height, which the line of a gate's outgoing call has to cross. */
 const CARD = { pad: 14, head: 42 };
 /** In a short lane the name is left of the pill, and has this width. */
@@ -46,13 +46,14 @@ interface Grid extends Size {
   xOf: (gate: number) => number;
 }
 
-const thickOf = ({ perSec = 0 }: Lane, grid: Grid): number =>
+const thicknessOf = ({ perSec = 0 }: Lane, grid: Grid): number =>
   Math.min(grid.lane / 3, 16, 2 + Math.sqrt(perSec) / 2);
 
-const stroke = (from: Leg, to: Leg, ink: Ink, thick = 2): Mark => line([from, to], { stroke: ink, thick });
+const stroke = (from: PathSegment, to: PathSegment, ink: Ink, thick = 2): Mark =>
+  line([from, to], { stroke: ink, thick });
 
 /** Draws the gates' names in one row if all fit, or else staggered in two. Also returns the height used. */
-function heads({ gates }: Gates, { pitch, xOf, width, height }: Omit<Grid, 'lane'>): [Mark[], number] {
+function headerMarks({ gates }: Gates, { pitch, xOf, width, height }: Omit<Grid, 'lane'>): [Mark[], number] {
   const fits = (size: number): boolean =>
     gates.every(({ name }) =>
       name.split('|').some((one) => widthOf(one, { size, isBold: true }) <= pitch - 4),
@@ -63,11 +64,11 @@ function heads({ gates }: Gates, { pitch, xOf, width, height }: Omit<Grid, 'lane
     const [x, ink] = [xOf(i), isOff ? ('you' as const) : ('ink' as const)];
     const room = Math.min((size ? pitch : 2 * pitch) - 3, 2 * (width - x));
     const at = { x, y: 9 + (size ? 0 : (i % 2) * 15) };
-    const under: Type = isOff ? { size: 15, ink, isBold: true } : { size: size === 18 ? 15 : 12 };
+    const under: TextStyle = isOff ? { size: 15, ink, isBold: true } : { size: size === 18 ? 15 : 12 };
     return [
-      ...fitted(name.split('|'), at, room, { size: size ?? 12, ink, isBold: true, align: 'middle' }),
+      ...fitText(name.split('|'), at, room, { size: size ?? 12, ink, isBold: true, align: 'middle' }),
       ...(hasHints
-        ? fitted([isOff ? 'off' : (hint ?? '')], { x, y: 29 }, room, { ...under, align: 'middle' })
+        ? fitText([isOff ? 'off' : (hint ?? '')], { x, y: 29 }, room, { ...under, align: 'middle' })
         : []),
     ];
   });
@@ -76,37 +77,37 @@ function heads({ gates }: Gates, { pitch, xOf, width, height }: Omit<Grid, 'lane
 
 /** The name of the sender. Where there is room, it stands above a pill with what the sender carries. */
 function senderMarks(own: Lane, ink: Ink, grid: Grid): Mark[] {
-  const [{ who, small = '', carries }, { names, lane }, thick] = [own, grid, thickOf(own, grid)];
-  const [wide, name] = [widthOf(carries ?? '', PILL) + 16, widthOf(who, WHO) + 6];
+  const [{ who, small = '', carries }, { names, lane }, thick] = [own, grid, thicknessOf(own, grid)];
+  const [wide, name] = [widthOf(carries ?? '', PILL) + 16, widthOf(who, SENDER_STYLE) + 6];
   if (carries && lane < LANE.withPill && NAME_BESIDE + wide <= names)
     return [
       stroke([NAME_BESIDE + wide, 0], [names + 4, 0], ink, thick),
       box({ x: NAME_BESIDE, y: -11, width: wide, height: 22 }, 11, { fill: ink }),
       text(carries, { x: NAME_BESIDE + wide / 2, y: 0 }, PILL),
-      ...fitted([`${who} ${small}`, who], { x: 0, y: 0 }, NAME_BESIDE - 4, { ...WHO, ink }),
+      ...fitText([`${who} ${small}`, who], { x: 0, y: 0 }, NAME_BESIDE - 4, { ...SENDER_STYLE, ink }),
     ];
   if (carries && wide <= names && lane >= LANE.withPill)
     return [
       stroke([wide, 0], [names + 4, 0], ink, thick),
       box({ x: 0, y: -11, width: wide, height: 22 }, 11, { fill: ink }),
       text(carries, { x: wide / 2, y: 0 }, PILL),
-      ...fitted([who], { x: 0, y: -21 }, names, { ...WHO, ink }),
-      ...fitted([small], { x: name, y: -21 }, names - name, { size: 15, ink: 'ink' }),
+      ...fitText([who], { x: 0, y: -21 }, names, { ...SENDER_STYLE, ink }),
+      ...fitText([small], { x: name, y: -21 }, names - name, { size: 15, ink: 'ink' }),
     ];
-  const below = lane >= 36 ? fitted([small], { x: 0, y: 9 }, names - 4) : [];
+  const below = lane >= 36 ? fitText([small], { x: 0, y: 9 }, names - 4) : [];
   const from = Math.max(name, widthOf(small) + 6);
   return [
     ...(from < names ? [stroke([from + thick / 2, 0], [names + 4, 0], ink, thick)] : []),
-    ...fitted([who], { x: 0, y: below.length > 0 ? -8 : 0 }, names, { ...WHO, ink }),
+    ...fitText([who], { x: 0, y: below.length > 0 ? -8 : 0 }, names, { ...SENDER_STYLE, ink }),
     ...below,
   ];
 }
 
 /** Draws the outcome at the end of a lane. */
 function endMarks(ends: readonly string[], x: number, ink: Ink, { width, lane }: Grid): Mark[] {
-  const type: Type = { size: width >= LARGE ? 18 : 15, ink, isBold: true };
+  const textStyle: TextStyle = { size: width >= LARGE ? 18 : 15, ink, isBold: true };
   for (const words of ends) {
-    const lines = paragraph(words, { x, y: 0 }, width - x, lane >= 44 ? 2 : 1, type);
+    const lines = paragraph(words, { x, y: 0 }, width - x, lane >= 44 ? 2 : 1, textStyle);
     if (lines.length > 0) return lines.map((one) => ({ ...one, y: one.y - (lines.length - 1) * 10 }));
   }
   return [];
@@ -128,7 +129,7 @@ function laneMarks(lane: Lane, { gates }: Gates, grid: Grid): Mark[] {
     : [-6, 6].map((y) => stroke([end - 8, y], [end, 0], ink));
   const why = exception !== undefined && grid.lane >= 56 && !isStopped ? [exception] : [];
   const whyAt = { x: end - 2, y: 19 };
-  const whyType: Type = { ink: 'warn', isBold: true, align: 'end' };
+  const whyType: TextStyle = { ink: 'warn', isBold: true, align: 'end' };
   const plate = {
     x: end - widthOf(why[0] ?? '', whyType) - 4,
     y: 11,
@@ -137,7 +138,7 @@ function laneMarks(lane: Lane, { gates }: Gates, grid: Grid): Mark[] {
   };
   const isBad = hasFailed === true || isStopped !== (isHarmful === true);
   return [
-    stroke([grid.names + 4, 0], [end, 0], ink, thickOf(lane, grid)),
+    stroke([grid.names + 4, 0], [end, 0], ink, thicknessOf(lane, grid)),
     ...senderMarks(lane, ink, grid),
     ...ticks,
     ...last,
@@ -147,9 +148,9 @@ function laneMarks(lane: Lane, { gates }: Gates, grid: Grid): Mark[] {
 }
 
 /** Selects at most `maxLanes` lanes, preferring those that are rejected or malicious. */
-function chosen({ gates, lanes }: Gates, most: number): Lane[] {
+function selectLanes({ gates, lanes }: Gates, maxLanes: number): Lane[] {
   const isPlain = ({ passed, isHarmful }: Lane): number => Number(passed === gates.length && !isHarmful);
-  const kept = lanes.toSorted((a, b) => isPlain(a) - isPlain(b)).slice(0, most);
+  const kept = lanes.toSorted((a, b) => isPlain(a) - isPlain(b)).slice(0, maxLanes);
   return lanes.filter((lane) => kept.includes(lane));
 }
 
@@ -164,16 +165,16 @@ function quoteMarks(quote: NonNullable<Gates['quote']>, width: number): Mark[] {
     .find(({ before, size }) => widthOf(before + typed + after, { size, isBold: true }) + 60 <= width);
   if (!fit) return [];
   const { before, size } = fit;
-  const [type, y] = [{ size, ink: 'ink', isBold: true } as const, 54];
-  const [x, wide] = [14 + widthOf(before, type) + pad + gap, widthOf(typed, type)];
+  const [textStyle, y] = [{ size, ink: 'ink', isBold: true } as const, 54];
+  const [x, wide] = [14 + widthOf(before, textStyle) + pad + gap, widthOf(typed, textStyle)];
   const frame = { x: x - pad + 2, y: y - 19, width: wide + 2 * pad - 4, height: 38 };
   return [
-    box({ x: 0, y: 0, width, height: QUOTE - 14 }, 10, { fill: 'ground' }),
-    ...fitted([title], { x: 14, y: 18 }, width - 28, { size: 15 }),
+    box({ x: 0, y: 0, width, height: QUOTE_HEIGHT - 14 }, 10, { fill: 'ground' }),
+    ...fitText([title], { x: 14, y: 18 }, width - 28, { size: 15 }),
     ...(isApart ? [box(frame, 8, { stroke: 'acc', fill: 'acc2' })] : []),
-    text(before, { x: x - pad - gap, y }, { ...type, align: 'end' }),
-    text(typed, { x, y }, { ...type, ink: isApart ? 'ink' : isHarmful ? 'bad' : 'acc' }),
-    text(after, { x: x + wide + pad, y }, type),
+    text(before, { x: x - pad - gap, y }, { ...textStyle, align: 'end' }),
+    text(typed, { x, y }, { ...textStyle, ink: isApart ? 'ink' : isHarmful ? 'bad' : 'acc' }),
+    text(after, { x: x + wide + pad, y }, textStyle),
   ].filter((mark) => mark.is !== 'text' || mark.text !== '');
 }
 
@@ -187,8 +188,8 @@ function drawLanes(data: Gates, { width, height }: Size): Mark[] {
   const { gates } = data;
   const wanted = data.lanes.map(({ who, carries = '' }) =>
     width < WIDE
-      ? widthOf(who, WHO)
-      : Math.max(width >= LARGE + 200 ? 236 : 132, widthOf(who, WHO), widthOf(carries, PILL) + 16),
+      ? widthOf(who, SENDER_STYLE)
+      : Math.max(width >= LARGE + 200 ? 236 : 132, widthOf(who, SENDER_STYLE), widthOf(carries, PILL) + 16),
   );
   const names = Math.min(width / 4, Math.max(48, ...wanted));
   const behind = width < WIDE ? Math.max(44, width / 7) : width / 5;
@@ -205,8 +206,8 @@ function drawLanes(data: Gates, { width, height }: Size): Mark[] {
       ? stroke([xOf(i), -6], [xOf(i), -CARD.head], calls.isFlood ? 'bad' : 'acc', calls.isFlood ? 9 : 2)
       : [];
   });
-  const [titles, top] = heads(data, across);
-  const lanes = chosen(data, Math.max(0, Math.floor((height - top) / LANE.least)));
+  const [titles, top] = headerMarks(data, across);
+  const lanes = selectLanes(data, Math.max(0, Math.floor((height - top) / LANE.least)));
   const grid = { ...across, lane: Math.min(LANE.most, (height - top) / Math.max(1, lanes.length)) };
   const yOf = (i: number): number => top + (i + 0.5) * grid.lane;
   const posts = gates.map((gate, at) => {
@@ -219,8 +220,9 @@ function drawLanes(data: Gates, { width, height }: Size): Mark[] {
 }
 
 function draw(data: Gates, { width, height }: Size): Mark[] {
-  const quote = data.quote && height >= QUOTE + (data.table ? 110 : 140) ? quoteMarks(data.quote, width) : [];
-  const y = quote.length > 0 ? QUOTE : 0;
+  const quote =
+    data.quote && height >= QUOTE_HEIGHT + (data.table ? 110 : 140) ? quoteMarks(data.quote, width) : [];
+  const y = quote.length > 0 ? QUOTE_HEIGHT : 0;
   const rest = { width, height: height - y };
   return [
     ...quote,
@@ -228,7 +230,7 @@ function draw(data: Gates, { width, height }: Size): Mark[] {
   ];
 }
 
-function say({ gates, lanes, table }: Gates): string[] {
+function describe({ gates, lanes, table }: Gates): string[] {
   if (table)
     return [table.title, ...table.rows.map(({ cells, says }) => [...cells, says.split('|')[0]].join(', '))];
   const names = gates.map(({ name, isOff }) => `${name.split('|')[0] ?? ''}${isOff ? ' (off)' : ''}`);
@@ -242,4 +244,8 @@ function say({ gates, lanes, table }: Gates): string[] {
   ];
 }
 
-export const drawer: Drawer<Named<'gates'>> = { wants: () => ({ least: 300, grows: 3 }), draw, say };
+export const drawer: WidgetRenderer<WidgetData<'gates'>> = {
+  widthNeeds: () => ({ least: 300, grows: 3 }),
+  draw,
+  describe,
+};

@@ -3,22 +3,22 @@
  * wrongly believes that it still holds the lease is vermillion.
  */
 import { formatSince } from '../../../../ui/format';
-import type { Drawer, Named, Place } from '../drawers';
-import { around, box, group, line, text, type Ink, type Mark, type Type } from '../marks';
+import type { WidgetRenderer, WidgetData, DrawContext } from '../renderers';
+import { around, box, group, line, text, type Ink, type Mark, type TextStyle } from '../marks';
 import { widthOf } from '../../../../ui/text-width';
-import { fitted } from '../type';
+import { fitText } from '../text';
 
-type Lease = Named<'lease'>;
+type Lease = WidgetData<'lease'>;
 type Span = Lease['spans'][number];
 
 /** The time window, in lease durations: its length, its past part, and the margins around a followed incident. */
 const WINDOW = { all: 2.5, past: 1.5, beforeCase: 1.1, afterCase: 0.4 };
-const NOTE = 24;
+const NOTE_HEIGHT = 24;
 /** The width reserved for the names of the holders. */
-const NAMES = 34;
-const TOKEN: Type = { size: 12, ink: 'ink', isBold: true, align: 'middle' };
-const ON_BRIGHT: Type = { size: 15, ink: 'on-acc', isBold: true };
-const NOTES = { fault: 'you', harm: 'bad', cost: 'warn', news: 'ink' } as const;
+const NAME_WIDTH = 34;
+const TOKEN: TextStyle = { size: 12, ink: 'ink', isBold: true, align: 'middle' };
+const ON_BRIGHT: TextStyle = { size: 15, ink: 'on-acc', isBold: true };
+const NOTE_INKS = { fault: 'you', harm: 'bad', cost: 'warn', news: 'ink' } as const;
 
 interface Scale {
   xOf: (us: number) => number;
@@ -28,7 +28,7 @@ interface Scale {
   height: number;
 }
 
-const upright = (x: number, top: number, bottom: number, stroke: Ink, dash?: [number, number]): Mark =>
+const verticalLine = (x: number, top: number, bottom: number, stroke: Ink, dash?: [number, number]): Mark =>
   line(
     [
       [x, top],
@@ -39,23 +39,23 @@ const upright = (x: number, top: number, bottom: number, stroke: Ink, dash?: [nu
 
 const rowsOf = (lease: Lease): Lease[] => [lease, ...(lease.others ?? [])];
 
-function sharing(lease: Lease, alike: readonly Lease[]): Lease[] {
+function leasesInGroup(lease: Lease, alike: readonly Lease[]): Lease[] {
   return lease.group === undefined
     ? [lease]
     : alike.filter((one) => one.group === lease.group).flatMap(rowsOf);
 }
 
 /** The visible time window. It slides with the present, but stops at the first incident that its group follows. */
-function windowOf(lease: Lease, { alike, nowUs }: Place<Lease>) {
-  const all = sharing(lease, alike);
+function windowOf(lease: Lease, { alike, nowUs }: DrawContext<Lease>) {
+  const all = leasesInGroup(lease, alike);
   const lastsUs = Math.max(lease.lastsUs, ...all.map((one) => one.lastsUs));
-  const cases = all
+  const incidents = all
     .flatMap(({ followed }) => followed ?? [])
     .sort((a, b) => a.atUs - b.atUs || b.untilUs - a.untilUs);
-  const [first] = cases;
+  const [first] = incidents;
   // Several consecutive incidents extend the window.
   const lengthUs =
-    WINDOW.all * lastsUs + Math.min(2 * lastsUs, (cases.at(-1)?.atUs ?? 0) - (first?.atUs ?? 0));
+    WINDOW.all * lastsUs + Math.min(2 * lastsUs, (incidents.at(-1)?.atUs ?? 0) - (first?.atUs ?? 0));
   const caseUs = first
     ? Math.max(
         first.atUs - WINDOW.beforeCase * lastsUs,
@@ -66,7 +66,7 @@ function windowOf(lease: Lease, { alike, nowUs }: Place<Lease>) {
 }
 
 /** Draws the token, the label and the reason for the end on the elapsed part of a bar. */
-function pastWords({ token, says, end }: Span, from: number, to: number, middle: number): Mark[] {
+function elapsedLabelMarks({ token, says, end }: Span, from: number, to: number, middle: number): Mark[] {
   const marks: Mark[] = [];
   let [left, right] = [from + 6, to - 6];
   const wide = Math.max(22, widthOf(String(token), TOKEN) + 6);
@@ -75,14 +75,14 @@ function pastWords({ token, says, end }: Span, from: number, to: number, middle:
     marks.push(box(around(at, wide, 22), 11, { fill: 'ground' }), text(String(token), at, TOKEN));
     left = at.x + wide / 2 + 5;
   }
-  const type: Type = { size: 15, ink: 'ink', isBold: true };
-  const ending = fitted([end ?? ''], { x: right, y: middle }, right - left, {
-    ...type,
+  const textStyle: TextStyle = { size: 15, ink: 'ink', isBold: true };
+  const ending = fitText([end ?? ''], { x: right, y: middle }, right - left, {
+    ...textStyle,
     ink: 'warn',
     align: 'end',
   });
-  if (end && ending.length > 0) right -= widthOf(end, type) + 10;
-  return [...marks, ...ending, ...fitted(says, { x: left, y: middle }, right - left, type)];
+  if (end && ending.length > 0) right -= widthOf(end, textStyle) + 10;
+  return [...marks, ...ending, ...fitText(says, { x: left, y: middle }, right - left, textStyle)];
 }
 
 function spanMarks(span: Span, { xOf, nowUs, lastsUs, y, height }: Scale): Mark[] {
@@ -94,11 +94,11 @@ function spanMarks(span: Span, { xOf, nowUs, lastsUs, y, height }: Scale): Mark[
     right - left < 2 ? [] : [box({ x: left, y, width: right - left - 1, height }, 5, { fill })];
   const bright = (left: number, fill: Ink, words: readonly string[]): Mark[] => [
     ...bar(left, until, fill),
-    ...fitted(words, { x: left + 7, y: middle }, until - left - 12, ON_BRIGHT),
+    ...fitText(words, { x: left + 7, y: middle }, until - left - 12, ON_BRIGHT),
   ];
   const past = [
     ...bar(from, over, untilUs > nowUs && !stale ? 'acc2' : 'line2'),
-    ...pastWords(span, from, over, middle),
+    ...elapsedLabelMarks(span, from, over, middle),
   ];
   if (stale) return [...past, ...bright(over, 'bad', stale.says)];
   return [...past, ...bright(now, untilUs - nowUs < lastsUs / 5 ? 'warn' : 'acc', ahead)];
@@ -106,76 +106,82 @@ function spanMarks(span: Span, { xOf, nowUs, lastsUs, y, height }: Scale): Mark[
 
 /** Draws a bracket below the bars, with its note inside or else beside it. */
 function noteMarks(note: NonNullable<Lease['note']>, { xOf, y, height }: Scale, room: number): Mark[] {
-  const [from, until, top, ink] = [xOf(note.fromUs), xOf(note.untilUs), y + height + 4, NOTES[note.is]];
+  const [from, until, top, ink] = [xOf(note.fromUs), xOf(note.untilUs), y + height + 4, NOTE_INKS[note.is]];
   if (until <= 0) return [];
-  const type: Type = { size: 15, ink, isBold: true };
-  const words = note.says.find((one) => widthOf(one, type) <= room - 6);
+  const textStyle: TextStyle = { size: 15, ink, isBold: true };
+  const words = note.says.find((one) => widthOf(one, textStyle) <= room - 6);
   if (!words) return [];
-  const x = Math.min(from + 6, room - widthOf(words, type));
+  const x = Math.min(from + 6, room - widthOf(words, textStyle));
   const bracket = line(
     [
       [from, top + 6],
       [from, top],
       [until, top],
-      [until, top + (until > x + widthOf(words, type) ? 6 : 0)],
+      [until, top + (until > x + widthOf(words, textStyle) ? 6 : 0)],
     ],
     { stroke: ink, thick: 2 },
   );
-  return [bracket, text(words, { x, y: top + 13 }, type)];
+  return [bracket, text(words, { x, y: top + 13 }, textStyle)];
 }
 
-function drawRow(lease: Lease, place: Place<Lease>): Mark[] {
+function drawRow(lease: Lease, place: DrawContext<Lease>): Mark[] {
   const { width, nowUs } = place;
   const { fromUs, lengthUs, lastsUs, caseUs } = windowOf(lease, place);
   const xOf = (us: number): number => Math.max(0, Math.min(width, ((us - fromUs) / lengthUs) * width));
-  const hasNotes = place.height >= 26 + NOTE;
-  const height = Math.min(36, place.height - (hasNotes ? NOTE + 1 : 0));
-  const y = Math.max(0, (place.height - height - (hasNotes ? NOTE : 0)) / 2);
+  const hasNotes = place.height >= 26 + NOTE_HEIGHT;
+  const height = Math.min(36, place.height - (hasNotes ? NOTE_HEIGHT + 1 : 0));
+  const y = Math.max(0, (place.height - height - (hasNotes ? NOTE_HEIGHT : 0)) / 2);
   const scale = { xOf, nowUs, lastsUs, y, height };
-  const [now, isNowIn, middle] = [xOf(nowUs), nowUs <= fromUs + lengthUs, y + height / 2];
+  const [now, isNowVisible, middle] = [xOf(nowUs), nowUs <= fromUs + lengthUs, y + height / 2];
   const note =
     lease.note && hasNotes
-      ? noteMarks(lease.note, scale, lease.side === 'truth' ? now - (isNowIn ? 24 : 80) : width)
+      ? noteMarks(lease.note, scale, lease.side === 'truth' ? now - (isNowVisible ? 24 : 80) : width)
       : [];
   const marks: Mark[] = [
-    ...fitted([lease.name ?? ''], { x: -NAMES, y: middle }, NAMES - 2, {
+    ...fitText([lease.name ?? ''], { x: -NAME_WIDTH, y: middle }, NAME_WIDTH - 2, {
       size: 17,
       ink: 'ink',
       isBold: true,
     }),
     box({ x: 0, y, width, height }, 5, { fill: 'line', tint: 0.35 }),
-    ...(caseUs !== undefined && xOf(caseUs) > 0 ? [upright(xOf(caseUs), 0, y + height, 'bad', [3, 4])] : []),
+    ...(caseUs !== undefined && xOf(caseUs) > 0
+      ? [verticalLine(xOf(caseUs), 0, y + height, 'bad', [3, 4])]
+      : []),
     ...lease.spans.flatMap((span) => spanMarks(span, scale)),
     ...note,
   ];
-  if (!isNowIn) {
+  if (!isNowVisible) {
     const at = { x: width, y: y + height + 12 };
-    const isTold = lease.side === 'truth' && hasNotes && nowUs - fromUs - lengthUs > lastsUs / 2;
-    return isTold
+    const showsAge = lease.side === 'truth' && hasNotes && nowUs - fromUs - lengthUs > lastsUs / 2;
+    return showsAge
       ? [...marks, text(`${formatSince(nowUs - fromUs - lengthUs)} ago`, at, { ink: 'ink', align: 'end' })]
       : marks;
   }
   const isIdle = lease.spans.every(({ untilUs }) => untilUs <= nowUs);
   if (isIdle && lease.idle)
-    marks.push(...fitted([lease.idle], { x: now + 8, y: middle }, width - now - 8, { size: 15 }));
+    marks.push(...fitText([lease.idle], { x: now + 8, y: middle }, width - now - 8, { size: 15 }));
   const isStale =
     lease.side === 'belief' && lease.spans.some(({ stale, untilUs }) => stale && untilUs > nowUs);
-  if (!isStale) marks.push(upright(now, 0, y + height + 2, 'ink'));
+  if (!isStale) marks.push(verticalLine(now, 0, y + height + 2, 'ink'));
   if (lease.side === 'truth' && hasNotes)
     marks.push(text('now', { x: Math.min(now, width - 15), y: y + height + 16 }, { ...TOKEN, size: 13 }));
   return marks;
 }
 
 /** Draws the time without a holder: a band behind the rows, and a labelled bar level with the middle row. */
-function vacancyMarks(lease: Lease, place: Place<Lease>, left: number): [behind: Mark[], above: Mark[]] {
+function vacancyMarks(
+  lease: Lease,
+  place: DrawContext<Lease>,
+  left: number,
+): [behind: Mark[], above: Mark[]] {
   if (!lease.vacancy) return [[], []];
   const { fromUs, lengthUs } = windowOf(lease, place);
   const [x = 0, right = 0] = [lease.vacancy.fromUs, lease.vacancy.untilUs].map(
     (us) => left + (place.width - left) * Math.max(0, Math.min(1, (us - fromUs) / lengthUs)),
   );
-  const [width, y] = [right - x, place.height / 2 - (place.height >= 160 ? NOTE / 2 + 1 : 0)];
+  const [width, y] = [right - x, place.height / 2 - (place.height >= 160 ? NOTE_HEIGHT / 2 + 1 : 0)];
   if (width < 4) return [[], []];
-  const words = fitted(lease.vacancy.says, { x: x + width / 2, y }, width - 6, {
+  const words = fitText(lease.vacancy.says, { x: x + width / 2, y }, width - 6, {
     ...ON_BRIGHT,
     align: 'middle',
   });
@@ -186,8 +192,8 @@ function vacancyMarks(lease: Lease, place: Place<Lease>, left: number): [behind:
   ];
 }
 
-function draw(lease: Lease, place: Place<Lease>): Mark[] {
-  const x = sharing(lease, place.alike).some(({ name }) => name) ? NAMES : 0;
+function draw(lease: Lease, place: DrawContext<Lease>): Mark[] {
+  const x = leasesInGroup(lease, place.alike).some(({ name }) => name) ? NAME_WIDTH : 0;
   const rows = rowsOf(lease).slice(0, Math.max(1, Math.floor(place.height / 24)));
   const pitch = place.height / rows.length;
   const size = { width: place.width - x, height: pitch - (rows.length > 1 ? 3 : 0) };
@@ -197,9 +203,9 @@ function draw(lease: Lease, place: Place<Lease>): Mark[] {
 }
 
 /** Screen readers get this many of the newest spans. */
-const SAID_SPANS = 4;
+const MAX_DESCRIBED_SPANS = 4;
 
-function sayRow({ name = 'it', side, spans, idle, note, vacancy }: Lease, nowUs: number): string[] {
+function describeRow({ name = 'it', side, spans, idle, note, vacancy }: Lease, nowUs: number): string[] {
   const joined = (words: readonly (string | undefined)[]): string => words.filter(Boolean).join(', ');
   const isIdle = spans.every(({ untilUs }) => untilUs <= nowUs);
   return [
@@ -210,7 +216,7 @@ function sayRow({ name = 'it', side, spans, idle, note, vacancy }: Lease, nowUs:
       vacancy?.says[0],
     ]),
     ...spans
-      .slice(-SAID_SPANS)
+      .slice(-MAX_DESCRIBED_SPANS)
       .map(({ token, says, ahead, end, stale, untilUs }) =>
         joined([
           token === undefined ? '' : `token ${token}`,
@@ -222,9 +228,9 @@ function sayRow({ name = 'it', side, spans, idle, note, vacancy }: Lease, nowUs:
   ];
 }
 
-export const drawer: Drawer<Lease> = {
-  wants: () => ({ least: 240, grows: 3 }),
+export const drawer: WidgetRenderer<Lease> = {
+  widthNeeds: () => ({ least: 240, grows: 3 }),
   draw,
-  say: (lease, nowUs) => rowsOf(lease).flatMap((row) => sayRow(row, nowUs)),
+  describe: (lease, nowUs) => rowsOf(lease).flatMap((row) => describeRow(row, nowUs)),
   headSide: ({ group }) => (group === undefined ? undefined : 'left'),
 };

@@ -1,13 +1,13 @@
 /** The styles of log entries. Each state has its own border or icon. */
 import type { Box } from '../../canvas/geometry';
-import type { Named } from '../drawers';
+import type { WidgetData } from '../renderers';
 import { box, type Ink, type Mark, type Paint } from '../marks';
 
-export type Rows = Extract<Named<'log'>, { form: 'row' }>;
-export type List = Extract<Named<'log'>, { form: 'list' }>;
+export type Rows = Extract<WidgetData<'log'>, { form: 'row' }>;
+export type List = Extract<WidgetData<'log'>, { form: 'list' }>;
 export type Entry = List['entries'][number];
 
-const LOOKS: Readonly<Record<Entry['state'], Paint & { ink: Ink }>> = {
+const ENTRY_STYLES: Readonly<Record<Entry['state'], Paint & { ink: Ink }>> = {
   settled: { fill: 'line2', ink: 'ink' },
   fresh: { fill: 'acc', ink: 'on-acc' },
   tentative: { stroke: 'acc', dash: [4, 4], ink: 'acc' },
@@ -18,18 +18,23 @@ const LOOKS: Readonly<Record<Entry['state'], Paint & { ink: Ink }>> = {
   good: { fill: 'ok', ink: 'on-acc' },
   waits: { fill: 'warn2', stroke: 'warn', thick: 2, ink: 'warn' },
 };
-const TERMS: readonly Ink[] = ['r1', 'r2', 'r3', 'r4', 'r5', 'r6', 'r7', 'r8'];
+const TERM_INKS: readonly Ink[] = ['r1', 'r2', 'r3', 'r4', 'r5', 'r6', 'r7', 'r8'];
 /** The distance between a followed entry and the ring that highlights it. */
-export const RING = 3;
+export const RING_OFFSET = 3;
 
 /** The shape of an entry, and the colour for text on it. */
 export function cellOf(entry: Omit<Entry, 'at'>, place: Box): { marks: Mark[]; ink: Ink } {
   const { state, term, isFollowed } = entry;
-  const termInk = term === undefined ? undefined : TERMS.at((term - 1) % TERMS.length);
+  const termInk = term === undefined ? undefined : TERM_INKS.at((term - 1) % TERM_INKS.length);
   const { ink, ...paint } =
-    termInk && state === 'settled' ? { fill: termInk, ink: 'on-acc' as const } : LOOKS[state];
+    termInk && state === 'settled' ? { fill: termInk, ink: 'on-acc' as const } : ENTRY_STYLES[state];
   const { x, y, width, height } = place;
-  const ring = { x: x - RING, y: y - RING, width: width + 2 * RING, height: height + 2 * RING };
+  const ring = {
+    x: x - RING_OFFSET,
+    y: y - RING_OFFSET,
+    width: width + 2 * RING_OFFSET,
+    height: height + 2 * RING_OFFSET,
+  };
   return {
     marks: [box(place, 6, paint), ...(isFollowed ? [box(ring, 9, { stroke: 'ink', thick: 2 })] : [])],
     ink,
@@ -37,6 +42,6 @@ export function cellOf(entry: Omit<Entry, 'at'>, place: Box): { marks: Mark[]; i
 }
 
 /** The dashed placeholder of a defence that is switched off. */
-export function offPlace(place: Box): Mark {
+export function offPlaceholder(place: Box): Mark {
   return box(place, 8, { stroke: 'you', dash: [6, 5], thick: 2 });
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { AROUND, cellWidthFor, columnsFor, isFold, type Column } from './columns';
+import { MAX_NEIGHBOURS, cellWidthFor, columnsFor, isFold, type Column } from './columns';
 
 const text = (columns: readonly Column[]): string =>
   columns.map((column) => (isFold(column) ? '…' : String(column.from))).join(' ');
@@ -37,7 +37,7 @@ it('columns fit, follow each other without a hole, and show the end and all that
         );
         expect(shown).toEqual(expect.arrayContaining([last, ...keep]));
         const isNear = (at: number): boolean =>
-          at >= last - room || keep.some((one) => Math.abs(one - at) <= AROUND);
+          at >= last - room || keep.some((one) => Math.abs(one - at) <= MAX_NEIGHBOURS);
         expect(shown.filter((at) => !isNear(at))).toEqual([]);
       },
     ),

@@ -8,15 +8,15 @@ export interface Column {
 }
 
 /** More labelled columns than this are too many to read. */
-export const MOST_COLUMNS = 14;
+export const MAX_COLUMNS = 14;
 /** The maximum number of neighbours shown on each side of a kept position. */
-export const AROUND = 2;
+export const MAX_NEIGHBOURS = 2;
 
 export function isFold({ from, to }: Column): boolean {
   return to > from;
 }
 
-export interface Window {
+export interface LogWindow {
   /** The end of the longest log. */
   last: number;
   /** The last position that gets its own column. Newer ones are folded. */
@@ -26,7 +26,7 @@ export interface Window {
 }
 
 /** Chooses at most `room` columns: the end, the kept positions, then those before the end. The rest are folded. */
-export function columnsFor({ last, end, keep }: Window, room: number): Column[] {
+export function columnsFor({ last, end, keep }: LogWindow, room: number): Column[] {
   if (last <= room) return Array.from({ length: last }, (_, i) => ({ from: i + 1, to: i + 1 }));
   let shown: number[] = [];
   const add = (at: number, foldsStart = true): void => {
@@ -56,7 +56,7 @@ function withFolds(shown: readonly number[], first: number, last: number): Colum
   return from <= last ? [...columns, { from, to: last }] : columns;
 }
 
-const LEAST_CELL = 40;
+const MIN_CELL_WIDTH = 40;
 const CELL_STEP = 6;
 /** Text of up to this many characters uses the normal font size, and longer text the small one. */
 export const SHORT_TEXT = 4;
@@ -64,5 +64,5 @@ export const SHORT_TEXT = 4;
 /** The width of cells that hold all these texts, in pixels. It grows in steps, so that it seldom changes. */
 export function cellWidthFor(texts: readonly string[]): number {
   const widest = Math.max(0, ...texts.map((text) => widthOf(text, { size: 12, isBold: true }))) + 1;
-  return LEAST_CELL + CELL_STEP * Math.max(0, Math.ceil((widest - LEAST_CELL) / CELL_STEP));
+  return MIN_CELL_WIDTH + CELL_STEP * Math.max(0, Math.ceil((widest - MIN_CELL_WIDTH) / CELL_STEP));
 }

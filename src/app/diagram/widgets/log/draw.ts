@@ -1,6 +1,6 @@
 /** Draws the `log` widget: numbered entries, in rows or as a list. */
-import type { Drawer, Named } from '../drawers';
-import { labelledValueWords } from '../type';
+import type { WidgetRenderer, WidgetData } from '../renderers';
+import { labelledValueText } from '../text';
 import type { Entry, List, Rows } from './cell';
 import { drawList } from './list';
 import { drawRows } from './rows';
@@ -17,49 +17,54 @@ const STATES: Readonly<Record<Entry['state'], string>> = {
   waits: 'waits',
 };
 /** Screen readers get this many of a log's newest entries. */
-const SAID_ENTRIES = 6;
+const MAX_DESCRIBED_ENTRIES = 6;
 
 const joined = (words: readonly (string | undefined)[], by = ', '): string => words.filter(Boolean).join(by);
-const longest = (words?: string): string | undefined => words?.split('|')[0];
+const firstWording = (words?: string): string | undefined => words?.split('|')[0];
 
-function sayEntries(entries: readonly Entry[]): string[] {
+function describeEntries(entries: readonly Entry[]): string[] {
   return entries
-    .filter(({ isFollowed }, i) => isFollowed === true || i >= entries.length - SAID_ENTRIES)
+    .filter(({ isFollowed }, i) => isFollowed === true || i >= entries.length - MAX_DESCRIBED_ENTRIES)
     .map(({ at, text, end, token, state }) =>
-      joined([token === undefined ? '' : `token ${token}`, longest(text) ?? String(at), end, STATES[state]]),
+      joined([
+        token === undefined ? '' : `token ${token}`,
+        firstWording(text) ?? String(at),
+        end,
+        STATES[state],
+      ]),
     );
 }
 
-function sayList({ name = 'A list', above, off, below, said, entries, empty }: List): string[] {
+function describeList({ name = 'A list', above, off, below, said, entries, empty }: List): string[] {
   const title = off && entries.length === 0 ? '' : name;
   const words = [
-    longest(above?.text),
+    firstWording(above?.text),
     title,
     entries.length === 0 ? empty : '',
     off?.name,
-    longest(below?.text),
+    firstWording(below?.text),
   ];
-  return [joined([...words, said && labelledValueWords(said)], '; '), ...sayEntries(entries)];
+  return [joined([...words, said && labelledValueText(said)], '; '), ...describeEntries(entries)];
 }
 
-function sayRows({ rows }: Rows): string[] {
+function describeRows({ rows }: Rows): string[] {
   const heads = rows.map(({ name = 'A log', off, said, note, loops }) =>
     joined([
       name,
       off?.[0],
-      longest(loops?.left?.text),
-      longest(loops?.right?.text),
-      said && labelledValueWords(said),
+      firstWording(loops?.left?.text),
+      firstWording(loops?.right?.text),
+      said && labelledValueText(said),
       note?.words[0],
     ]),
   );
-  return [joined(heads, '; '), ...rows.flatMap(({ entries }) => sayEntries(entries))];
+  return [joined(heads, '; '), ...rows.flatMap(({ entries }) => describeEntries(entries))];
 }
 
-export const drawer: Drawer<Named<'log'>> = {
-  wants: ({ form }) => (form === 'row' ? { least: 280, grows: 3 } : { least: 170, grows: 1 }),
+export const drawer: WidgetRenderer<WidgetData<'log'>> = {
+  widthNeeds: ({ form }) => (form === 'row' ? { least: 280, grows: 3 } : { least: 170, grows: 1 }),
   draw: (log, place) => (log.form === 'row' ? drawRows(log, place) : drawList(log, place)),
-  say: (log) => (log.form === 'row' ? sayRows(log) : sayList(log)),
+  describe: (log) => (log.form === 'row' ? describeRows(log) : describeList(log)),
   headSide: (log) => {
     if (log.form === 'list' || log.group === undefined) return undefined;
     return log.rows.some(({ name }) => name) ? 'top' : 'left';

@@ -2,38 +2,38 @@
 import type { Box } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
 import { CARD_EDGES } from '../../layout/levels';
-import { disc, group, text, type Mark, type Type } from '../marks';
+import { disc, group, text, type Mark, type TextStyle } from '../marks';
 import { widthOf } from '../../../../ui/text-width';
-import { broken, fitted, paragraph, labelledValueMarks, labelledValueWidth } from '../type';
-import { cellOf, offPlace, RING, type Entry, type List } from './cell';
+import { wrapText, fitText, paragraph, labelledValueMarks, labelledValueWidth } from '../text';
+import { cellOf, offPlaceholder, RING_OFFSET, type Entry, type List } from './cell';
 
 const GAP = 7;
-const FOLD = 17;
-const NAME = 22;
-const SAID = 34;
-const OFF = 54;
+const FOLD_HEIGHT = 17;
+const NAME_HEIGHT = 22;
+const VALUE_HEIGHT = 34;
+const PLACEHOLDER_HEIGHT = 54;
 /** Below this widget height, rows are shorter. */
-const HIGH = 300;
+const TALL_FROM = 300;
 /** In a list of few entries, rows grow up to this height, at which the font is larger. */
-const LARGE = 62;
+const LARGE_ROW_HEIGHT = 62;
 
 function entryMarks(entry: Entry, width: number, height: number): Mark[] {
   const { marks, ink } = cellOf(entry, { x: 0, y: 0, width, height });
   const [y, wordings] = [height / 2, (entry.text ?? String(entry.at)).split('|')];
-  const type: Type = {
-    size: height >= LARGE && width >= 160 ? 22 : width < 230 ? 14 : 16,
+  const textStyle: TextStyle = {
+    size: height >= LARGE_ROW_HEIGHT && width >= 160 ? 22 : width < 230 ? 14 : 16,
     ink,
     isBold: true,
   };
-  const endType: Type = { ...type, size: width < 230 ? 13 : 15, align: 'end' };
+  const endType: TextStyle = { ...textStyle, size: width < 230 ? 13 : 15, align: 'end' };
   let [left, right] = [10, width - 10];
   if (entry.token !== undefined) {
     const [token, at] = [String(entry.token), { x: 19, y }];
     marks.push(disc(at, Math.min(13, y - 1), { fill: 'ground' }));
-    marks.push(...fitted([token], at, 26, { size: 12, ink: 'ink', isBold: true, align: 'middle' }));
+    marks.push(...fitText([token], at, 26, { size: 12, ink: 'ink', isBold: true, align: 'middle' }));
     left = 38;
   }
-  const least = Math.min(...wordings.map((one) => widthOf(one, type)));
+  const least = Math.min(...wordings.map((one) => widthOf(one, textStyle)));
   if (entry.end && left + least + 6 + widthOf(entry.end, endType) <= right) {
     marks.push(text(entry.end, { x: right, y }, endType));
     right -= widthOf(entry.end, endType) + 6;
@@ -42,11 +42,11 @@ function entryMarks(entry: Entry, width: number, height: number): Mark[] {
     marks.push(text(entry.small, { x: left, y }, { ink }));
     left += widthOf(entry.small) + 8;
   }
-  return [...marks, ...fitted(wordings, { x: left, y }, right - left, type)];
+  return [...marks, ...fitText(wordings, { x: left, y }, right - left, textStyle)];
 }
 
 /** Selects the entries that fit, by priority: followed entries, the end that `shows` names, then neighbours. */
-function chosen({ entries, shows, most = Infinity }: List, room: number, pitch: number): Entry[] {
+function selectEntries({ entries, shows, most = Infinity }: List, room: number, pitch: number): Entry[] {
   const fromEnd = shows === 'oldest' ? entries : entries.toReversed();
   const followed = fromEnd.filter(({ isFollowed }) => isFollowed);
   const distance = ({ at }: Entry): number => Math.min(...followed.map((one) => Math.abs(one.at - at)));
@@ -55,22 +55,22 @@ function chosen({ entries, shows, most = Infinity }: List, room: number, pitch: 
   for (const entry of new Set([...followed, ...fromEnd.slice(0, 1), ...near.slice(0, room / pitch + 2)])) {
     const more = [...shown, entry].sort((a, b) => a.at - b.at);
     const folds = more.filter((one, i) => one.at - (more[i - 1]?.at ?? Infinity) > 1).length;
-    if (more.length <= most && more.length * pitch + folds * FOLD - GAP <= room) shown = more;
+    if (more.length <= most && more.length * pitch + folds * FOLD_HEIGHT - GAP <= room) shown = more;
   }
   return shown;
 }
 
 function entriesMarks(list: List, { x, y: top, width, height }: Box, row: number): Mark[] {
   if (list.entries.length === 0 && list.empty && height >= 16)
-    return fitted([list.empty], { x: x + width / 2, y: top + Math.min(row, height) / 2 }, width, {
+    return fitText([list.empty], { x: x + width / 2, y: top + Math.min(row, height) / 2 }, width, {
       align: 'middle',
     });
   let y = top;
-  return chosen(list, height, row + GAP).flatMap((entry, i, shown) => {
-    const left = entry.at - (shown[i - 1]?.at ?? Infinity) - 1;
-    const fold = { x: x + width / 2, y: y + FOLD / 2 - GAP / 2 };
-    const marks = left > 0 ? [text(`${left} more`, fold, { size: 12, align: 'middle' })] : [];
-    const at = { x, y: y + (left > 0 ? FOLD : 0) };
+  return selectEntries(list, height, row + GAP).flatMap((entry, i, shown) => {
+    const skipped = entry.at - (shown[i - 1]?.at ?? Infinity) - 1;
+    const fold = { x: x + width / 2, y: y + FOLD_HEIGHT / 2 - GAP / 2 };
+    const marks = skipped > 0 ? [text(`${skipped} more`, fold, { size: 12, align: 'middle' })] : [];
+    const at = { x, y: y + (skipped > 0 ? FOLD_HEIGHT : 0) };
     const isWhole = list.isSpread && shown.length === list.entries.length && shown.length > 1;
     y = at.y + (isWhole ? (height - row) / (shown.length - 1) : row + GAP);
     return [...marks, group(entry.at, at, entryMarks(entry, width, row))];
@@ -78,14 +78,14 @@ function entriesMarks(list: List, { x, y: top, width, height }: Box, row: number
 }
 
 /** Centres wrapped text in a box, using the first wording that fits. */
-function centred(wordings: readonly string[], { x, y, width, height }: Box, type: Type): Mark[] {
-  const pitch = (type.size ?? 13) + 3;
+function centred(wordings: readonly string[], { x, y, width, height }: Box, textStyle: TextStyle): Mark[] {
+  const pitch = (textStyle.size ?? 13) + 3;
   for (const words of wordings) {
     const at = {
       x: x + width / 2,
-      y: y + (height - (broken(words, width - 12, type).length - 1) * pitch) / 2,
+      y: y + (height - (wrapText(words, width - 12, textStyle).length - 1) * pitch) / 2,
     };
-    const lines = paragraph(words, at, width - 12, height / pitch, { ...type, align: 'middle' });
+    const lines = paragraph(words, at, width - 12, height / pitch, { ...textStyle, align: 'middle' });
     if (lines.length > 0) return lines;
   }
   return [];
@@ -100,20 +100,25 @@ function stepMarks(step: NonNullable<List['above']>, place: Box): Mark[] {
 
 function offMarks({ name, says }: NonNullable<List['off']>, place: Box): Mark[] {
   const middle = place.y + place.height / 2;
-  const hasSays = says !== undefined && place.height >= OFF - GAP;
+  const hasSays = says !== undefined && place.height >= PLACEHOLDER_HEIGHT - GAP;
   const first = hasSays ? { ...place, y: middle - 19, height: 20 } : place;
   return [
-    offPlace(place),
+    offPlaceholder(place),
     ...centred([name], first, { size: 15, ink: 'you', isBold: true }),
     ...(hasSays ? centred([says], { ...place, y: middle + 2, height: 18 }, {}) : []),
   ];
 }
 
 export function drawList(list: List, size: Size): Mark[] {
-  const [row, step] = size.height < HIGH ? [28, 40] : [38, 46];
-  const free = { x: RING, y: RING, width: size.width - 2 * RING, height: size.height - 2 * RING };
+  const [row, step] = size.height < TALL_FROM ? [28, 40] : [38, 46];
+  const free = {
+    x: RING_OFFSET,
+    y: RING_OFFSET,
+    width: size.width - 2 * RING_OFFSET,
+    height: size.height - 2 * RING_OFFSET,
+  };
   /** Reserves space at the top or bottom. Returns null if fewer than `rows` rows would remain. */
-  const take = (height: number, end: 'top' | 'bottom', rows = 2): Box | null => {
+  const reserve = (height: number, end: 'top' | 'bottom', rows = 2): Box | null => {
     if (free.height - height < rows * (row + GAP) - GAP) return null;
     const y = end === 'top' ? free.y : free.y + free.height - height + GAP;
     free.height -= height;
@@ -121,30 +126,41 @@ export function drawList(list: List, size: Size): Mark[] {
     return { ...free, y, height: height - GAP };
   };
   const marks: Mark[] = [];
-  const said = list.said && labelledValueWidth(list.said, 24) <= free.width && take(SAID, 'bottom');
-  if (list.said && said) marks.push(...labelledValueMarks(list.said, { x: RING, y: said.y + 14 }, 24));
+  const said =
+    list.said && labelledValueWidth(list.said, 24) <= free.width && reserve(VALUE_HEIGHT, 'bottom');
+  if (list.said && said) marks.push(...labelledValueMarks(list.said, { x: RING_OFFSET, y: said.y + 14 }, 24));
   const levelled = (at: number): Box => {
     const { above: head, below: foot } = CARD_EDGES;
-    return { ...free, y: Math.max(RING, at * (head + size.height + foot) - head - step / 2), height: step };
+    return {
+      ...free,
+      y: Math.max(RING_OFFSET, at * (head + size.height + foot) - head - step / 2),
+      height: step,
+    };
   };
-  const [first, last] = list.levels && size.height >= HIGH ? list.levels.map(levelled) : [];
-  const below = last ?? (list.below && take(step + GAP, 'bottom', 1));
+  const [first, last] = list.levels && size.height >= TALL_FROM ? list.levels.map(levelled) : [];
+  const below = last ?? (list.below && reserve(step + GAP, 'bottom', 1));
   if (list.below && below) marks.push(...stepMarks(list.below, below));
-  const above = first ?? (list.above && take(step + GAP, 'top'));
+  const above = first ?? (list.above && reserve(step + GAP, 'top'));
   if (list.above && above) marks.push(...stepMarks(list.above, above));
   if (first && last) {
     free.y = first.y + step + 2 * GAP;
     free.height = last.y - 2 * GAP - free.y;
   }
   if (list.off && list.entries.length === 0 && !list.empty) return [...marks, ...offMarks(list.off, free)];
-  const off = list.off && take(OFF + GAP, 'bottom');
+  const off = list.off && reserve(PLACEHOLDER_HEIGHT + GAP, 'bottom');
   if (list.off && off) marks.push(...offMarks(list.off, off));
-  const name = list.name && take(NAME + GAP / 2, 'top');
+  const name = list.name && reserve(NAME_HEIGHT + GAP / 2, 'top');
   if (list.name && name)
-    marks.push(...fitted([list.name], { x: RING, y: name.y + 10 }, free.width, { size: 15, ink: 'ink' }));
-  const grown = list.most ? (free.height + GAP - (list.most > 2 ? FOLD : 0)) / list.most - GAP : 0;
+    marks.push(
+      ...fitText([list.name], { x: RING_OFFSET, y: name.y + 10 }, free.width, { size: 15, ink: 'ink' }),
+    );
+  const grown = list.most ? (free.height + GAP - (list.most > 2 ? FOLD_HEIGHT : 0)) / list.most - GAP : 0;
   return [
     ...marks,
-    ...entriesMarks(list, free, Math.max(first ? 28 : row, Math.min(list.most === 2 ? LARGE : 50, grown))),
+    ...entriesMarks(
+      list,
+      free,
+      Math.max(first ? 28 : row, Math.min(list.most === 2 ? LARGE_ROW_HEIGHT : 50, grown)),
+    ),
   ];
 }

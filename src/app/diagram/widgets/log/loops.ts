@@ -1,22 +1,22 @@
 /** Draws one log entry inside the outlines of the sets that it belongs to, as in a Venn diagram. */
 import type { Size } from '../../../../ui/use-size';
 import { box, type Ink, type Mark } from '../marks';
-import { fitted, STRESS } from '../type';
+import { fitText, STRESS_INK } from '../text';
 import { cellOf, type Entry, type Rows } from './cell';
 
-const NOTE = 24;
-const MOST = { height: 78, cell: 170 };
+const NOTE_HEIGHT = 24;
+const MAX_SIZE = { height: 78, cell: 170 };
 const INKS: Partial<Record<Entry['state'], Ink>> = { good: 'ok', harm: 'bad', waits: 'warn' };
 
 export function drawLoops({ entries, loops = {}, note }: Rows['rows'][number], size: Size): Mark[] {
   const [entry] = entries;
-  const below = size.height >= 3 * NOTE ? NOTE : 0;
-  const height = Math.min(MOST.height, size.height - below - 2);
+  const below = size.height >= 3 * NOTE_HEIGHT ? NOTE_HEIGHT : 0;
+  const height = Math.min(MAX_SIZE.height, size.height - below - 2);
   if (!entry || height < 22) return [];
   const middle = { x: size.width / 2, y: (size.height - below) / 2 };
-  const cell = { width: Math.min(MOST.cell, size.width * 0.3), height: Math.max(18, height * 0.56) };
+  const cell = { width: Math.min(MAX_SIZE.cell, size.width * 0.3), height: Math.max(18, height * 0.56) };
   const reach = cell.width / 2 + height / 4;
-  const type = { size: size.width < 440 ? 13 : 18, isBold: true, align: 'middle' } as const;
+  const textStyle = { size: size.width < 440 ? 13 : 18, isBold: true, align: 'middle' } as const;
   const drawn = [loops.left, loops.right].flatMap((loop, isRight) => {
     if (!loop) return [];
     const [ink, free] = [INKS[loop.state] ?? 'acc', middle.x - reach];
@@ -24,15 +24,15 @@ export function drawLoops({ entries, loops = {}, note }: Rows['rows'][number], s
     const at = { x: isRight ? size.width - free / 2 - 2 : free / 2 + 2, y: middle.y };
     return [
       box(place, height / 2, { fill: ink, tint: 0.16, stroke: ink, thick: 2.5 }),
-      ...fitted(loop.text.split('|'), at, free - 12, { ...type, ink }),
+      ...fitText(loop.text.split('|'), at, free - 12, { ...textStyle, ink }),
     ];
   });
   const body = cellOf(entry, { ...cell, x: middle.x - cell.width / 2, y: middle.y - cell.height / 2 });
-  const [words, ink] = [below > 0 ? (note?.words ?? []) : [], STRESS[note?.stress ?? 'calm']];
+  const [words, ink] = [below > 0 ? (note?.words ?? []) : [], STRESS_INK[note?.stress ?? 'calm']];
   return [
     ...drawn,
     ...body.marks,
-    ...fitted((entry.text ?? '').split('|'), middle, cell.width - 6, { ...type, ink: body.ink }),
-    ...fitted(words, { x: middle.x, y: size.height - 11 }, size.width, { ...type, size: 15, ink }),
+    ...fitText((entry.text ?? '').split('|'), middle, cell.width - 6, { ...textStyle, ink: body.ink }),
+    ...fitText(words, { x: middle.x, y: size.height - 11 }, size.width, { ...textStyle, size: 15, ink }),
   ];
 }

@@ -1,13 +1,13 @@
 /** Draws logs as horizontal rows. The logs of a group share their columns, so that their differences line up. */
 import type { LabelledValue } from '../../../../protocol/messages';
 import { formatNumber } from '../../../../ui/format';
-import type { Place, Named } from '../drawers';
-import { group, line, text, type Ink, type Leg, type Mark, type Type } from '../marks';
+import type { DrawContext, WidgetData } from '../renderers';
+import { group, line, text, type Ink, type PathSegment, type Mark, type TextStyle } from '../marks';
 import { cross } from '../signs';
 import { widthOf } from '../../../../ui/text-width';
-import { fitted, paragraph, STRESS } from '../type';
-import { cellOf, offPlace, RING, type Entry, type Rows } from './cell';
-import { columnsFor, isFold, MOST_COLUMNS, type Column } from './columns';
+import { fitText, paragraph, STRESS_INK } from '../text';
+import { cellOf, offPlaceholder, RING_OFFSET, type Entry, type Rows } from './cell';
+import { columnsFor, isFold, MAX_COLUMNS, type Column } from './columns';
 import { drawLoops } from './loops';
 
 type Row = Rows['rows'][number];
@@ -24,21 +24,21 @@ interface Grid {
 }
 
 const GAP = 7;
-const NOTE = 26;
+const NOTE_HEIGHT = 26;
 const HEIGHT = { least: 24, most: 44 };
-const SAID = 72;
-const NAME: Type = { size: 14, ink: 'ink', isBold: true };
+const VALUE_WIDTH = 72;
+const NAME: TextStyle = { size: 14, ink: 'ink', isBold: true };
 /** Below this width, cells are smaller. */
 const WIDE = 440;
 const FEW = 6;
 const TICKS = { every: 4, margin: 8 };
 
-const wordsOf = ({ text: words, at }: Entry): string[] => (words ?? String(at)).split('|');
+const wordingsOf = ({ text: words, at }: Entry): string[] => (words ?? String(at)).split('|');
 
 /** The logs of the same group, including this one. */
-function matesOf(log: Rows, { alike }: Place<Named<'log'>>): readonly Rows[] {
-  const isMate = (one: Named<'log'>): one is Rows => one.form === 'row' && one.group === log.group;
-  return log.group === undefined ? [log] : alike.filter(isMate);
+function logsInGroup(log: Rows, { alike }: DrawContext<WidgetData<'log'>>): readonly Rows[] {
+  const isInGroup = (one: WidgetData<'log'>): one is Rows => one.form === 'row' && one.group === log.group;
+  return log.group === undefined ? [log] : alike.filter(isInGroup);
 }
 
 /** The columns for positions from 1 on. If only a few fit, they centre on the first kept position and omit the end. */
@@ -59,13 +59,13 @@ function gridOf(logs: readonly Rows[], width: number): Grid {
   const rows = logs.flatMap((one) => one.rows);
   const entries = rows.flatMap((row) => row.entries);
   const named = Math.max(0, ...rows.map(({ name }) => (name ? widthOf(name, NAME) + 10 : 0)));
-  const left = RING + 1 + named;
-  const room = width - left - RING - (rows.some(({ said }) => said) ? SAID : 0);
-  const most = Math.min(...logs.map((one) => one.most ?? MOST_COLUMNS));
+  const left = RING_OFFSET + 1 + named;
+  const room = width - left - RING_OFFSET - (rows.some(({ said }) => said) ? VALUE_WIDTH : 0);
+  const most = Math.min(...logs.map((one) => one.most ?? MAX_COLUMNS));
   const size = width < Math.min(WIDE, 180 * most) ? 13 : 16;
   const widest = Math.max(
     0,
-    ...entries.map((one) => widthOf(wordsOf(one).at(-1) ?? '', { size, isBold: true })),
+    ...entries.map((one) => widthOf(wordingsOf(one).at(-1) ?? '', { size, isBold: true })),
   );
   const least = Math.max(width < WIDE ? 34 : 50, widest + 8);
   const count = Math.max(1, Math.min(most, Math.floor((room + GAP) / (least + GAP))));
@@ -107,9 +107,11 @@ function entryMarks(entry: Entry, { cell, size }: Grid, height: number): Mark[] 
   const { marks, ink } = cellOf(entry, { x: 0, y: 0, width: cell, height });
   const middle = { x: cell / 2, y: height / 2 };
   if (entry.state === 'gap' && entry.text === undefined) return [...marks, ...cross(middle)];
-  const type = { size, ink, isBold: entry.state !== 'due', align: 'middle' } as const;
-  const ticks = entry.isMany ? tickMarks(cell, height, widthOf(wordsOf(entry)[0] ?? '', type) + 12, ink) : [];
-  return [...marks, ...ticks, ...fitted(wordsOf(entry), middle, cell - 4, type)];
+  const textStyle = { size, ink, isBold: entry.state !== 'due', align: 'middle' } as const;
+  const ticks = entry.isMany
+    ? tickMarks(cell, height, widthOf(wordingsOf(entry)[0] ?? '', textStyle) + 12, ink)
+    : [];
+  return [...marks, ...ticks, ...fitText(wordingsOf(entry), middle, cell - 4, textStyle)];
 }
 
 /** Draws a collapsed column as a count of this row's entries in it, in their style if all have the same state. */
@@ -119,12 +121,15 @@ function foldMarks({ entries }: Row, { from, to }: Column, { cell }: Grid, heigh
   if (!state) return [];
   const isAlike = state !== 'settled' && folded.every((one) => one.state === state);
   const body = isAlike ? cellOf({ state }, { x: 0, y: 0, width: cell, height }) : null;
-  const type = { size: 12, ink: body?.ink ?? 'ink2', align: 'middle' } as const;
+  const textStyle = { size: 12, ink: body?.ink ?? 'ink2', align: 'middle' } as const;
   const [x, y, count] = [cell / 2, height / 2, folded.length];
   const words =
     height >= 28
-      ? [text(String(count), { x, y: y - 6 }, { ...type, isBold: true }), text('more', { x, y: y + 6 }, type)]
-      : [text('…', { x, y }, type)];
+      ? [
+          text(String(count), { x, y: y - 6 }, { ...textStyle, isBold: true }),
+          text('more', { x, y: y + 6 }, textStyle),
+        ]
+      : [text('…', { x, y }, textStyle)];
   return [...(body?.marks ?? []), ...words];
 }
 
@@ -136,41 +141,41 @@ function noteMarks({ note, entries }: Row, grid: Grid, y: number, room: number):
   const last = columnAt(grid, Math.max(...places));
   const [left, right] = [columnAt(grid, Math.min(...places)).x, last.x + last.cell];
   const isGood = entries.some(({ at, state }) => at === note.from && state === 'good');
-  const ink = note.stress && note.stress !== 'calm' ? STRESS[note.stress] : isGood ? 'ok' : 'acc';
-  const type = { size: room < WIDE ? 13 : 15, ink, isBold: true, align: 'middle' } as const;
-  const words = note.words.find((one) => widthOf(one, type) <= room) ?? '';
-  const half = widthOf(words, type) / 2;
+  const ink = note.stress && note.stress !== 'calm' ? STRESS_INK[note.stress] : isGood ? 'ok' : 'acc';
+  const textStyle = { size: room < WIDE ? 13 : 15, ink, isBold: true, align: 'middle' } as const;
+  const words = note.words.find((one) => widthOf(one, textStyle) <= room) ?? '';
+  const half = widthOf(words, textStyle) / 2;
   const x = Math.max(half, Math.min(room - half, (left + right) / 2));
-  const bracket: Leg[] = [
+  const bracket: PathSegment[] = [
     [left, y + 6],
     [left, y + 9],
     [right, y + 9],
     [right, y + 6],
   ];
-  return [line(bracket, { stroke: ink }), text(words, { x, y: y + 19 }, type)];
+  return [line(bracket, { stroke: ink }), text(words, { x, y: y + 19 }, textStyle)];
 }
 
-function saidAtRight(
+function sideValueMarks(
   { value, says, stress = 'calm' }: LabelledValue,
   x: number,
   y: number,
   room: number,
 ): Mark[] {
-  const [number, ink] = [formatNumber(value), STRESS[stress]];
+  const [number, ink] = [formatNumber(value), STRESS_INK[stress]];
   const small = {
     ink: stress === 'calm' ? 'ink2' : ink,
     align: 'middle',
     isBold: stress !== 'calm',
   } as const;
   if (number === '') {
-    const lines = paragraph(says, { x, y }, SAID - 4, room >= 30 ? 2 : 1, small);
+    const lines = paragraph(says, { x, y }, VALUE_WIDTH - 4, room >= 30 ? 2 : 1, small);
     return lines.map((one) => ({ ...one, y: one.y - 8 * (lines.length - 1) }));
   }
   const big = { size: room >= 42 ? 26 : 15, ink, isBold: true, align: 'middle' } as const;
-  if (room < 28) return fitted([`${number} ${says}`, number], { x, y }, SAID - 2, small);
+  if (room < 28) return fitText([`${number} ${says}`, number], { x, y }, VALUE_WIDTH - 2, small);
   return [
-    ...fitted([number], { x, y: y - 7 }, SAID - 4, big),
-    ...fitted([says], { x, y: y + big.size / 2 }, SAID - 2, small),
+    ...fitText([number], { x, y: y - 7 }, VALUE_WIDTH - 4, big),
+    ...fitText([says], { x, y: y + big.size / 2 }, VALUE_WIDTH - 2, small),
   ];
 }
 
@@ -178,17 +183,17 @@ function rowMarks(row: Row, grid: Grid, height: number, width: number): Mark[] {
   const y = height / 2;
   const name = row.name ? [text(row.name, { x: 0, y }, NAME)] : [];
   if (row.off) {
-    const type = { size: 15, ink: 'you', isBold: true, align: 'middle' } as const;
-    const words = fitted(row.off, { x: grid.left + grid.width / 2, y }, grid.width - 12, type);
-    return [...name, offPlace({ x: grid.left, y: 0, width: grid.width, height }), ...words];
+    const textStyle = { size: 15, ink: 'you', isBold: true, align: 'middle' } as const;
+    const words = fitText(row.off, { x: grid.left + grid.width / 2, y }, grid.width - 12, textStyle);
+    return [...name, offPlaceholder({ x: grid.left, y: 0, width: grid.width, height }), ...words];
   }
   if (row.empty && row.entries.length === 0) {
     const { marks, ink } = cellOf({ state: 'due' }, { x: grid.left, y: 0, width: grid.width, height });
-    const type = { size: 15, ink, align: 'middle' } as const;
+    const textStyle = { size: 15, ink, align: 'middle' } as const;
     return [
       ...name,
       ...marks,
-      ...fitted(row.empty.split('|'), { x: grid.left + grid.width / 2, y }, grid.width, type),
+      ...fitText(row.empty.split('|'), { x: grid.left + grid.width / 2, y }, grid.width, textStyle),
     ];
   }
   // Cells are keyed by column, not by entry: an animated cell would slide over the one that replaces it.
@@ -199,7 +204,11 @@ function rowMarks(row: Row, grid: Grid, height: number, width: number): Mark[] {
     const entry = row.entries.find((one) => one.at === column.from);
     return entry ? group(i, at, entryMarks(entry, own, height)) : [];
   });
-  return [...name, ...cells, ...(row.said ? saidAtRight(row.said, width - SAID / 2 + 2, y, height) : [])];
+  return [
+    ...name,
+    ...cells,
+    ...(row.said ? sideValueMarks(row.said, width - VALUE_WIDTH / 2 + 2, y, height) : []),
+  ];
 }
 
 /** Draws the bookmark's vertical line in one row. It is labelled if the row has no entries before it. */
@@ -211,32 +220,32 @@ function bookmarkMarks({ bookmark }: Rows, { entries }: Row, grid: Grid, height:
   return [
     line(
       [
-        [x, -RING],
-        [x, height + RING],
+        [x, -RING_OFFSET],
+        [x, height + RING_OFFSET],
       ],
       { stroke: 'ink', thick: 3 },
     ),
-    ...fitted([bookmark.says], { x: x - 8, y: height / 2 }, room, { ...NAME, align: 'end' }),
+    ...fitText([bookmark.says], { x: x - 8, y: height / 2 }, room, { ...NAME, align: 'end' }),
   ];
 }
 
-export function drawRows(log: Rows, place: Place<Named<'log'>>): Mark[] {
+export function drawRows(log: Rows, place: DrawContext<WidgetData<'log'>>): Mark[] {
   if (log.rows[0]?.loops) return drawLoops(log.rows[0], place);
-  const logs = matesOf(log, place);
+  const logs = logsInGroup(log, place);
   const grid = gridOf(logs, place.width);
   const rows = log.rows.slice(0, Math.max(1, Math.floor(place.height / HEIGHT.least)));
   const pitch = place.height / rows.length;
   // Space for a note is always reserved, so that nothing shifts when one appears.
-  const note = pitch - RING - NOTE >= HEIGHT.least ? NOTE : RING;
-  const air = rows.length > 1 && pitch - RING - note >= HEIGHT.least + 10 ? 5 : 0;
-  const height = Math.min(HEIGHT.most, pitch - RING - note - air);
+  const note = pitch - RING_OFFSET - NOTE_HEIGHT >= HEIGHT.least ? NOTE_HEIGHT : RING_OFFSET;
+  const padding = rows.length > 1 && pitch - RING_OFFSET - note >= HEIGHT.least + 10 ? 5 : 0;
+  const height = Math.min(HEIGHT.most, pitch - RING_OFFSET - note - padding);
   if (height < 14) return [];
-  const top = Math.max(RING, Math.min((pitch - height) / 2, pitch - height - note - air));
+  const top = Math.max(RING_OFFSET, Math.min((pitch - height) / 2, pitch - height - note - padding));
   return rows.map((row, i) =>
     group(i, { x: 0, y: i * pitch + top }, [
       ...rowMarks(row, grid, height, place.width),
       ...bookmarkMarks(log, row, grid, height),
-      ...(note === NOTE ? noteMarks(row, grid, height, place.width) : []),
+      ...(note === NOTE_HEIGHT ? noteMarks(row, grid, height, place.width) : []),
     ]),
   );
 }

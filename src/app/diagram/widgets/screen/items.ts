@@ -1,21 +1,31 @@
 /** Draws the items of the `screen` widget. Each is drawn from 0, 0 and returned with its height. */
 import type { Point } from '../../canvas/geometry';
-import type { Named } from '../drawers';
-import { box, disc, line, text, type Ink, type Leg, type Mark, type Paint, type Type } from '../marks';
+import type { WidgetData } from '../renderers';
+import {
+  box,
+  disc,
+  line,
+  text,
+  type Ink,
+  type PathSegment,
+  type Mark,
+  type Paint,
+  type TextStyle,
+} from '../marks';
 import { tick } from '../signs';
 import { widthOf } from '../../../../ui/text-width';
-import { fitted, paragraph } from '../type';
+import { fitText, paragraph } from '../text';
 
-export type Item = Named<'screen'>['items'][number];
-export interface Drawn {
+export type Item = WidgetData<'screen'>['items'][number];
+export interface DrawnItem {
   height: number;
   marks: Mark[];
 }
 
 const PAD = 10;
-const BAR = 30;
+const BAR_HEIGHT = 30;
 /** A value of up to this many characters uses the larger font. */
-const SHORT = 7;
+const SHORT_VALUE_LENGTH = 7;
 const INKS = { harm: 'bad', waits: 'warn', good: 'ok', own: 'ink' } as const;
 
 export const inkOf = ({ state }: Item): Ink => (state ? INKS[state] : 'ink');
@@ -26,33 +36,38 @@ function body({ state }: Item, width: number, height: number, x = 0): Mark {
 }
 
 /** Draws secondary text, in the smallest font if it would not otherwise fit. */
-function shrunk(words: string, at: Point, room: number, type: Type = {}): Mark[] {
-  return fitted([words], at, room, widthOf(words, type) <= room ? type : { ...type, size: 12 });
+function shrinkToFit(words: string, at: Point, room: number, textStyle: TextStyle = {}): Mark[] {
+  return fitText(
+    [words],
+    at,
+    room,
+    widthOf(words, textStyle) <= room ? textStyle : { ...textStyle, size: 12 },
+  );
 }
 
 /** Draws secondary text in the colour of the item's state, after a tick if that state is `good`. */
-function remark(item: Item, words: string | undefined, y: number, width: number): Mark[] {
+function remarkMarks(item: Item, words: string | undefined, y: number, width: number): Mark[] {
   if (!words) return [];
   const [isGood, ink] = [item.state === 'good', item.state ? inkOf(item) : 'ink2'];
   const x = PAD + (isGood ? 16 : 0);
-  const marks = shrunk(words, { x, y }, width - x - 4, { ink });
+  const marks = shrinkToFit(words, { x, y }, width - x - 4, { ink });
   return isGood && marks.length > 0 ? [tick({ x: PAD + 5, y }, 'ok'), ...marks] : marks;
 }
 
-function row(item: Item, width: number): Drawn {
+function row(item: Item, width: number): DrawnItem {
   const height = item.small ? 50 : 34;
   const both = item.text + (item.end ?? '');
   const size = [15, 13].find(
     (one) => widthOf(both, { size: one, isBold: true }) <= width - 2 * PAD - (item.end ? 4 : 0),
   );
-  const type: Type = { size: size ?? 12, ink: 'ink', isBold: true };
-  const left = fitted([item.text], { x: PAD, y: 17 }, width - PAD - 2, type);
-  const endType: Type = { ...type, ink: inkOf(item), align: 'end' };
-  const room = width - 2 * PAD - widthOf(item.text, type) - 4;
-  const end = fitted([item.end ?? ''], { x: width - PAD, y: 17 }, room, endType);
+  const textStyle: TextStyle = { size: size ?? 12, ink: 'ink', isBold: true };
+  const left = fitText([item.text], { x: PAD, y: 17 }, width - PAD - 2, textStyle);
+  const endType: TextStyle = { ...textStyle, ink: inkOf(item), align: 'end' };
+  const room = width - 2 * PAD - widthOf(item.text, textStyle) - 4;
+  const end = fitText([item.end ?? ''], { x: width - PAD, y: 17 }, room, endType);
   return {
     height,
-    marks: [body(item, width, height), ...left, ...end, ...remark(item, item.small, 36, width)],
+    marks: [body(item, width, height), ...left, ...end, ...remarkMarks(item, item.small, 36, width)],
   };
 }
 
@@ -60,49 +75,53 @@ function timeBar(waited: number, y: number, width: number): Mark[] {
   const whole = width - 2 * PAD;
   const before = whole * (1 - waited);
   return [
-    box({ x: PAD, y, width: Math.max(0, before - 2), height: BAR - 8 }, 4, { fill: 'acc' }),
-    box({ x: PAD + before, y, width: whole - before, height: BAR - 8 }, 4, { fill: 'warn' }),
+    box({ x: PAD, y, width: Math.max(0, before - 2), height: BAR_HEIGHT - 8 }, 4, { fill: 'acc' }),
+    box({ x: PAD + before, y, width: whole - before, height: BAR_HEIGHT - 8 }, 4, { fill: 'warn' }),
   ];
 }
 
-function value(item: Item, width: number): Drawn {
-  const bar = item.waited === undefined ? 0 : BAR;
+function value(item: Item, width: number): DrawnItem {
+  const bar = item.waited === undefined ? 0 : BAR_HEIGHT;
   const more = item.isLarge ? 10 : 0;
   const y = more + (item.small ? 41 : 22);
   const height = y + more + bar + (item.end ? 38 : 22);
-  const size = [...(item.isLarge ? [44] : []), item.text.length > SHORT ? 22 : 28, 18].find(
+  const size = [...(item.isLarge ? [44] : []), item.text.length > SHORT_VALUE_LENGTH ? 22 : 28, 18].find(
     (one) => widthOf(item.text, { size: one, isBold: true }) <= width - 2 * PAD,
   );
-  const type: Type = { size: size ?? 15, isBold: true, ink: item.state === 'good' ? 'ink' : inkOf(item) };
+  const textStyle: TextStyle = {
+    size: size ?? 15,
+    isBold: true,
+    ink: item.state === 'good' ? 'ink' : inkOf(item),
+  };
   const marks = [
     body(item, width, height),
-    ...shrunk(item.small ?? '', { x: PAD, y: 16 }, width - PAD - 4),
-    ...fitted([item.text], { x: PAD, y }, width - PAD - 4, type),
+    ...shrinkToFit(item.small ?? '', { x: PAD, y: 16 }, width - PAD - 4),
+    ...fitText([item.text], { x: PAD, y }, width - PAD - 4, textStyle),
     ...(item.waited === undefined ? [] : timeBar(item.waited, y + more + 19, width)),
-    ...remark(item, item.end, y + more + bar + 24, width),
+    ...remarkMarks(item, item.end, y + more + bar + 24, width),
   ];
   return { height, marks };
 }
 
-function bubble(item: Item, width: number): Drawn {
-  const [type, small] = [
+function bubble(item: Item, width: number): DrawnItem {
+  const [textStyle, small] = [
     { size: 15, ink: 'ink' } as const,
     [item.small, item.end].filter(Boolean).join(' · '),
   ];
   const wide = Math.min(
     width,
-    2 * PAD + 1 + Math.max(widthOf(item.text, type), widthOf(small, { size: 12 })),
+    2 * PAD + 1 + Math.max(widthOf(item.text, textStyle), widthOf(small, { size: 12 })),
   );
   const [x, y] = [item.state === 'own' ? width - wide : 0, small ? 31 : 16];
-  const lines = paragraph(item.text, { x: x + PAD, y }, wide - 2 * PAD, 3, type);
+  const lines = paragraph(item.text, { x: x + PAD, y }, wide - 2 * PAD, 3, textStyle);
   const height = y + 18 * Math.max(1, lines.length) - 3;
-  const above = fitted([small], { x: x + PAD, y: 13 }, wide - PAD, { size: 12 });
+  const above = fitText([small], { x: x + PAD, y: 13 }, wide - PAD, { size: 12 });
   return { height, marks: [body(item, wide, height, x), ...above, ...lines] };
 }
 
-function photo(item: Item, width: number): Drawn {
+function photo(item: Item, width: number): DrawnItem {
   const [height, x, y] = [76, width / 2, 50];
-  const hills: Leg[] = [
+  const hills: PathSegment[] = [
     [x - 16, y + 10],
     [x - 6, y - 3],
     [x + 1, y + 5],
@@ -119,10 +138,10 @@ function photo(item: Item, width: number): Drawn {
   return { height, marks };
 }
 
-function hole(item: Item, width: number): Drawn {
+function drawMissingItem(item: Item, width: number): DrawnItem {
   const ink = item.state === 'waits' ? 'warn' : 'bad';
-  const type: Type = { size: 15, ink, isBold: true, align: 'middle' };
-  const lines = paragraph(item.text, { x: width / 2, y: 20 }, width - 2 * PAD, 3, type);
+  const textStyle: TextStyle = { size: 15, ink, isBold: true, align: 'middle' };
+  const lines = paragraph(item.text, { x: width / 2, y: 20 }, width - 2 * PAD, 3, textStyle);
   const y = 20 + 18 * lines.length;
   const height = y + (item.small ? 16 : 2);
   const small = item.small && widthOf(item.small) <= width - 8 ? item.small : '';
@@ -130,8 +149,8 @@ function hole(item: Item, width: number): Drawn {
   return { height, marks: [frame, ...lines, text(small, { x: width / 2, y }, { align: 'middle' })] };
 }
 
-const FORMS = { row, value, bubble, photo, hole };
+const FORMS = { row, value, bubble, photo, hole: drawMissingItem };
 
-export function drawItem(item: Item, width: number): Drawn {
+export function drawItem(item: Item, width: number): DrawnItem {
   return FORMS[item.form](item, width);
 }

@@ -1,11 +1,11 @@
 /** Draws a request that bounces off the wall of a bulkhead, and the number rejected in the last second. */
 import { formatNumber } from '../../../../ui/format';
 import type { Point } from '../../canvas/geometry';
-import type { Named } from '../drawers';
-import { group, line, outline, text, type Leg, type Mark } from '../marks';
+import type { WidgetData } from '../renderers';
+import { group, line, outline, text, type PathSegment, type Mark } from '../marks';
 import { itemMarks } from '../signs';
 
-type Wall = Exclude<Named<'seats'>['wall'], 'none' | undefined>;
+type Wall = Exclude<WidgetData<'seats'>['wall'], 'none' | undefined>;
 
 /** The space that the drawing needs left of the wall. */
 export const BOUNCE = { width: 200, height: 100 };
@@ -13,12 +13,12 @@ export const BOUNCE = { width: 200, height: 100 };
 /** @param at the point of the wall that is hit */
 export function bounceMarks({ refused = 0, sender }: Wall, { x, y }: Point): Mark[] {
   if (refused === 0) return [];
-  const way: Leg[] = [
+  const way: PathSegment[] = [
     [x - 84, y - 26],
     [x - 5, y],
     [x - 76, y + 23],
   ];
-  const head: Leg[] = [
+  const head: PathSegment[] = [
     [x - 86, y + 26],
     [x - 76, y + 15],
     [x - 72, y + 29],

@@ -1,22 +1,22 @@
 /** Draws the `seats` widget: a worker pool at the right, each worker with its request, and the queue at the left. */
 import { formatNumber, formatSince } from '../../../../ui/format';
-import type { Drawer, Named, Place } from '../drawers';
+import type { WidgetRenderer, WidgetData, DrawContext } from '../renderers';
 import type { Mark } from '../marks';
 import { noteMarks } from '../note';
 import { NO_BREAK } from '../../../../ui/text-width';
-import { fitted, paragraph, labelledValueMarks, labelledValueWidth } from '../type';
+import { fitText, paragraph, labelledValueMarks, labelledValueWidth } from '../text';
 import { BOUNCE, bounceMarks } from './bounce';
-import { gridOf, NEARLY } from './grid';
-import { heapMarks, queueMarks, queueWords } from './queue';
+import { gridOf, EXHAUSTED_UTILISATION } from './grid';
+import { heapMarks, queueMarks, queueLabelMarks } from './queue';
 
-type Seats = Named<'seats'>;
+type Seats = WidgetData<'seats'>;
 
 /** Below this height the widget is drawn as a single row. */
-const LOW = 100;
+const MIN_FULL_HEIGHT = 100;
 /** The height reserved for a note below the workers. */
-const NOTE = 28;
+const NOTE_HEIGHT = 28;
 /** The width of the label above an empty queue. */
-const EMPTY_WORDS = 110;
+const EMPTY_LABEL_WIDTH = 110;
 const TITLE = { size: 15, ink: 'ink', isBold: true, align: 'middle' } as const;
 
 function titlesOf({ word, count, taken, seats, note }: Seats): string[] {
@@ -25,16 +25,16 @@ function titlesOf({ word, count, taken, seats, note }: Seats): string[] {
   const usual = [`${busy} ${word}s busy`, `${busy} busy`, `${formatNumber(taken)} busy`];
   const callees = seats.flatMap((seat) => seat?.waitsFor ?? []);
   const waiting = (id: string): number => callees.filter((one) => one === id).length;
-  const most = callees.find((id) => waiting(id) > Math.max(taken / 2, Math.min(4, count / 8)));
-  if (most === undefined || taken > seats.length || (note && waiting(most) < taken)) return usual;
-  const some = `${formatNumber(waiting(most))} of ${formatNumber(count)}`;
-  const does = waiting(most) === 1 ? 'waits' : 'wait';
-  return [`${some} ${word}s ${does} for ${most}`, `${some} ${does} for ${most}`, ...usual];
+  const mainCallee = callees.find((id) => waiting(id) > Math.max(taken / 2, Math.min(4, count / 8)));
+  if (mainCallee === undefined || taken > seats.length || (note && waiting(mainCallee) < taken)) return usual;
+  const some = `${formatNumber(waiting(mainCallee))} of ${formatNumber(count)}`;
+  const verb = waiting(mainCallee) === 1 ? 'waits' : 'wait';
+  return [`${some} ${word}s ${verb} for ${mainCallee}`, `${some} ${verb} for ${mainCallee}`, ...usual];
 }
 
 const hasQueue = ({ queue, note }: Seats): boolean => queue.limit !== 0 || (queue.length > 0 && !note);
 
-function drawRow(data: Seats, { width, height, nowUs }: Place<Seats>): Mark[] {
+function drawRow(data: Seats, { width, height, nowUs }: DrawContext<Seats>): Mark[] {
   const { queue } = data;
   const top = height >= 54 ? 22 : 0;
   const grid = gridOf(
@@ -60,7 +60,7 @@ function drawRow(data: Seats, { width, height, nowUs }: Place<Seats>): Mark[] {
   const words = hasQueue(data) ? labelledValueWidth({ ...said, value: '000' }, 17) : 0;
   const title =
     top > 0
-      ? fitted(titlesOf(data), { x: hasQueue(data) ? width : 0, y: 10 }, width - words - 8, {
+      ? fitText(titlesOf(data), { x: hasQueue(data) ? width : 0, y: 10 }, width - words - 8, {
           align: hasQueue(data) ? 'end' : 'start',
         })
       : [];
@@ -83,9 +83,9 @@ function drawRow(data: Seats, { width, height, nowUs }: Place<Seats>): Mark[] {
   ];
 }
 
-function drawAll(data: Seats, place: Place<Seats>): Mark[] {
+function drawPool(data: Seats, place: DrawContext<Seats>): Mark[] {
   const { width, height, nowUs } = place;
-  if (height < LOW) return drawRow(data, place);
+  if (height < MIN_FULL_HEIGHT) return drawRow(data, place);
   const { seats, queue } = data;
   const lines = height >= 200 && !data.note ? 2 : 1;
   const top = lines * 24 + 6;
@@ -104,8 +104,11 @@ function drawAll(data: Seats, place: Place<Seats>): Mark[] {
       ? []
       : paragraph(left, { x: middleX, y: y - 26 }, block, 2, { ink: 'bad', align: 'middle' });
   const titleAt = { x: middleX, y: y - 14 - (note.length > 0 ? 32 : 0) };
-  const isOut = data.count > 1 && data.taken >= NEARLY * data.count && seats.some((seat) => seat?.waitsFor);
-  const title = fitted(titlesOf(data), titleAt, block, { ...TITLE, ink: isOut ? 'bad' : 'ink' });
+  const isExhausted =
+    data.count > 1 &&
+    data.taken >= EXHAUSTED_UTILISATION * data.count &&
+    seats.some((seat) => seat?.waitsFor);
+  const title = fitText(titlesOf(data), titleAt, block, { ...TITLE, ink: isExhausted ? 'bad' : 'ink' });
   if (!hasQueue(data)) return [...title, ...note, ...drawn];
   const room = { x: 0, y: top, width: width - block - 8, height: height - top };
   const [{ wall }, wallX, below] = [data, middleX - grid.width / 2, y + grid.walled];
@@ -117,26 +120,27 @@ function drawAll(data: Seats, place: Place<Seats>): Mark[] {
   // The count of an empty queue is placed directly above its band.
   const band = waiting[0]?.is === 'shape' ? waiting[0].legs : [];
   const corner = {
-    x: Math.max(0, Math.min(room.width - EMPTY_WORDS, ...band.map(([x]) => x - 14))),
+    x: Math.max(0, Math.min(room.width - EMPTY_LABEL_WIDTH, ...band.map(([x]) => x - 14))),
     y: Math.max(0, Math.min(...band.map((leg) => leg[1])) - lines * 24 - 22),
   };
   return [
     ...bounce,
     ...waiting,
     ...(data.notesGone
-      ? queueWords({ ...queue, gone: 0, limit: null }, { ...room, ...corner }, lines)
-      : queueWords(queue, { ...room, ...(queue.length === 0 ? corner : { y: 0 }) }, lines)),
+      ? queueLabelMarks({ ...queue, gone: 0, limit: null }, { ...room, ...corner }, lines)
+      : queueLabelMarks(queue, { ...room, ...(queue.length === 0 ? corner : { y: 0 }) }, lines)),
     ...title,
     ...note,
     ...drawn,
   ];
 }
 
-function draw(data: Seats, place: Place<Seats>): Mark[] {
+function draw(data: Seats, place: DrawContext<Seats>): Mark[] {
   const { width, height } = place;
-  if (!data.note || height < (hasQueue(data) ? LOW : 54) + NOTE) return drawAll(data, place);
+  if (!data.note || height < (hasQueue(data) ? MIN_FULL_HEIGHT : 54) + NOTE_HEIGHT)
+    return drawPool(data, place);
   return [
-    ...drawAll(data, { ...place, height: height - NOTE }),
+    ...drawPool(data, { ...place, height: height - NOTE_HEIGHT }),
     ...noteMarks(data.note, { x: width / 2, y: height - 10 }, width, 1, {
       align: 'middle',
       size: width >= 400 ? 17 : 15,
@@ -144,18 +148,18 @@ function draw(data: Seats, place: Place<Seats>): Mark[] {
   ];
 }
 
-export const drawer: Drawer<Seats> = {
-  wants: (data) => ({ least: hasQueue(data) ? 190 : 140, grows: 1 }),
+export const drawer: WidgetRenderer<Seats> = {
+  widthNeeds: (data) => ({ least: hasQueue(data) ? 190 : 140, grows: 1 }),
   draw,
-  say: (data, nowUs) => [
+  describe: (data, nowUs) => [
     `${formatNumber(data.taken)} of ${formatNumber(data.count)} ${data.word}s are busy. ` +
       `In the queue: ${formatNumber(data.queue.length)}, of which ${formatNumber(data.queue.gone)} have no caller any more.`,
     ...(data.note?.words.slice(0, 1) ?? []),
     ...data.seats.flatMap((seat, i) => {
       if (!seat) return [];
-      const does = seat.waitsFor === undefined ? 'has worked' : `has waited for ${seat.waitsFor}`;
+      const verb = seat.waitsFor === undefined ? 'has worked' : `has waited for ${seat.waitsFor}`;
       const whom = seat.look === 'gone' ? ', for a caller who has given up' : '';
-      return `The ${data.word} ${i + 1} ${does} for ${formatSince(nowUs - seat.sinceUs)}${whom}.`;
+      return `The ${data.word} ${i + 1} ${verb} for ${formatSince(nowUs - seat.sinceUs)}${whom}.`;
     }),
   ],
 };

@@ -2,12 +2,12 @@
 import type { Box } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
 import { formatSince } from '../../../../ui/format';
-import type { Named } from '../drawers';
-import { around, box, group, ORIGIN, type Mark, type Type } from '../marks';
+import type { WidgetData } from '../renderers';
+import { around, box, group, ORIGIN, type Mark, type TextStyle } from '../marks';
 import { inkOf, itemMarks } from '../signs';
-import { fitted } from '../type';
+import { fitText } from '../text';
 
-type Seats = Named<'seats'>;
+type Seats = WidgetData<'seats'>;
 type Seat = Seats['seats'][number];
 
 const SEAT = { alone: 104, most: 72, gap: 6, withTime: 34, withWords: 54 };
@@ -15,7 +15,7 @@ const SEAT = { alone: 104, most: 72, gap: 6, withTime: 34, withWords: 54 };
 const WALL = { pad: 5, words: 24 };
 
 /** From this utilisation on, the pool counts as exhausted. */
-export const NEARLY = 0.85;
+export const EXHAUSTED_UTILISATION = 0.85;
 
 export interface Grid extends Size {
   /** The height of the wall; 0 where none is drawn. */
@@ -24,10 +24,11 @@ export interface Grid extends Size {
   at: (x: number, y: number) => Mark[];
 }
 
-function seatMarks(seat: Seat, size: number, nowUs: number, isScarce: boolean): Mark[] {
+function seatMarks(seat: Seat, size: number, nowUs: number, isExhausted: boolean): Mark[] {
   const [place, radius] = [around(ORIGIN, size), size / 6];
   if (!seat) return [box(place, radius, { stroke: 'link', thick: 1 })];
-  const isStuck = isScarce && seat.waitsFor !== undefined && seat.who === undefined && seat.look === 'asks';
+  const isStuck =
+    isExhausted && seat.waitsFor !== undefined && seat.who === undefined && seat.look === 'asks';
   const ink = isStuck ? 'warn' : inkOf(seat);
   const frame = box(place, radius, { fill: ink, tint: 0.16, stroke: ink, thick: 2 });
   const label =
@@ -35,17 +36,17 @@ function seatMarks(seat: Seat, size: number, nowUs: number, isScarce: boolean): 
       ? seat.waitsFor
       : seat.text;
   if (label === undefined && seat.text === '' && seat.look === 'asks' && size >= SEAT.withWords)
-    return [frame, ...fitted(['busy'], ORIGIN, size - 4, { ink, isBold: true, align: 'middle' })];
+    return [frame, ...fitText(['busy'], ORIGIN, size - 4, { ink, isBold: true, align: 'middle' })];
   if (label === undefined || size < SEAT.withTime) {
     const item = isStuck ? { ...seat, look: 'repeat' as const } : seat;
     const high = Math.max(Math.min(size - 6, 20), size * (seat.text.length > 1 ? 0.36 : 0.52));
     return [frame, ...itemMarks(item, high, size + 2)];
   }
-  const type = { ink: 'ink', isBold: true, align: 'middle' } as const;
+  const textStyle = { ink: 'ink', isBold: true, align: 'middle' } as const;
   const name =
     size >= SEAT.withWords
-      ? fitted([label], { x: 0, y: -9 }, size - 4, {
-          ...type,
+      ? fitText([label], { x: 0, y: -9 }, size - 4, {
+          ...textStyle,
           ink,
         })
       : [];
@@ -53,7 +54,10 @@ function seatMarks(seat: Seat, size: number, nowUs: number, isScarce: boolean): 
   return [
     frame,
     ...name,
-    ...fitted([formatSince(nowUs - seat.sinceUs)], since, size - 2, { ...type, size: size < 44 ? 12 : 13 }),
+    ...fitText([formatSince(nowUs - seat.sinceUs)], since, size - 2, {
+      ...textStyle,
+      size: size < 44 ? 12 : 13,
+    }),
   ];
 }
 
@@ -75,7 +79,12 @@ function blocksOf({ seats, wall }: Seats): (readonly Seat[])[] {
 
 function wallMarks({ wall, word, seats }: Seats, walled: Box, below: number): Mark[] {
   if (wall === undefined) return [];
-  const type: Type = { isBold: true, size: 15, align: 'middle', ink: wall === 'none' ? 'you' : 'ink' };
+  const textStyle: TextStyle = {
+    isBold: true,
+    size: 15,
+    align: 'middle',
+    ink: wall === 'none' ? 'you' : 'ink',
+  };
   const [x, room] = [walled.x + walled.width / 2, walled.width - 4];
   const wordings =
     wall === 'none'
@@ -93,8 +102,8 @@ function wallMarks({ wall, word, seats }: Seats, walled: Box, below: number): Ma
       12,
       wall === 'none' ? { stroke: 'you', thick: 2, dash: [6, 6] } : { stroke: 'ink', thick: 3 },
     ),
-    ...fitted(wordings, { x, y: walled.y + 15 }, room, type),
-    ...fitted(rest, { x, y: below + 13 }, room, type),
+    ...fitText(wordings, { x, y: walled.y + 15 }, room, textStyle),
+    ...fitText(rest, { x, y: below + 13 }, room, textStyle),
   ];
 }
 
@@ -134,7 +143,7 @@ export function gridOf(data: Seats, room: Size, nowUs: number): Grid {
         return group(
           `seat ${b} ${i}`,
           middle,
-          seatMarks(seat, size, nowUs, data.taken >= NEARLY * data.count),
+          seatMarks(seat, size, nowUs, data.taken >= EXHAUSTED_UTILISATION * data.count),
         );
       }),
     ),

@@ -5,30 +5,30 @@
 import type { LabelledValue } from '../../../../protocol/messages';
 import type { Box, Point } from '../../canvas/geometry';
 import { formatNumber } from '../../../../ui/format';
-import type { Named } from '../drawers';
-import { around, box, disc, group, line, ORIGIN, text, type Leg, type Mark } from '../marks';
+import type { WidgetData } from '../renderers';
+import { around, box, disc, group, line, ORIGIN, text, type PathSegment, type Mark } from '../marks';
 import { inkOf, itemMarks, itemWidth } from '../signs';
 import { widthOf } from '../../../../ui/text-width';
-import { labelledValueMarks, labelledValueWidth } from '../type';
+import { labelledValueMarks, labelledValueWidth } from '../text';
 
-type Queue = Named<'seats'>['queue'];
+type Queue = WidgetData<'seats'>['queue'];
 
-const MOST_PLACES = 54;
+const MAX_POSITIONS = 54;
 
 /** Draws the counts above the queue, in at most `lines` lines. */
-export function queueWords({ length, gone, limit }: Queue, { x, y, width }: Box, lines: number): Mark[] {
+export function queueLabelMarks({ length, gone, limit }: Queue, { x, y, width }: Box, lines: number): Mark[] {
   const stress = length > 0 && length === limit ? 'warns' : 'calm';
   const all: LabelledValue = {
     value: length,
     says: stress === 'warns' ? 'in the queue: full' : 'in the queue',
     stress,
   };
-  const lost = ['whose callers have given up', 'for nobody'].map((says): LabelledValue => ({
+  const abandoned = ['whose callers have given up', 'for nobody'].map((says): LabelledValue => ({
     value: gone,
     says: gone === 1 ? says.replace('callers have', 'caller has') : says,
     stress: 'hurts',
   }));
-  const wordings = [[all, { ...all, says: 'queued' }], ...(gone > 0 ? [lost] : [])].slice(-lines);
+  const wordings = [[all, { ...all, says: 'queued' }], ...(gone > 0 ? [abandoned] : [])].slice(-lines);
   return wordings.flatMap((some, i) => {
     const said = some.find((one) => labelledValueWidth(one, 20) <= width);
     return said ? labelledValueMarks(said, { x, y: y + 12 + (i + lines - wordings.length) * 24 }, 20) : [];
@@ -54,7 +54,7 @@ export function queueMarks(
     y: isRow ? room.height : size + (size > 28 ? 14 : longest === '' ? 10 : 8),
   };
   const down = Math.max(1, Math.min(hasWords ? 10 : 6, Math.floor(room.height / pitch.y), limit ?? Infinity));
-  const wanted = Math.ceil(Math.min(MOST_PLACES, Math.max(length, limit ?? Infinity)) / down);
+  const wanted = Math.ceil(Math.min(MAX_POSITIONS, Math.max(length, limit ?? Infinity)) / down);
   const across = Math.max(1, Math.min(wanted, Math.floor(room.width / pitch.x)));
   const places = Math.min(across * down, Math.max(length, limit ?? Infinity));
   const bottom = room.y + (room.height + down * pitch.y) / 2;
@@ -64,11 +64,11 @@ export function queueMarks(
     return { x: room.x + room.width - (column + 0.5) * pitch.x, y: bottom - (up + 0.5) * pitch.y };
   };
   const all = Array.from({ length: places }, (_, i) => placeOf(i));
-  const legs: Leg[] = [[exitX, placeOf(0).y], ...all.map(({ x, y }): Leg => [x, y])];
+  const legs: PathSegment[] = [[exitX, placeOf(0).y], ...all.map(({ x, y }): PathSegment => [x, y])];
   const band = line(legs, { stroke: 'hover', thick: size + 6 });
   const middle = { x: room.x + room.width - (across * pitch.x) / 2, y: bottom - (down * pitch.y) / 2 };
-  const type = { size: 15, ink: 'ink', isBold: true, align: 'middle' } as const;
-  const sign = around(middle, widthOf(`${formatNumber(length)} more`, type) + 16, 24);
+  const textStyle = { size: 15, ink: 'ink', isBold: true, align: 'middle' } as const;
+  const sign = around(middle, widthOf(`${formatNumber(length)} more`, textStyle) + 16, 24);
   const isCovered = ({ x, y }: Point): boolean =>
     length > places &&
     Math.abs(x - middle.x) < (sign.width + widest) / 2 &&
@@ -91,13 +91,16 @@ export function queueMarks(
   );
   const more =
     length > places && sign.width <= room.width + 16
-      ? [box(sign, 8, { fill: 'panel' }), text(`${formatNumber(length - shown.length)} more`, middle, type)]
+      ? [
+          box(sign, 8, { fill: 'panel' }),
+          text(`${formatNumber(length - shown.length)} more`, middle, textStyle),
+        ]
       : [];
   return [band, { is: 'dots', places: free, radius: 1.5, fill: 'link' }, ...items, ...more];
 }
 
 /** Draws a queue in little height as a heap of dots, shrunk to fit. Requests that still do not fit get no dot. */
-export function heapMarks({ length, oldest }: Queue, room: Box, isDamage: boolean): Mark[] {
+export function heapMarks({ length, oldest }: Queue, room: Box, isFailing: boolean): Mark[] {
   const placesAt = (pitch: number): number =>
     Math.floor(room.width / pitch) * Math.floor(room.height / pitch);
   const pitch = [18, 14, 12, 10].find((one) => placesAt(one) >= length) ?? 8;
@@ -107,7 +110,7 @@ export function heapMarks({ length, oldest }: Queue, room: Box, isDamage: boolea
       x: room.x + room.width - (Math.floor(i / down) + 0.5) * pitch,
       y: room.y + room.height / 2 + ((i % down) + 0.5 - down / 2) * pitch,
     };
-    return disc(at, pitch * 0.4, { fill: isDamage ? 'bad' : inkOf({ look: 'asks', who: oldest[i]?.who }) });
+    return disc(at, pitch * 0.4, { fill: isFailing ? 'bad' : inkOf({ look: 'asks', who: oldest[i]?.who }) });
   });
   return [box(room, 8, { fill: 'hover', tint: 0.7 }), ...dots];
 }

@@ -1,28 +1,28 @@
 /** Draws the `slots` widget: named entries in fixed positions, such as the keys of a cache. */
 import type { Box } from '../../canvas/geometry';
 import { formatNumber } from '../../../../ui/format';
-import type { Drawer, Named, Place } from '../drawers';
+import type { WidgetRenderer, WidgetData, DrawContext } from '../renderers';
 import { group, type Mark } from '../marks';
-import { fitted, STRESS } from '../type';
+import { fitText, STRESS_INK } from '../text';
 import { envelopesMarks } from './envelopes';
 import { funnelMarks, LOAD_HEIGHT, loadMarks } from './funnel';
 import { chainMarks, columnMarks, gridMarks } from './grid';
 import { listsMarks } from './lists';
 import { shelfMarks } from './shelf';
-import { slotWords } from './slot';
+import { describeSlot } from './slot';
 
-type Slots = Named<'slots'>;
+type Slots = WidgetData<'slots'>;
 
 const CAPTION = { height: 22, needs: 50 };
 /** From this height on, a load bar is drawn above the columns. */
-const WITH_LOAD = 64;
+const MIN_HEIGHT_FOR_LOAD = 64;
 
-function draw(data: Slots, place: Place<Slots>): Mark[] {
+function draw(data: Slots, place: DrawContext<Slots>): Mark[] {
   const { slots, more, caption, shelf, funnel, lists } = data;
   const { width, height } = place;
   if (shelf) return shelfMarks(data, shelf, place);
   if (data.columns !== undefined) {
-    if (!funnel || height < WITH_LOAD) return columnMarks(slots, data.columns, place);
+    if (!funnel || height < MIN_HEIGHT_FOR_LOAD) return columnMarks(slots, data.columns, place);
     const columns = columnMarks(slots, data.columns, { width, height: height - LOAD_HEIGHT });
     return [...loadMarks(funnel, width), group('columns', { x: 0, y: LOAD_HEIGHT }, columns)];
   }
@@ -31,14 +31,14 @@ function draw(data: Slots, place: Place<Slots>): Mark[] {
   const fill = (room: Box): Mark[] =>
     lists ? listsMarks(lists, room) : data.isChain ? chainMarks(slots, room) : gridMarks(slots, more, room);
   if (!caption || height < CAPTION.needs) return fill({ x: 0, y: 0, width, height });
-  const type = { size: 15, isBold: true, ink: STRESS[caption.stress ?? 'calm'] };
+  const type = { size: 15, isBold: true, ink: STRESS_INK[caption.stress ?? 'calm'] };
   return [
-    ...fitted(caption.words, { x: 0, y: 9 }, width, type),
+    ...fitText(caption.words, { x: 0, y: 9 }, width, type),
     ...fill({ x: 0, y: CAPTION.height, width, height: height - CAPTION.height }),
   ];
 }
 
-function say({ slots, more, caption, shelf, funnel, lists = [], envelopes = [] }: Slots): string[] {
+function describe({ slots, more, caption, shelf, funnel, lists = [], envelopes = [] }: Slots): string[] {
   const sentences = [
     caption?.words[0],
     funnel && `${formatNumber(Math.round(funnel.reach))} requests a second reach it`,
@@ -48,12 +48,12 @@ function say({ slots, more, caption, shelf, funnel, lists = [], envelopes = [] }
     shelf?.out.length && `Evicted last: ${shelf.out.map(({ title }) => title).join(', ')}`,
     more > 0 && `It holds ${formatNumber(more)} more than these`,
   ].filter(Boolean);
-  return [sentences.length > 0 ? `${sentences.join('. ')}.` : 'It holds these.', ...slots.map(slotWords)];
+  return [sentences.length > 0 ? `${sentences.join('. ')}.` : 'It holds these.', ...slots.map(describeSlot)];
 }
 
-export const drawer: Drawer<Slots> = {
-  wants: () => ({ least: 190, grows: 1 }),
+export const drawer: WidgetRenderer<Slots> = {
+  widthNeeds: () => ({ least: 190, grows: 1 }),
   draw,
   headSide: ({ columns }) => (columns === undefined ? undefined : 'left'),
-  say,
+  describe,
 };

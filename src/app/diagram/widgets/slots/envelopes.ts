@@ -3,15 +3,15 @@
  * them, is a rule.
  */
 import type { Size } from '../../../../ui/use-size';
-import type { Named } from '../drawers';
+import type { WidgetData } from '../renderers';
 import { around, box, group, line, ORIGIN, type Mark } from '../marks';
-import { fitted } from '../type';
+import { fitText } from '../text';
 import { slotMarks, type Slot } from './slot';
 
-type Envelope = NonNullable<Named<'slots'>['envelopes']>[number];
+type Envelope = NonNullable<WidgetData<'slots'>['envelopes']>[number];
 
-const LEAST_WIDTH = 150;
-const NOTE = 24;
+const MIN_WIDTH = 150;
+const NOTE_HEIGHT = 24;
 
 /** Draws an envelope centred on the origin. Its flap points at the content. */
 function envelopeMarks({ outside, inside }: Envelope, { width, height }: Size): Mark[] {
@@ -47,9 +47,9 @@ export function envelopesMarks(
 ): Mark[] {
   const [reader, rule] = slots;
   const isHigh = height >= 260;
-  const [bar, gap, foot] = isHigh ? [58, 30, 58 + NOTE] : [height >= 130 ? 40 : 0, 10, 0];
+  const [bar, gap, foot] = isHigh ? [58, 30, 58 + NOTE_HEIGHT] : [height >= 130 ? 40 : 0, 10, 0];
   const size = { width: 0, height: Math.min(200, height - bar - gap - foot) };
-  const shown = all.slice(-Math.max(1, Math.floor(width / LEAST_WIDTH)));
+  const shown = all.slice(-Math.max(1, Math.floor(width / MIN_WIDTH)));
   size.width = Math.min(240, width / Math.max(1, shown.length) - 12);
   const y = bar + gap + size.height / 2 - 2;
   const barOf = (slot: Slot | undefined, middle: number, high: number): Mark[] =>
@@ -75,7 +75,7 @@ export function envelopesMarks(
         paint,
       ),
     ];
-    const note = fitted([envelope.note ?? ''], { x, y: y + size.height / 2 + 15 }, size.width, {
+    const note = fitText([envelope.note ?? ''], { x, y: y + size.height / 2 + 15 }, size.width, {
       size: 15,
       ink: 'warn',
       isBold: true,

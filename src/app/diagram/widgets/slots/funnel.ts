@@ -1,14 +1,14 @@
 /** Draws one tier's section of a funnel of request rates. All tiers share a scale, so their cards form one shape. */
 import { formatNumber } from '../../../../ui/format';
-import type { Named, Place } from '../drawers';
-import { box, outline, type Mark, type Type } from '../marks';
-import { fitted } from '../type';
+import type { WidgetData, DrawContext } from '../renderers';
+import { box, outline, type Mark, type TextStyle } from '../marks';
+import { fitText } from '../text';
 import { gridMarks } from './grid';
 
-type Slots = Named<'slots'>;
+type Slots = WidgetData<'slots'>;
 type Funnel = NonNullable<Slots['funnel']>;
 
-const NUMBER: Type = { size: 15, ink: 'ink', isBold: true, align: 'end' };
+const NUMBER: TextStyle = { size: 15, ink: 'ink', isBold: true, align: 'end' };
 /** A wide card has its header at the left, so the links between cards run this far left of the widget's centre. */
 const OFF_CENTRE = 61;
 
@@ -22,20 +22,20 @@ export function loadMarks({ reach, limit = reach }: Funnel, width: number): Mark
   const bar = { x: 2, y: 16, width: width - 4, height: 8 };
   const filled = Math.min(bar.width, (x * reach) / Math.max(1, limit));
   const [rate, most] = [reach, limit].map((one) => formatNumber(Math.round(one)));
-  const type: Type = { ...NUMBER, align: 'start', ink: isOver ? 'bad' : 'ink' };
+  const type: TextStyle = { ...NUMBER, align: 'start', ink: isOver ? 'bad' : 'ink' };
   return [
     box(bar, 4, { fill: 'hover' }),
     ...(filled >= 1 ? [box({ ...bar, width: filled }, 4, { fill: isOver ? 'bad' : 'acc' })] : []),
     box({ x, y: 0, width: 2, height: 27 }, 1, { fill: 'ink' }),
-    ...fitted([`${rate} requests/s`, `${rate}/s`], { x: 2, y: 7 }, x - 8, type),
-    ...fitted([`it can serve ${most}/s`, `${most}/s`], { x: x + 8, y: 7 }, width - x - 8),
+    ...fitText([`${rate} requests/s`, `${rate}/s`], { x: 2, y: 7 }, x - 8, type),
+    ...fitText([`it can serve ${most}/s`, `${most}/s`], { x: x + 8, y: 7 }, width - x - 8),
   ];
 }
 
 export function funnelMarks(
   { slots }: Slots,
   { reach, passed, limit, isQuiet }: Funnel,
-  place: Place<Slots>,
+  place: DrawContext<Slots>,
 ): Mark[] {
   const { width, height, alike } = place;
   const isWide = width >= 520;
@@ -65,7 +65,7 @@ export function funnelMarks(
   );
   const rate = formatNumber(Math.round(reach));
   const at = { x: numberRoom - 4, y: half };
-  const number = isQuiet ? [] : fitted([`${rate} requests/s`, `${rate}/s`], at, numberRoom, NUMBER);
+  const number = isQuiet ? [] : fitText([`${rate} requests/s`, `${rate}/s`], at, numberRoom, NUMBER);
   const left = middle + widest + 10;
   return [shape, ...number, ...gridMarks(slots, 0, { x: left, y: 0, width: width - left, height }, Infinity)];
 }

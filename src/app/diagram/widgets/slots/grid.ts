@@ -4,22 +4,22 @@ import type { Size } from '../../../../ui/use-size';
 import { formatNumber } from '../../../../ui/format';
 import { arrowMarks } from '../arrows';
 import { around, box, group, type Mark } from '../marks';
-import { fitted } from '../type';
-import { leastWidth, slotMarks, type Slot } from './slot';
+import { fitText } from '../text';
+import { minSlotWidth, slotMarks, type Slot } from './slot';
 
 const GAP = 6;
 const CELL = { width: 260, height: 150, lowest: 64 };
 /** The width reserved for the count of keys that are not shown. */
-const MORE = 48;
-const LEAST_COLUMN = 64;
+const OVERFLOW_WIDTH = 48;
+const MIN_COLUMN_WIDTH = 64;
 /** The length of an arrow in a chain. */
-const LINK = 20;
+const ARROW_LENGTH = 20;
 
 const spanOf = ({ isWide }: Slot): number => (isWide ? 2 : 1);
 
 /** Splits the slots into the rows that make them largest; null if they do not all fit. */
 function rowsOf(slots: readonly Slot[], { width, height }: Box): Slot[][] | null {
-  const least = Math.max(...slots.map((slot) => leastWidth(slot, height) / spanOf(slot))) + GAP;
+  const least = Math.max(...slots.map((slot) => minSlotWidth(slot, height) / spanOf(slot))) + GAP;
   let best: { rows: Slot[][]; size: number } | null = null;
   for (let across = slots.length; across >= 1; across--) {
     const count = Math.ceil(slots.length / across);
@@ -47,7 +47,7 @@ export function gridMarks(slots: readonly Slot[], more: number, room: Box, wides
       more +
       slots.slice(count).filter(({ state }) => !['absent', 'missed', 'off', 'loading'].includes(state))
         .length;
-    const width = room.width - (hidden > 0 ? MORE : 0);
+    const width = room.width - (hidden > 0 ? OVERFLOW_WIDTH : 0);
     const rows = rowsOf(slots.slice(0, count), { ...room, width });
     if (!rows) continue;
     const wide = Math.min(widest, (width + GAP) / spansOf(rows));
@@ -63,27 +63,27 @@ export function gridMarks(slots: readonly Slot[], more: number, room: Box, wides
       });
     });
     const at = { x: room.x + wide * spansOf(rows) + 2, y: room.y + room.height / 2 };
-    return hidden > 0 ? [...marks, ...fitted([`+ ${formatNumber(hidden)}`], at, MORE - 8)] : marks;
+    return hidden > 0 ? [...marks, ...fitText([`+ ${formatNumber(hidden)}`], at, OVERFLOW_WIDTH - 8)] : marks;
   }
   return [];
 }
 
 /** Draws slots in a column, joined by arrows. Falls back to a grid in a short or very wide box. */
 export function chainMarks(slots: readonly Slot[], room: Box): Mark[] {
-  const pitch = Math.min(CELL.height, (room.height + LINK) / slots.length);
+  const pitch = Math.min(CELL.height, (room.height + ARROW_LENGTH) / slots.length);
   if (pitch < CELL.lowest || room.width > 2 * CELL.width) return gridMarks(slots, 0, room);
-  const [x, size] = [room.x + room.width / 2, { width: room.width, height: pitch - LINK }];
+  const [x, size] = [room.x + room.width / 2, { width: room.width, height: pitch - ARROW_LENGTH }];
   return slots.flatMap((slot, i) => {
     const y = room.y + i * pitch;
     const arrow =
-      i > 0 ? arrowMarks({ x, y: y - LINK + 2 }, { x, y: y - 2 }, { text: '', look: 'note' }) : [];
+      i > 0 ? arrowMarks({ x, y: y - ARROW_LENGTH + 2 }, { x, y: y - 2 }, { text: '', look: 'note' }) : [];
     return [...arrow, group(`slot ${slot.id}`, { x, y: y + size.height / 2 }, slotMarks(slot, size))];
   });
 }
 
 /** Draws the last columns that fit. A column without a slot gets a dash. */
 export function columnMarks(slots: readonly Slot[], columns: number, { width, height }: Size): Mark[] {
-  const count = Math.min(columns, Math.floor(width / LEAST_COLUMN));
+  const count = Math.min(columns, Math.floor(width / MIN_COLUMN_WIDTH));
   const size = { width: width / count - GAP / 2, height: Math.min(height, 96) };
   return Array.from({ length: count }, (_, i) => {
     const slot = slots.find(({ column }) => column === columns - count + i);

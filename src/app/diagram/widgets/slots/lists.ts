@@ -1,18 +1,18 @@
 /** Draws lists of items for the `slots` widget, stacked vertically, each under its heading. */
 import type { Box } from '../../canvas/geometry';
 import { formatNumber } from '../../../../ui/format';
-import type { Named } from '../drawers';
-import { group, line, type Mark, type Type } from '../marks';
+import type { WidgetData } from '../renderers';
+import { group, line, type Mark, type TextStyle } from '../marks';
 import { itemMarks, itemWidth } from '../signs';
 import { widthOf } from '../../../../ui/text-width';
-import { fitted, STRESS } from '../type';
+import { fitText, STRESS_INK } from '../text';
 
-type List = NonNullable<Named<'slots'>['lists']>[number];
+type List = NonNullable<WidgetData<'slots'>['lists']>[number];
 
 const HEADING = 26;
 const GAP = 5;
 /** The width reserved for the count of omitted items. */
-const MORE = 44;
+const OVERFLOW_WIDTH = 44;
 
 /** Wraps the items into rows, and returns the centre and row of each. */
 function flow({ items }: List, size: number, width: number): { x: number; row: number }[] {
@@ -26,19 +26,19 @@ function flow({ items }: List, size: number, width: number): { x: number; row: n
 }
 
 /** Picks `count` items. Unlabelled items represent proportions, so they are sampled evenly from the whole list. */
-function shownOf({ items }: List, count: number): List['items'] {
+function selectItems({ items }: List, count: number): List['items'] {
   if (items.some(({ text }) => text !== '')) return items.slice(0, count);
   return Array.from({ length: count }, (_, i) => items[Math.floor((i * items.length) / count)] ?? []).flat();
 }
 
 function listMarks(list: List, size: number, rows: number, { x, y, width }: Box): Mark[] {
   const { title, note = '', stress = 'calm', items } = list;
-  const type: Type = { size: width > 360 ? 17 : 15, isBold: true, ink: STRESS[stress] };
+  const textStyle: TextStyle = { size: width > 360 ? 17 : 15, isBold: true, ink: STRESS_INK[stress] };
   const fits = flow(list, size, width).every(({ row }) => row < rows);
-  const places = flow(list, size, fits ? width : width - MORE).filter(({ row }) => row < rows);
+  const places = flow(list, size, fits ? width : width - OVERFLOW_WIDTH).filter(({ row }) => row < rows);
   const middleOf = (row: number): number => y + HEADING + row * (size + GAP) + size / 2;
-  const beside = widthOf(title, type) + 8;
-  const more = { x: x + width - MORE + 4, y: middleOf(rows - 1) };
+  const beside = widthOf(title, textStyle) + 8;
+  const more = { x: x + width - OVERFLOW_WIDTH + 4, y: middleOf(rows - 1) };
   return [
     ...(list.isCut
       ? [
@@ -47,19 +47,19 @@ function listMarks(list: List, size: number, rows: number, { x, y, width }: Box)
               [x, y - 6],
               [x + width, y - 6],
             ],
-            { stroke: type.ink, thick: 2, dash: [8, 5] },
+            { stroke: textStyle.ink, thick: 2, dash: [8, 5] },
           ),
         ]
       : []),
-    ...fitted([title], { x, y: y + 10 }, width, type),
-    ...fitted([note], { x: x + beside, y: y + 11 }, width - beside, { size: width > 360 ? 15 : 13 }),
-    ...shownOf(list, places.length).map((item, i) => {
+    ...fitText([title], { x, y: y + 10 }, width, textStyle),
+    ...fitText([note], { x: x + beside, y: y + 11 }, width - beside, { size: width > 360 ? 15 : 13 }),
+    ...selectItems(list, places.length).map((item, i) => {
       const { x: left = 0, row = 0 } = places[i] ?? {};
       return group(`${y} ${i}`, { x: x + left, y: middleOf(row) }, itemMarks(item, size, width));
     }),
     ...(fits || rows === 0
       ? []
-      : fitted([`+ ${formatNumber(items.length - places.length)}`], more, MORE - 4)),
+      : fitText([`+ ${formatNumber(items.length - places.length)}`], more, OVERFLOW_WIDTH - 4)),
   ];
 }
 

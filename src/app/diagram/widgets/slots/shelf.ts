@@ -3,20 +3,20 @@
  * latest reads at the bottom.
  */
 import type { Size } from '../../../../ui/use-size';
-import type { Named } from '../drawers';
-import { group, line, text, type Mark, type Type } from '../marks';
+import type { WidgetData } from '../renderers';
+import { group, line, text, type Mark, type TextStyle } from '../marks';
 import { itemMarks, itemWidth } from '../signs';
 import { widthOf } from '../../../../ui/text-width';
-import { fitted, STRESS } from '../type';
+import { fitText, STRESS_INK } from '../text';
 import { slotMarks, type Slot } from './slot';
 
-type Shelf = NonNullable<Named<'slots'>['shelf']>;
+type Shelf = NonNullable<WidgetData<'slots'>['shelf']>;
 
-const LABEL: Type = { size: 15, ink: 'ink', isBold: true };
+const LABEL: TextStyle = { size: 15, ink: 'ink', isBold: true };
 const ROWS = { caption: 30, ends: 26, out: 62, reads: 74 };
 const GAP = 6;
 /** If a slot would be narrower than this, the shelf has two rows. */
-const NARROW = 60;
+const MIN_SLOT_WIDTH = 60;
 
 function endMarks([first, last]: Shelf['ends'], width: number, y: number): Mark[] {
   const [from, to] = [widthOf(first, LABEL) + 16, width - widthOf(last, LABEL) - 16];
@@ -44,7 +44,7 @@ function endMarks([first, last]: Shelf['ends'], width: number, y: number): Mark[
 }
 
 /** Draws the evicted entries, the newest tilted. Each keeps its group key, so it animates from its slot. */
-function outMarks(out: Shelf['out'], width: number, y: number): Mark[] {
+function evictedMarks(out: Shelf['out'], width: number, y: number): Mark[] {
   const pitch = width > 800 ? 118 : 78;
   const size = { width: pitch - 8, height: width > 800 ? 48 : 36 };
   const shown = out.slice(-Math.max(1, Math.floor((width - 80) / pitch)));
@@ -58,7 +58,7 @@ function outMarks(out: Shelf['out'], width: number, y: number): Mark[] {
   const x = width - shown.length * pitch - 6;
   return shown.length === 0
     ? []
-    : [...fitted(['evicted'], { x, y }, x, { ...LABEL, align: 'end' }), ...marks];
+    : [...fitText(['evicted'], { x, y }, x, { ...LABEL, align: 'end' }), ...marks];
 }
 
 function readMarks(reads: Shelf['reads'], width: number, top: number): Mark[] {
@@ -74,7 +74,7 @@ function readMarks(reads: Shelf['reads'], width: number, top: number): Mark[] {
     return group(`read ${read.id}`, at, [...itemMarks(read), end]);
   });
   return [
-    ...fitted(
+    ...fitText(
       ['The last reads, newest at the right. A miss must wait for the database.', 'The last reads'],
       { x: 0, y: top + 14 },
       width,
@@ -85,21 +85,26 @@ function readMarks(reads: Shelf['reads'], width: number, top: number): Mark[] {
 
 /** Draws the shelf, with the caption above it if there is space. */
 export function shelfMarks(
-  { slots, caption }: Named<'slots'>,
+  { slots, caption }: WidgetData<'slots'>,
   shelf: Shelf,
   { width, height }: Size,
 ): Mark[] {
   if (!caption || height < 240 + ROWS.caption) return boardMarks(slots, shelf, { width, height });
-  const type: Type = { ...LABEL, size: 20, align: 'middle', ink: STRESS[caption.stress ?? 'calm'] };
+  const textStyle: TextStyle = {
+    ...LABEL,
+    size: 20,
+    align: 'middle',
+    ink: STRESS_INK[caption.stress ?? 'calm'],
+  };
   const boards = boardMarks(slots, shelf, { width, height: height - ROWS.caption });
   return [
-    ...fitted(caption.words, { x: width / 2, y: 14 }, width, type),
+    ...fitText(caption.words, { x: width / 2, y: 14 }, width, textStyle),
     group('boards', { x: 0, y: ROWS.caption }, boards),
   ];
 }
 
 function boardMarks(slots: readonly Slot[], shelf: Shelf, { width, height }: Size): Mark[] {
-  const boards = width / shelf.places < NARROW && height >= 110 ? 2 : 1;
+  const boards = width / shelf.places < MIN_SLOT_WIDTH && height >= 110 ? 2 : 1;
   const across = Math.ceil(shelf.places / boards);
   const [ends, out, reads] = [
     height >= 90 ? ROWS.ends : 0,
@@ -129,7 +134,7 @@ function boardMarks(slots: readonly Slot[], shelf: Shelf, { width, height }: Siz
       { stroke: 'ink3', thick: 3 },
     ),
     ...places,
-    ...(out > 0 ? outMarks(shelf.out, width, floor + (out + spare) / 2) : []),
+    ...(out > 0 ? evictedMarks(shelf.out, width, floor + (out + spare) / 2) : []),
     ...(reads > 0 ? readMarks(shelf.reads, width, height - reads) : []),
   ];
 }

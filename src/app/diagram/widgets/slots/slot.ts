@@ -1,17 +1,17 @@
 /** Draws one slot of the `slots` widget. A shorter slot shows fewer lines of text. */
 import type { Point } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
-import type { Named } from '../drawers';
+import type { WidgetData } from '../renderers';
 import { around, box, disc, group, line, ORIGIN, text } from '../marks';
-import type { Ink, Leg, Mark, Paint, Type } from '../marks';
+import type { Ink, PathSegment, Mark, Paint, TextStyle } from '../marks';
 import { inkOf } from '../signs';
 import { widthOf } from '../../../../ui/text-width';
-import { broken } from '../type';
+import { wrapText } from '../text';
 
-export type Slot = Named<'slots'>['slots'][number];
+export type Slot = WidgetData<'slots'>['slots'][number];
 
 const DASH = [4, 4] as const;
-const LOOKS: Readonly<Record<Slot['state'], { paint: Paint; ink: Ink; note?: Ink }>> = {
+const SLOT_STYLES: Readonly<Record<Slot['state'], { paint: Paint; ink: Ink; note?: Ink }>> = {
   held: { paint: { fill: 'acc2' }, ink: 'ink' },
   hit: { paint: { fill: 'acc' }, ink: 'on-acc' },
   dim: { paint: { fill: 'hover' }, ink: 'ink2' },
@@ -23,37 +23,37 @@ const LOOKS: Readonly<Record<Slot['state'], { paint: Paint; ink: Ink; note?: Ink
   off: { paint: { fill: 'youbg', stroke: 'you', dash: DASH }, ink: 'you' },
 };
 const SIZES = [24, 20, 17, 15, 14, 13, 12];
-const LEAD = 4;
+const LINE_GAP = 4;
 const PADLOCK = 52;
 /** From this height on, a long name is wrapped. */
 const TWO_LINES = 46;
 const DOT = { most: 16, least: 3 };
 /** Below this fraction of remaining lifetime, the bar is amber. */
-const NEARLY_OVER = 0.2;
+const EXPIRY_WARNING = 0.2;
 
-type Line = Type & { words: string; size: number };
+type Line = TextStyle & { words: string; size: number };
 
 /** The first wording that fits, in the largest font up to `maxSize`. */
-function lineOf(wordings: readonly string[], room: number, most: number, type: Type): Line[] {
+function lineOf(wordings: readonly string[], room: number, maxSize: number, type: TextStyle): Line[] {
   for (const words of wordings) {
-    const size = SIZES.find((one) => one <= most && widthOf(words, { ...type, size: one }) <= room);
+    const size = SIZES.find((one) => one <= maxSize && widthOf(words, { ...type, size: one }) <= room);
     if (size) return [{ ...type, words, size }];
   }
   return [];
 }
 
 const heightOf = (lines: readonly Line[]): number =>
-  lines.reduce((sum, { size }) => sum + size + LEAD, -LEAD);
+  lines.reduce((sum, { size }) => sum + size + LINE_GAP, -LINE_GAP);
 
 /** The most detailed lines of text that fit. */
 function linesOf(slot: Slot, room: number, height: number): Line[] {
   const { title, short = title, state, value, note = [], isWide } = slot;
-  const { ink, note: noteInk = ink } = LOOKS[state];
-  const bold: Type = { ink, isBold: true };
+  const { ink, note: noteInk = ink } = SLOT_STYLES[state];
+  const bold: TextStyle = { ink, isBold: true };
   const remark = lineOf(note, room, state === 'held' && room < 160 ? 13 : 15, { ink: noteInk });
   const small = lineOf(note, room, 13, { ink: noteInk });
-  const name = (most: number): Line[] => lineOf([title, short], room, most, bold);
-  const wrapped = broken(title, room, { ...bold, size: 15 }).flatMap((part) =>
+  const name = (maxSize: number): Line[] => lineOf([title, short], room, maxSize, bold);
+  const wrapped = wrapText(title, room, { ...bold, size: 15 }).flatMap((part) =>
     lineOf([part], room, 15, bold),
   );
   const whole = wrapped.map(({ words }) => words).join(' ') === title ? wrapped : name(15);
@@ -106,7 +106,7 @@ function dotMarks({ dots = [], dotRoom = 0 }: Slot, { width, height }: Size, top
 }
 
 function padlock({ x, y }: Point, ink: Ink): Mark[] {
-  const shackle: Leg[] = [
+  const shackle: PathSegment[] = [
     [x - 9, y - 4],
     [x - 9, y - 25, x + 9, y - 25, x + 9, y - 4],
   ];
@@ -120,7 +120,7 @@ function padlock({ x, y }: Point, ink: Ink): Mark[] {
 /** Draws a slot centred on the origin. */
 export function slotMarks(slot: Slot, size: Size): Mark[] {
   const { width, height } = size;
-  const { paint, ink } = LOOKS[slot.state];
+  const { paint, ink } = SLOT_STYLES[slot.state];
   const body = box(around(ORIGIN, width - 2, height - 2), Math.min(10, height / 4), paint);
   if (!slot.hasLock || width < 260 || height < 56) return [body, ...contentOf(slot, size)];
   const content = group(
@@ -132,8 +132,8 @@ export function slotMarks(slot: Slot, size: Size): Mark[] {
 }
 
 /** Draws the previous value struck through and right-aligned at a point, if it fits into the slot. */
-function struck(was: string | undefined, { x, y }: Point, width: number): Mark[] {
-  const type: Type = { size: 15, ink: 'ink2', align: 'end' };
+function struckValueMarks(was: string | undefined, { x, y }: Point, width: number): Mark[] {
+  const type: TextStyle = { size: 15, ink: 'ink2', align: 'end' };
   const left = x - widthOf(was ?? '', type) - 2;
   if (was === undefined || left < 4 - width / 2) return [];
   return [
@@ -160,24 +160,26 @@ function contentOf(slot: Slot, { width, height }: Size): Mark[] {
   for (const { words: one, ...type } of lines) {
     marks.push(text(one, { x: 0, y: y + type.size / 2 }, { ...type, align: 'middle' }));
     if (one === slot.value)
-      marks.push(...struck(slot.was, { x: -widthOf(one, type) / 2 - 8, y: y + type.size / 2 }, width));
-    y += type.size + LEAD;
+      marks.push(
+        ...struckValueMarks(slot.was, { x: -widthOf(one, type) / 2 - 8, y: y + type.size / 2 }, width),
+      );
+    y += type.size + LINE_GAP;
   }
   if (under > 0) marks.push(...dotMarks(slot, { width: width - 16, height: under }, y));
   if (!hasBar) return marks;
   const bar = { x: 10 - width / 2, y: height / 2 - 12, width: width - 20, height: 4 };
-  const fill = slot.state === 'stale' ? 'bad' : life < NEARLY_OVER ? 'warn' : 'acc';
+  const fill = slot.state === 'stale' ? 'bad' : life < EXPIRY_WARNING ? 'warn' : 'acc';
   return [...marks, box(bar, 2, { fill: 'ground' }), box({ ...bar, width: bar.width * life }, 2, { fill })];
 }
 
 /** The minimum width at which a slot can show its name. */
-export function leastWidth({ title, short, value = '' }: Slot, height: number): number {
+export function minSlotWidth({ title, short, value = '' }: Slot, height: number): number {
   const parts = height < TWO_LINES || value !== '' ? [title] : title.split(' ');
   const lines = short === undefined ? [...parts, value] : [`${short}: ${value}`];
   const longest = Math.max(...lines.map((one) => widthOf(one, { size: short ? 12 : 13, isBold: true })));
   return Math.max(value === '' ? 54 : 62, longest + 10);
 }
 
-export function slotWords({ title, state, value, note = [] }: Slot): string {
+export function describeSlot({ title, state, value, note = [] }: Slot): string {
   return `${[title, value, state === 'stale' ? 'wrong' : '', note[0]].filter(Boolean).join(', ')}.`;
 }

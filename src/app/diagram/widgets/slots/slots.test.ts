@@ -5,8 +5,8 @@ import { openLab } from '../../../../labs/testing/open-lab';
 import { playLessonRun } from '../../../../run/lesson/play';
 import { lessonStepsOf } from '../../../../scenario/lesson';
 import { builtIn } from '../../../../scenario/parts';
-import type { Named } from '../drawers';
-import { askOf, detailsAt } from '../testing/look';
+import type { WidgetData } from '../renderers';
+import { detailsRequestOf, detailsAt } from '../testing/look';
 
 /** The opened cards at the end of a lesson step, or so long after its press, and the figure of the lesson step then. */
 async function seenIn(id: string, index: number, toSec?: number) {
@@ -20,13 +20,13 @@ async function seenIn(id: string, index: number, toSec?: number) {
     { ...now, figure },
     { seed: lab.scenario.seed, atSec: 6 },
   );
-  const { cards } = await detailsAt(session, askOf(lab, session, lab.opening?.opened ?? []));
-  const of = (card: string) => cards[card]?.widgets[0] as Named<'slots'>;
+  const { cards } = await detailsAt(session, detailsRequestOf(lab, session, lab.opening?.opened ?? []));
+  const of = (card: string) => cards[card]?.widgets[0] as WidgetData<'slots'>;
   return { cards, of, value };
 }
 
 const sum = (values: readonly number[]): number => values.reduce((all, value) => all + value, 0);
-const dotsOf = ({ slots }: Named<'slots'>, look?: string): number =>
+const dotsOf = ({ slots }: WidgetData<'slots'>, look?: string): number =>
   sum(slots.flatMap(({ dots = [] }) => dots.map((some) => (!look || some.look === look ? some.count : 0))));
 
 it('the database counts every load of the expired key, also those that it refuses', async () => {
@@ -78,7 +78,7 @@ it('the router marks the keys that have moved', async () => {
 
 it('the databases show one transfer, and count those that are half done', async () => {
   const { cards, value } = await seenIn('database-choice', 0);
-  const all = Object.values(cards).map((card) => card?.widgets[0] as Named<'coins'>);
+  const all = Object.values(cards).map((card) => card?.widgets[0] as WidgetData<'coins'>);
   expect(sum(all.map(({ lost }) => lost.value))).toBe(value);
   expect(new Set(all.map(({ purses }) => JSON.stringify(purses))).size).toBe(1);
   expect(all.map(({ are }) => are)).toEqual(['kept', 'kept', 'lost', 'lost']);

@@ -3,21 +3,21 @@ import type { Box, Point } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
 import { ORIGIN, type Mark } from '../marks';
 import { USUAL_SIZE } from '../../../../ui/text-width';
-import { boxOf } from '../type';
+import { boxOf } from '../text';
 
 /** The tolerance in pixels, for rounding and for the blank space above and below lower-case letters. */
-const TOUCH = 1.5;
-const LEAST_SIZE = 12;
+const TOLERANCE = 1.5;
+const MIN_FONT_SIZE = 12;
 
 const overlap = (a: Box, b: Box): boolean =>
-  Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x) > TOUCH &&
-  Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y) > TOUCH;
+  Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x) > TOLERANCE &&
+  Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y) > TOLERANCE;
 
 export function flawsOfMarks(marks: readonly Mark[], { width, height }: Size): string[] {
   const found = new Set<string>();
   const words: (Box & { text: string })[] = [];
-  const isIn = (x: number, y: number): boolean =>
-    x >= -TOUCH && y >= -TOUCH && x <= width + TOUCH && y <= height + TOUCH;
+  const isInBounds = (x: number, y: number): boolean =>
+    x >= -TOLERANCE && y >= -TOLERANCE && x <= width + TOLERANCE && y <= height + TOLERANCE;
   const visit = (some: readonly Mark[], at: Point, name: string): void => {
     const keys = some.flatMap((mark) => (mark.is === 'group' ? [String(mark.key)] : []));
     if (new Set(keys).size < keys.length) found.add(`two groups in ${name} have one key`);
@@ -27,15 +27,15 @@ export function flawsOfMarks(marks: readonly Mark[], { width, height }: Size): s
       else if (mark.is === 'text') {
         const box = { ...boxOf({ ...mark, x: at.x + mark.x, y: at.y + mark.y }), text: mark.text };
         if (/NaN|undefined|null|Infinity|\[object/.test(mark.text)) found.add(`“${mark.text}” is no word`);
-        if ((mark.size ?? USUAL_SIZE) < LEAST_SIZE) found.add(`“${mark.text}” is too small`);
-        if (!isIn(box.x, box.y) || !isIn(box.x + box.width, box.y + box.height))
+        if ((mark.size ?? USUAL_SIZE) < MIN_FONT_SIZE) found.add(`“${mark.text}” is too small`);
+        if (!isInBounds(box.x, box.y) || !isInBounds(box.x + box.width, box.y + box.height))
           found.add(`“${mark.text}” stands outside`);
         for (const other of words)
           if (overlap(box, other)) found.add(`“${mark.text}” covers “${other.text}”`);
         words.push(box);
       } else {
         const numbers = mark.is === 'dots' ? mark.places : mark.legs.flat();
-        if (numbers.some((x, i) => i % 2 === 0 && !isIn(at.x + x, at.y + numbers[i + 1])))
+        if (numbers.some((x, i) => i % 2 === 0 && !isInBounds(at.x + x, at.y + numbers[i + 1])))
           found.add(`a shape of ${name} stands outside`);
       }
     }

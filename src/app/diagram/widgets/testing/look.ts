@@ -11,14 +11,14 @@ import { describeRun } from '../../../../worker/opened';
 import { cardSummary } from '../../canvas/group-summary';
 import { sceneOf } from '../../canvas/scene';
 import { SvgPen } from '../../../features/export/svg-pen';
-import { openedNodes, pictureNodes, placeWished } from '../../layout/first';
+import { openedNodes, diagramNodes, layOutDiagram } from '../../layout/lay-out-diagram';
 import { loadForPrograms } from '../../../state/programs/load';
 import { flawsOf } from '../../layout/testing/flaws';
-import type { Room } from '../../layout/types';
-import { holds } from '../../layout/boxes';
+import type { LayoutSpace } from '../../layout/types';
+import { containsPoint } from '../../layout/boxes';
 import { boundsOf } from '../../still/part';
 import { drawDetail } from '../card';
-import { loadDrawers } from '../drawers';
+import { loadRenderers } from '../renderers';
 import { drawWires } from '../wires';
 import { flawsOfMarks } from './flaws';
 
@@ -35,22 +35,22 @@ export function svgOf({ draw, width, height, alt }: DrawnRun): string {
   return pen.file({ x: 0, y: 0, width, height }, alt);
 }
 
-export function askOf(lab: Lab, session: Session, opened: readonly OpenedCard[]): DetailsRequest {
+export function detailsRequestOf(lab: Lab, session: Session, opened: readonly OpenedCard[]): DetailsRequest {
   return { cards: openedNodes(describeRun(session.model, []).nodes, opened), names: lab.names ?? {} };
 }
 
-export async function detailsAt(session: Session, ask: DetailsRequest) {
-  const details = await detailsOf(session, ask, () => undefined);
-  await loadDrawers(details);
+export async function detailsAt(session: Session, request: DetailsRequest) {
+  const details = await detailsOf(session, request, () => undefined);
+  await loadRenderers(details);
   return details;
 }
 
 /** Prepares a lab's overview diagram at the playhead. Returns a function that lists its flaws for a viewport. */
-export async function lookAt(lab: Lab, session: Session) {
+export async function diagramCheckerOf(lab: Lab, session: Session) {
   const { sim, playheadUs, model } = session;
   const { opening = {} } = lab;
   const { nodes, links } = describeRun(model, []);
-  const details = await detailsAt(session, askOf(lab, session, opening.opened ?? []));
+  const details = await detailsAt(session, detailsRequestOf(lab, session, opening.opened ?? []));
   const summaries = sim.world.nodes.map((node) => viewOfSummary(sim, node, playheadUs));
   const wish = {
     cards: opening.cards ?? null,
@@ -58,8 +58,8 @@ export async function lookAt(lab: Lab, session: Session) {
     opened: opening.opened ?? [],
     absent: summaries.flatMap(({ id, life }) => (life === 'absent' ? [id] : [])),
   };
-  return (room: Room) => {
-    const picture = placeWished(lab, pictureNodes(lab, nodes, wish), links, room, opening);
+  return (room: LayoutSpace) => {
+    const picture = layOutDiagram(lab, diagramNodes(lab, nodes, wish), links, room, opening);
     const scene = sceneOf(links, picture);
     const inCards = picture.cards.flatMap((card) => {
       const summary = cardSummary(
@@ -83,7 +83,7 @@ export async function lookAt(lab: Lab, session: Session) {
 }
 
 /** The nodes that are down and have their own card, row or column in the overview diagram. */
-function downIn({ opening = {}, folded = [] }: Lab, { sim, model }: Session): string[] {
+function visibleDownNodes({ opening = {}, folded = [] }: Lab, { sim, model }: Session): string[] {
   const asOne = (opening.opened ?? []).flatMap((card) => (card.asOne ? card.id : []));
   const joined = [...folded, ...(opening.folded ?? []), ...asOne];
   return sim.world.nodes.flatMap(({ id, index, present, up }) => {
@@ -103,15 +103,19 @@ export async function stillAt(lab: Lab, session: Session, room: keyof typeof ROO
   const isDrawnDead = (id: string): boolean =>
     marks.some(
       (mark) =>
-        mark.is === 'text' && mark.text.split(' ').at(-1) === id && dead.some((body) => holds(body, mark)),
+        mark.is === 'text' &&
+        mark.text.split(' ').at(-1) === id &&
+        dead.some((body) => containsPoint(body, mark)),
     );
-  const isHit = session.sim.world.nodes.some(
+  const hasFault = session.sim.world.nodes.some(
     (node) => (node.present && !node.up) || viewOfSummary(session.sim, node, session.playheadUs).isolated,
   );
   const flaws = [
     ...flawsOfMarks(marks, still),
-    ...downIn(lab, session).flatMap((id) => (isDrawnDead(id) ? [] : `${id} is down, and looks alive`)),
-    ...(dead.length > 0 && !isHit ? ['all nodes run, and one looks dead'] : []),
+    ...visibleDownNodes(lab, session).flatMap((id) =>
+      isDrawnDead(id) ? [] : `${id} is down, and looks alive`,
+    ),
+    ...(dead.length > 0 && !hasFault ? ['all nodes run, and one looks dead'] : []),
     ...(width > ROOMS[room].width ? [`it is ${width} px wide`] : []),
     ...(alt === '' || /NaN|undefined|null/.test(alt) ? [`its words are “${alt}”`] : []),
   ];

@@ -4,10 +4,10 @@ import { openLab } from '../../../../labs/testing/open-lab';
 import { playLessonRun, type LessonStepStart } from '../../../../run/lesson/play';
 import { lessonStepsOf } from '../../../../scenario/lesson';
 import { builtIn } from '../../../../scenario/parts';
-import { askOf, detailsAt } from './look';
+import { detailsRequestOf, detailsAt } from './look';
 
 /** Three ways to start a step: the lab's seed at two different times, and another seed. */
-export function pressesOf(seed: number): LessonStepStart[] {
+export function stepStartsOf(seed: number): LessonStepStart[] {
   return [
     { seed, atSec: 10.9 },
     { seed, atSec: 12.3 },
@@ -16,14 +16,18 @@ export function pressesOf(seed: number): LessonStepStart[] {
 }
 
 /** @param index the zero-based index of the step */
-export async function pausedStep(id: string, index: number, press: LessonStepStart) {
+export async function pausedStep(id: string, index: number, start: LessonStepStart) {
   const [{ lab: own }, lesson] = await Promise.all([openLab(id), loadLesson(id)]);
   if (!lesson) throw new Error(`The lab ${id} has no steps.`);
   const { now, words } = lessonStepsOf(lesson)[index];
-  const like = now.like && playLessonRun(builtIn, own, now.like, press);
+  const like = now.like && playLessonRun(builtIn, own, now.like, start);
   const toSec = Math.min(words?.atSec ?? Infinity, now.figure.toSec ?? Infinity);
   const figure = toSec < Infinity ? { ...now.figure, toSec } : now.figure;
-  const { session } = playLessonRun(builtIn, own, { ...now, figure }, press, { like });
+  const { session } = playLessonRun(builtIn, own, { ...now, figure }, start, { like });
   const lab = { ...own, ...lesson.picture, ...words?.picture };
-  return { session, lab, details: await detailsAt(session, askOf(lab, session, lab.opening?.opened ?? [])) };
+  return {
+    session,
+    lab,
+    details: await detailsAt(session, detailsRequestOf(lab, session, lab.opening?.opened ?? [])),
+  };
 }

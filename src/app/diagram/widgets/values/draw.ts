@@ -2,11 +2,11 @@
  * Draws the `values` widget: a program's scalar variables as fields, and each collection as a row of chips below them.
  * All cards share one layout.
  */
-import type { Drawer, Named, Place } from '../drawers';
-import { box, text, type Mark, type Paint, type Type } from '../marks';
+import type { WidgetRenderer, WidgetData, DrawContext } from '../renderers';
+import { box, text, type Mark, type Paint, type TextStyle } from '../marks';
 import { widthOf } from '../../../../ui/text-width';
 
-type Values = Named<'values'>;
+type Values = WidgetData<'values'>;
 type Field = Values['fields'][number];
 type List = Values['lists'][number];
 type Chip = List['chips'][number];
@@ -16,14 +16,14 @@ const GAP = 11;
 const CHIP = { height: 24, gap: 3, pad: 9 };
 const ROW = CHIP.height + CHIP.gap;
 /** The width reserved for the count of omitted variables. */
-const MORE = 26;
+const OVERFLOW_WIDTH = 26;
 /** Up to `most` fields are drawn large, in the first of these font sizes that fits. */
 const LARGE = { most: 3, sizes: [36, 28, 22, 17] };
 /** In a row narrower than this, the collection's name is omitted to leave space for the chips. */
 const NAMED_FROM = 150;
-const NAME: Type = { size: 12 };
-const VALUE: Type = { isBold: true, ink: 'ink' };
-const LOOKS: Readonly<Record<NonNullable<Chip['is']> | 'held', [Paint, Type['ink']]>> = {
+const NAME: TextStyle = { size: 12 };
+const VALUE: TextStyle = { isBold: true, ink: 'ink' };
+const CHIP_STYLES: Readonly<Record<NonNullable<Chip['is']> | 'held', [Paint, TextStyle['ink']]>> = {
   held: [{ fill: 'line2', tint: 0.7 }, 'ink'],
   sought: [{ fill: 'acc' }, 'on-acc'],
   missing: [{ fill: 'bad', tint: 0.12, stroke: 'bad', dash: [3, 2] }, 'bad'],
@@ -31,17 +31,17 @@ const LOOKS: Readonly<Record<NonNullable<Chip['is']> | 'held', [Paint, Type['ink
 };
 
 /** Truncates text with an ellipsis. Unlike other labels, a program's names and values have no shorter wording. */
-function cut(words: string, room: number, type: Type): string {
-  if (widthOf(words, type) <= room) return words;
+function truncate(words: string, room: number, textStyle: TextStyle): string {
+  if (widthOf(words, textStyle) <= room) return words;
   const letters = Array.from(words);
-  while (letters.length > 0 && widthOf(`${letters.join('')}…`, type) > room) letters.pop();
+  while (letters.length > 0 && widthOf(`${letters.join('')}…`, textStyle) > room) letters.pop();
   return `${letters.join('')}…`;
 }
 
 /** A variable across cards: `all` holds it for every card that has it, and `own` for this card. */
-type Shared<T> = { name: string; all: T[]; own?: T };
+type SharedVariable<T> = { name: string; all: T[]; own?: T };
 
-function shared<T extends { name: string }>(all: readonly T[], own: readonly T[]): Shared<T>[] {
+function groupByName<T extends { name: string }>(all: readonly T[], own: readonly T[]): SharedVariable<T>[] {
   return [...new Set(all.map(({ name }) => name))].map((name) => ({
     name,
     all: all.filter((one) => one.name === name),
@@ -49,16 +49,17 @@ function shared<T extends { name: string }>(all: readonly T[], own: readonly T[]
   }));
 }
 
-const widest = (all: readonly { text: string }[], type: Type): number =>
-  Math.max(...all.map((one) => widthOf(one.text, type)));
-const stressOf = (field?: Field): Type => (field?.is ? { ink: field.is === 'sought' ? 'acc' : 'bad' } : {});
+const widest = (all: readonly { text: string }[], textStyle: TextStyle): number =>
+  Math.max(...all.map((one) => widthOf(one.text, textStyle)));
+const stressOf = (field?: Field): TextStyle =>
+  field?.is ? { ink: field.is === 'sought' ? 'acc' : 'bad' } : {};
 const { compare } = new Intl.Collator('en', { numeric: true });
 
 /**
  * Draws a collection's chips at the same positions on all cards. It shows those around the highlighted chip, or else
  * the last ones. An element that this card lacks leaves a gap.
  */
-function chipMarks({ all, own }: Shared<List>, left: number, y: number, room: number): Mark[] {
+function chipMarks({ all, own }: SharedVariable<List>, left: number, y: number, room: number): Mark[] {
   const chips = all.flatMap((list) => list.chips);
   const keys = [...new Set(chips.map(({ key }) => key))].sort(compare);
   const widths = keys.map((key) =>
@@ -87,10 +88,10 @@ function chipMarks({ all, own }: Shared<List>, left: number, y: number, room: nu
     const chip = own?.chips.find((one) => one.key === key);
     if (own && !chip && isLeftOut(own, key)) return text('…', middle, { align: 'middle' });
     if (!chip) return box(at, 6, { stroke: 'line2', thick: 1, dash: [3, 3] });
-    const [paint, ink] = LOOKS[chip.is ?? 'held'];
+    const [paint, ink] = CHIP_STYLES[chip.is ?? 'held'];
     return [
       box(at, 6, paint),
-      text(cut(chip.text, room - CHIP.pad, VALUE), middle, { ...VALUE, ink, align: 'middle' }),
+      text(truncate(chip.text, room - CHIP.pad, VALUE), middle, { ...VALUE, ink, align: 'middle' }),
     ];
   });
 }
@@ -103,21 +104,27 @@ const isLeftOut = ({ chips, before, count }: List, key: string): boolean =>
 const sizeOf = (count = 0): string => (count === 0 ? 'empty' : `${count} ${count === 1 ? 'item' : 'items'}`);
 
 /** @param reserved the width at the end of the first line that must stay free */
-function listMarks(list: Shared<List>, y: number, width: number, hasTitle: boolean, spared: number): Mark[] {
-  const room = width - spared;
+function listMarks(
+  list: SharedVariable<List>,
+  y: number,
+  width: number,
+  hasTitle: boolean,
+  reserved: number,
+): Mark[] {
+  const room = width - reserved;
   if (hasTitle || list.all.every(({ chips }) => chips.length === 0)) {
     const whole = `${list.name} · ${sizeOf(list.own?.count)}`;
-    const title = widthOf(whole, NAME) > room ? cut(list.name, room, NAME) : whole;
+    const title = widthOf(whole, NAME) > room ? truncate(list.name, room, NAME) : whole;
     return [text(title, { x: 0, y: y + 8 }, NAME), ...chipMarks(list, 0, y + LINE, width)];
   }
   if (room < NAMED_FROM) return chipMarks(list, 0, y, room);
-  const name = cut(list.name, room * 0.42, NAME);
+  const name = truncate(list.name, room * 0.42, NAME);
   const indent = widthOf(name, NAME) + 6;
   return [text(name, { x: 0, y: y + CHIP.height / 2 }, NAME), ...chipMarks(list, indent, y, room - indent)];
 }
 
 /** Draws the fields as large values below their names; null if they do not fit. */
-function figureMarks(fields: readonly Shared<Field>[], width: number, height: number): Mark[] | null {
+function figureMarks(fields: readonly SharedVariable<Field>[], width: number, height: number): Mark[] | null {
   for (const size of LARGE.sizes) {
     const widths = fields.map(({ name, all }) =>
       Math.max(widthOf(name, NAME), widest(all, { ...VALUE, size })),
@@ -140,16 +147,16 @@ function figureMarks(fields: readonly Shared<Field>[], width: number, height: nu
 }
 
 /** Lays out the fields from left to right, wrapping as needed. */
-function fieldsIn(fields: readonly Shared<Field>[], whole: number, spared: number) {
+function layoutFields(fields: readonly SharedVariable<Field>[], whole: number, reserved: number) {
   let [x, row] = [0, 0];
-  const room = whole - spared;
+  const room = whole - reserved;
   return fields.map(({ all, own, ...field }) => {
-    const name = cut(field.name, room * 0.65, NAME);
+    const name = truncate(field.name, room * 0.65, NAME);
     const indent = widthOf(name, NAME) + 5;
     const width = Math.min(room, indent + widest(all, VALUE));
     if (x > 0 && x + width > (row === 0 ? room : whole)) [x, row] = [0, row + 1];
     const y = row * LINE + 8;
-    const value = cut(own?.text ?? '–', room - indent, VALUE);
+    const value = truncate(own?.text ?? '–', room - indent, VALUE);
     const marks = [
       text(name, { x, y }, NAME),
       text(value, { x: x + indent, y }, { ...VALUE, ...stressOf(own) }),
@@ -160,16 +167,17 @@ function fieldsIn(fields: readonly Shared<Field>[], whole: number, spared: numbe
 }
 
 const namesOf = ({ fields, lists }: Values): string[] => [...fields, ...lists].map(({ name }) => name);
-const isMarked = ({ all }: Shared<List>): boolean => all.some(({ chips }) => chips.some(({ is }) => is));
+const isMarked = ({ all }: SharedVariable<List>): boolean =>
+  all.some(({ chips }) => chips.some(({ is }) => is));
 
-function draw(own: Values, { width, height, alike }: Place<Values>): Mark[] {
+function draw(own: Values, { width, height, alike }: DrawContext<Values>): Mark[] {
   // Share the layout only with cards that have a variable in common. A store or a node that is down has others.
   const cards = [...alike.filter((one) => namesOf(one).some((name) => namesOf(own).includes(name))), own];
-  const fields = shared(
+  const fields = groupByName(
     cards.flatMap((one) => one.fields),
     own.fields,
   );
-  const lists = shared(
+  const lists = groupByName(
     cards.flatMap((one) => one.lists),
     own.lists,
   );
@@ -178,27 +186,27 @@ function draw(own: Values, { width, height, alike }: Place<Values>): Mark[] {
   // When a failure highlights some collections, the others are omitted.
   const wanted = lists.some(isMarked) ? lists.filter(isMarked) : lists;
   const lines = Math.floor((height - (wanted.length > 0 ? CHIP.height : 0)) / LINE);
-  const plan = (spared: number) => {
-    const placed = fieldsIn(fields, width, spared).filter(({ row }) => row < lines);
+  const plan = (reserved: number) => {
+    const placed = layoutFields(fields, width, reserved).filter(({ row }) => row < lines);
     const top = ((placed.at(-1)?.row ?? -1) + 1) * LINE;
     const shown = wanted.slice(0, Math.max(0, Math.floor((height - top + CHIP.gap) / ROW)));
     const left = own.more + fields.length + lists.length - placed.length - shown.length;
-    return { spared, placed, top, shown, left };
+    return { spared: reserved, placed, top, shown, left };
   };
-  const { spared, placed, top, shown, left } = plan(plan(0).left > 0 ? MORE : 0);
+  const { spared: reserved, placed, top, shown, left } = plan(plan(0).left > 0 ? OVERFLOW_WIDTH : 0);
   const hasTitles = shown.length * (LINE + ROW) - CHIP.gap <= height - top;
   const pitch = ROW + (hasTitles ? LINE : 0);
-  const air = Math.min(6, (height - top + CHIP.gap - shown.length * pitch) / 2);
+  const padding = Math.min(6, (height - top + CHIP.gap - shown.length * pitch) / 2);
   return [
     ...placed.flatMap(({ marks }) => marks),
     ...shown.flatMap((list, i) =>
-      listMarks(list, top + air + i * pitch, width, hasTitles, top + i === 0 ? spared : 0),
+      listMarks(list, top + padding + i * pitch, width, hasTitles, top + i === 0 ? reserved : 0),
     ),
     ...(left > 0 && height >= LINE
       ? [
           text(
             left < 100 ? `+${left}` : '…',
-            { x: width, y: 8 + (top > 0 || shown.length === 0 ? 0 : air) },
+            { x: width, y: 8 + (top > 0 || shown.length === 0 ? 0 : padding) },
             { ...NAME, align: 'end' },
           ),
         ]
@@ -206,12 +214,12 @@ function draw(own: Values, { width, height, alike }: Place<Values>): Mark[] {
   ];
 }
 
-const SAID_CHIPS = 5;
+const MAX_DESCRIBED_CHIPS = 5;
 
-function say({ fields, lists }: Values): string[] {
+function describe({ fields, lists }: Values): string[] {
   const some = ({ chips }: List): string[] =>
     chips
-      .filter(({ is }, i) => is ?? i >= chips.length - SAID_CHIPS)
+      .filter(({ is }, i) => is ?? i >= chips.length - MAX_DESCRIBED_CHIPS)
       .map(({ text: words, is }) => (is === 'missing' ? `${words} is missing` : words));
   return [
     'It has these values.',
@@ -220,4 +228,8 @@ function say({ fields, lists }: Values): string[] {
   ];
 }
 
-export const drawer: Drawer<Values> = { wants: () => ({ least: 110, grows: 1 }), draw, say };
+export const drawer: WidgetRenderer<Values> = {
+  widthNeeds: () => ({ least: 110, grows: 1 }),
+  draw,
+  describe,
+};

@@ -5,29 +5,29 @@
 import type { Box, Point } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
 import { formatNumber } from '../../../../ui/format';
-import type { Drawer, Named, Place } from '../drawers';
-import { box, disc, group, line, ORIGIN, type Leg, type Mark } from '../marks';
+import type { WidgetRenderer, WidgetData, DrawContext } from '../renderers';
+import { box, disc, group, line, ORIGIN, type PathSegment, type Mark } from '../marks';
 import { noteMarks } from '../note';
 import { widthOf } from '../../../../ui/text-width';
-import { fitted, paragraph, labelledValueMarks, labelledValueWidth, labelledValueWords } from '../type';
+import { fitText, paragraph, labelledValueMarks, labelledValueWidth, labelledValueText } from '../text';
 import { drawPile } from './pile';
-import { lacking, wall } from './wall';
-import { drawWindow } from './window';
+import { disabledVesselMarks, vesselOutline } from './wall';
+import { drawBreaker } from './window';
 
-type Vessel = Named<'vessel'>;
+type Vessel = WidgetData<'vessel'>;
 
 /** Above this count, the content is drawn as a fill level instead of as separate tokens. */
-const MOST_ITEMS = 40;
+const MAX_TOKENS = 40;
 const EMPTY = { align: 'middle', ink: 'warn', isBold: true, size: 17 } as const;
 const CELL = { least: 13, most: 34 };
 
 /** The centres of `count` cells, from the bottom up, and the cell size; null if they are too many or too small. */
-function placesIn({ x, y, width, height }: Box, count: number): { middles: Point[]; cell: number } | null {
+function cellsIn({ x, y, width, height }: Box, count: number): { middles: Point[]; cell: number } | null {
   const cellOf = (across: number): number =>
     Math.min(CELL.most, width / across, height / Math.ceil(count / across));
   const across = [1, 2, 3, 4, 5, 6, 8, 10].reduce((best, one) => (cellOf(one) > cellOf(best) ? one : best));
   const cell = cellOf(across);
-  if (count > MOST_ITEMS || cell < CELL.least) return null;
+  if (count > MAX_TOKENS || cell < CELL.least) return null;
   const middles = Array.from({ length: count }, (_, i) => ({
     x: x + ((i % across) + 0.5) * (width / across),
     y: y + height - (Math.floor(i / across) + 0.5) * cell,
@@ -44,9 +44,9 @@ function token(radius: number, share: number): Mark[] {
   ];
 }
 
-function content({ level, limit }: Vessel, inner: Box): Mark[] {
-  const top = limit ?? Math.max(MOST_ITEMS, level);
-  const places = placesIn(inner, Math.ceil(Math.max(top, level)));
+function contentMarks({ level, limit }: Vessel, inner: Box): Mark[] {
+  const top = limit ?? Math.max(MAX_TOKENS, level);
+  const places = cellsIn(inner, Math.ceil(Math.max(top, level)));
   if (!places) {
     const height = level > 0 ? Math.max(3, (inner.height * Math.min(level, top)) / top) : 0;
     return [box({ ...inner, y: inner.y + inner.height - height, height }, 6, { fill: 'acc', tint: 0.8 })];
@@ -64,7 +64,7 @@ function content({ level, limit }: Vessel, inner: Box): Mark[] {
 }
 
 function tap({ x, y }: Point): Mark {
-  const legs: Leg[] = [
+  const legs: PathSegment[] = [
     [x - 22, y],
     [x - 6, y],
     [x - 2, y, x, y + 2, x, y + 6],
@@ -82,13 +82,13 @@ function drawTokens(data: Vessel, { width, height }: Size): Mark[] {
   const top = above + (height - above - below - size.height) / 2;
   const body = { x: middle - size.width / 2, y: top, ...size };
   const centred = { align: 'middle' } as const;
-  if (isOff) return lacking(name, body);
-  const isOut = level < 1;
+  if (isOff) return disabledVesselMarks(name, body);
+  const isEmpty = level < 1;
   const floor = top + size.height;
   const said = {
     value: Math.floor(level),
     says: limit === null ? '' : `of ${formatNumber(limit)}`,
-    stress: isOut ? 'warns' : 'calm',
+    stress: isEmpty ? 'warns' : 'calm',
   } as const;
   const inner = { x: body.x + 6, y: top + 2, width: size.width - 12, height: size.height - 8 };
   const small = { ...centred, size: 12 };
@@ -96,28 +96,28 @@ function drawTokens(data: Vessel, { width, height }: Size): Mark[] {
     ...(isHigh && refill
       ? [...paragraph(refill, { x: middle, y: top - 50 }, width, 2, small), tap({ x: middle, y: top - 16 })]
       : []),
-    wall(body, { stroke: isOut ? 'warn' : 'ink3', thick: 2.5 }),
-    ...content(data, inner),
-    ...(isOut && size.height >= 40
-      ? fitted(['empty'], { x: middle, y: top + size.height / 2 }, size.width, EMPTY)
+    vesselOutline(body, { stroke: isEmpty ? 'warn' : 'ink3', thick: 2.5 }),
+    ...contentMarks(data, inner),
+    ...(isEmpty && size.height >= 40
+      ? fitText(['empty'], { x: middle, y: top + size.height / 2 }, size.width, EMPTY)
       : []),
     ...(labelledValueWidth(said, 20) <= width
       ? labelledValueMarks(said, { x: middle, y: floor + 16 }, 20, 'middle')
       : []),
-    ...fitted([name], { x: middle, y: floor + 35 }, width, {
+    ...fitText([name], { x: middle, y: floor + 35 }, width, {
       ...centred,
       ink: 'ink',
       isBold: true,
       size: widthOf(name, { size: 15, isBold: true }) <= width ? 15 : 13,
     }),
-    ...(isHigh && drain ? fitted([drain], { x: middle, y: floor + 53 }, width, small) : []),
+    ...(isHigh && drain ? fitText([drain], { x: middle, y: floor + 53 }, width, small) : []),
   ];
 }
 
 const BUCKET = { least: 84, most: 210, small: 26 };
 
 /** Draws miniature buckets for the clients that do not get a large one. */
-function smallOnes(some: readonly Vessel[], count: number, { width, height }: Size): Mark[] {
+function smallBucketMarks(some: readonly Vessel[], count: number, { width, height }: Size): Mark[] {
   const across = Math.floor(width / BUCKET.small);
   const shown = some.slice(0, across * Math.floor((height - 24) / BUCKET.small));
   const top = height - 24 - Math.ceil(shown.length / across) * BUCKET.small;
@@ -130,19 +130,19 @@ function smallOnes(some: readonly Vessel[], count: number, { width, height }: Si
     };
     const high = (16 * level) / (limit ?? level);
     return [
-      wall(body, { stroke: level < 1 ? 'warn' : 'ink3' }),
+      vesselOutline(body, { stroke: level < 1 ? 'warn' : 'ink3' }),
       box({ x: body.x + 3, y: body.y + 17 - high, width: 14, height: high }, 2, { fill: 'acc' }),
     ];
   });
   return [
     ...marks,
-    ...fitted([`${formatNumber(count)} more`], { x: (across * BUCKET.small) / 2, y: height - 10 }, width, {
+    ...fitText([`${formatNumber(count)} more`], { x: (across * BUCKET.small) / 2, y: height - 10 }, width, {
       align: 'middle',
     }),
   ];
 }
 
-function drawMany(
+function drawBuckets(
   data: Vessel,
   { count, first }: NonNullable<Vessel['others']>,
   { width, height }: Size,
@@ -156,12 +156,14 @@ function drawMany(
   const pitch = Math.min(BUCKET.most, (width - small) / large.length);
   const [size, rest] = [{ width: pitch - 8, height: Math.min(249, height - top) }, count + 1 - large.length];
   const others =
-    small > 0 && rest > 0 ? smallOnes(first.slice(large.length - 1), rest, { ...size, width: small }) : [];
+    small > 0 && rest > 0
+      ? smallBucketMarks(first.slice(large.length - 1), rest, { ...size, width: small })
+      : [];
   return [
     ...(top > 0
       ? data.note
         ? noteMarks(data.note, { x: 0, y: 9 }, width)
-        : fitted([data.refill ?? ''], { x: 0, y: 9 }, width)
+        : fitText([data.refill ?? ''], { x: 0, y: 9 }, width)
       : []),
     ...large.map((one, i) => group(one.name, { x: i * pitch, y: top }, drawTokens(one, size))),
     group('others', { x: large.length * pitch, y: top }, others),
@@ -179,11 +181,11 @@ function drawTwoRows(data: Vessel, others: readonly Vessel[], { width, height }:
   ];
 }
 
-function draw(data: Vessel, place: Place<Vessel>): Mark[] {
+function draw(data: Vessel, place: DrawContext<Vessel>): Mark[] {
   if (data.holds === 'items') return drawPile(data, place);
-  if (data.holds === 'calls') return drawWindow(data, place);
+  if (data.holds === 'calls') return drawBreaker(data, place);
   if (data.isOff && place.width > 180)
-    return lacking(data.name, { x: 2, y: 4, width: place.width - 4, height: place.height - 8 });
+    return disabledVesselMarks(data.name, { x: 2, y: 4, width: place.width - 4, height: place.height - 8 });
   const { count = 0, first = [] } = data.others ?? {};
   if (
     count > 0 &&
@@ -192,10 +194,20 @@ function draw(data: Vessel, place: Place<Vessel>): Mark[] {
     place.height >= 220
   )
     return drawTwoRows(data, first, place);
-  return data.others ? drawMany(data, data.others, place) : drawTokens(data, place);
+  return data.others ? drawBuckets(data, data.others, place) : drawTokens(data, place);
 }
 
-function sayOne({ name, isOff, level, limit, holds, calls = 0, state, workers, note }: Vessel): string {
+function describeVessel({
+  name,
+  isOff,
+  level,
+  limit,
+  holds,
+  calls = 0,
+  state,
+  workers,
+  note,
+}: Vessel): string {
   if (isOff) return `No ${name}.`;
   const count = `${formatNumber(Math.floor(level))}${limit === null ? '' : ` of ${formatNumber(limit)}`}`;
   const facts = {
@@ -203,15 +215,15 @@ function sayOne({ name, isOff, level, limit, holds, calls = 0, state, workers, n
     items: `${count} ${name}`,
     calls: `${name}: ${formatNumber(level)} of the last ${formatNumber(calls)} calls failed`,
   };
-  return `${[facts[holds], ...[state, workers?.said].flatMap((said) => (said ? labelledValueWords(said) : [])), ...(note?.words.slice(0, 1) ?? [])].join('; ')}.`;
+  return `${[facts[holds], ...[state, workers?.said].flatMap((said) => (said ? labelledValueText(said) : [])), ...(note?.words.slice(0, 1) ?? [])].join('; ')}.`;
 }
 
-export const drawer: Drawer<Vessel> = {
-  wants: ({ holds, others }, height) => {
+export const drawer: WidgetRenderer<Vessel> = {
+  widthNeeds: ({ holds, others }, height) => {
     if (holds === 'items') return { least: 56, grows: 1 };
     if (holds === 'calls') return { least: 146, grows: 1.1 };
     return { least: height >= 250 ? 112 : 86, grows: others ? 1 : 0 };
   },
   draw,
-  say: (data) => [data, ...(data.others?.first.slice(0, 3) ?? [])].map(sayOne),
+  describe: (data) => [data, ...(data.others?.first.slice(0, 3) ?? [])].map(describeVessel),
 };

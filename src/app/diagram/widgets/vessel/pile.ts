@@ -2,14 +2,14 @@
 import type { LabelledValue } from '../../../../protocol/messages';
 import { formatNumber } from '../../../../ui/format';
 import type { Box } from '../../canvas/geometry';
-import type { Named, Place } from '../drawers';
+import type { WidgetData, DrawContext } from '../renderers';
 import { around, box, disc, group, line, ORIGIN, type Mark } from '../marks';
 import { noteMarks } from '../note';
 import { inkOf, itemMarks, itemWidth } from '../signs';
-import { fitted, paragraph, labelledValueMarks, labelledValueWidth } from '../type';
-import { lacking, wall } from './wall';
+import { fitText, paragraph, labelledValueMarks, labelledValueWidth } from '../text';
+import { disabledVesselMarks, vesselOutline } from './wall';
 
-type Vessel = Named<'vessel'>;
+type Vessel = WidgetData<'vessel'>;
 
 /** The cell sizes for items, largest first. Only the first has space for text. */
 const CELLS = [
@@ -19,8 +19,8 @@ const CELLS = [
   { width: 11, height: 11 },
 ] as const;
 /** Below this height the items are drawn in plain rows, without the container. */
-const LOW = 110;
-const WIDEST = 330;
+const MIN_FULL_HEIGHT = 110;
+const MAX_WIDTH = 330;
 
 const isFull = ({ level, limit }: Vessel): boolean => limit !== null && level >= limit;
 
@@ -32,11 +32,11 @@ function countOf(data: Vessel): LabelledValue {
       says: `of ${formatNumber(limit)}${isFull(data) ? ': full' : ''}`,
       stress: isFull(data) ? 'warns' : 'calm',
     };
-  const hurts = isDamage ? level > 0 : mark !== undefined && level > mark.level;
-  return { value: level, says: name, stress: hurts ? 'hurts' : 'calm' };
+  const isExcessive = isDamage ? level > 0 : mark !== undefined && level > mark.level;
+  return { value: level, says: name, stress: isExcessive ? 'hurts' : 'calm' };
 }
 
-function drawRow(data: Vessel, { width, height }: Place<Vessel>): Mark[] {
+function drawRow(data: Vessel, { width, height }: DrawContext<Vessel>): Mark[] {
   const { items = [], state } = data;
   const said = [state ?? countOf(data), countOf(data)].find((one) => labelledValueWidth(one, 17) <= width);
   const top = height >= 46 && said && !data.isCounted ? 22 : 0;
@@ -79,12 +79,15 @@ function workerMarks({ workers }: Vessel, width: number, y: number): Mark[] {
     const sign = state === 'busy' ? [disc(at, pitch / 5, { fill: ink })] : state === 'blocked' ? bars : [];
     return [box(around(at, pitch - 4), 5, { stroke: ink }), ...sign];
   });
-  const type = said.stress ? ({ ink: 'warn', isBold: true, size: 15 } as const) : {};
-  return [...seats, ...fitted([said.says], { x: width / 2, y: y + 25 }, width, { ...type, align: 'middle' })];
+  const textStyle = said.stress ? ({ ink: 'warn', isBold: true, size: 15 } as const) : {};
+  return [
+    ...seats,
+    ...fitText([said.says], { x: width / 2, y: y + 25 }, width, { ...textStyle, align: 'middle' }),
+  ];
 }
 
 /** Draws the count with its label beside or below it. Returns the marks and their height. */
-function headOf(data: Vessel, width: number, isNarrow: boolean): [Mark[], number] {
+function headerOf(data: Vessel, width: number, isNarrow: boolean): [Mark[], number] {
   const [said, x] = [countOf(data), width / 2];
   if (data.isOff) return [[], isNarrow ? 62 : 32];
   if (!isNarrow)
@@ -97,7 +100,7 @@ function headOf(data: Vessel, width: number, isNarrow: boolean): [Mark[], number
 }
 
 /** The number of items per row. Prefers one that divides the limit, so that a full vessel has only full rows. */
-function acrossOf(most: number, limit: number | null, rows: number): number {
+function itemsPerRow(most: number, limit: number | null, rows: number): number {
   const even = [0, 1, 2]
     .map((less) => most - less)
     .find((one) => one > 0 && (limit ?? 0) % one === 0 && (limit ?? 0) / one <= rows);
@@ -111,7 +114,7 @@ function smallMarks(item: NonNullable<Vessel['items']>[number], cell: number): M
 
 /** Draws a dashed line at the overflow level, with its label above the first overflowing row. */
 function brimMarks(says: string, { x, y: top, width }: Box, y: number): Mark[] {
-  const type = { ink: 'bad', isBold: true, size: 15, align: 'middle' } as const;
+  const textStyle = { ink: 'bad', isBold: true, size: 15, align: 'middle' } as const;
   return [
     line(
       [
@@ -120,30 +123,30 @@ function brimMarks(says: string, { x, y: top, width }: Box, y: number): Mark[] {
       ],
       { stroke: 'bad', thick: 2, dash: [8, 5] },
     ),
-    ...(y - top >= 34 ? fitted([says], { x: x + width / 2, y: y - 34 }, width - 8, type) : []),
+    ...(y - top >= 34 ? fitText([says], { x: x + width / 2, y: y - 34 }, width - 8, textStyle) : []),
   ];
 }
 
-export function drawPile(data: Vessel, place: Place<Vessel>): Mark[] {
+export function drawPile(data: Vessel, place: DrawContext<Vessel>): Mark[] {
   const { width, height } = place;
-  if (height < LOW)
+  if (height < MIN_FULL_HEIGHT)
     return data.isOff
-      ? lacking(data.name, { x: 1, y: 1, width: width - 2, height: height - 2 })
+      ? disabledVesselMarks(data.name, { x: 1, y: 1, width: width - 2, height: height - 2 })
       : drawRow(data, place);
   const { level, limit, mark, brim, items = [], state } = data;
-  const [head, below] = headOf(data, width, width < 150 || labelledValueWidth(countOf(data), 24) > width);
+  const [head, below] = headerOf(data, width, width < 150 || labelledValueWidth(countOf(data), 24) > width);
   const note = height >= 200 && !data.isOff ? data.note : undefined;
   const top = below + (note ? 42 : 0);
   const hasWorkers = data.workers !== undefined && height >= 190;
   const floor = height - (hasWorkers ? 58 : data.workers ? 2 : 24);
-  const inner = Math.min(width - 12, WIDEST);
+  const inner = Math.min(width - 12, MAX_WIDTH);
   const most = Math.max(level, limit ?? brim?.level ?? 0);
   const placesIn = (one: (typeof CELLS)[number]): number =>
     Math.floor(inner / one.width) * Math.floor((floor - top - 4) / one.height);
   const cell =
     CELLS.slice(items.some(({ text: words }) => words !== '') ? 0 : 1).find((one) => placesIn(one) >= most) ??
     CELLS[3];
-  const across = acrossOf(
+  const across = itemsPerRow(
     Math.max(1, Math.floor(inner / cell.width)),
     limit,
     (floor - top - 4) / cell.height,
@@ -152,7 +155,7 @@ export function drawPile(data: Vessel, place: Place<Vessel>): Mark[] {
   const high = Math.min(floor - top, Math.ceil(rim / across) * cell.height + 6);
   const wide = limit === null ? inner : Math.min(inner, across * cell.width + 4);
   const body = { x: (width - wide) / 2 - 4, y: floor - high, width: wide + 8, height: high };
-  if (data.isOff) return lacking(data.name, body);
+  if (data.isOff) return disabledVesselMarks(data.name, body);
   const placeOf = (i: number) => ({
     x: width / 2 + ((i % across) + 0.5 - across / 2) * cell.width,
     y: floor - 4 - (Math.floor(i / across) + 0.5) * cell.height,
@@ -171,7 +174,7 @@ export function drawPile(data: Vessel, place: Place<Vessel>): Mark[] {
   const marks: Mark[] = [
     ...head,
     ...noteMarks(note, { x: width / 2, y: below + 10 }, width, 2, { align: 'middle' }),
-    wall(body, { stroke: isFull(data) ? 'warn' : 'ink3', thick: 2.5 }),
+    vesselOutline(body, { stroke: isFull(data) ? 'warn' : 'ink3', thick: 2.5 }),
     { is: 'dots', places: free.flatMap(({ x, y }) => [x, y]), radius: 1.5, fill: 'link' },
     ...widgetItems,
     ...(hasWorkers ? workerMarks(data, width, floor + 21) : []),
@@ -184,8 +187,8 @@ export function drawPile(data: Vessel, place: Place<Vessel>): Mark[] {
     return [...marks, ...brimMarks(brim.says, body, y)];
   }
   if (limit !== null || !mark) return marks;
-  const type = { ink: 'you', isBold: true, size: 15, align: 'middle' } as const;
+  const textStyle = { ink: 'you', isBold: true, size: 15, align: 'middle' } as const;
   const y = body.y + 14;
   const isFree = placeOf(Math.max(0, shown.length - 1)).y - cell.height / 2 >= y + 10;
-  return [...marks, ...(isFree ? fitted([mark.says], { x: width / 2, y }, inner, type) : [])];
+  return [...marks, ...(isFree ? fitText([mark.says], { x: width / 2, y }, inner, textStyle) : [])];
 }

@@ -1,13 +1,13 @@
 /** Draws the outline of a vessel, and the dashed placeholder of one whose defence is off. */
 import type { Box } from '../../canvas/geometry';
-import { line, type Leg, type Mark, type Paint } from '../marks';
-import { broken, paragraph } from '../type';
+import { line, type PathSegment, type Mark, type Paint } from '../marks';
+import { wrapText, paragraph } from '../text';
 
-export const LACKING: Paint = { stroke: 'you', thick: 2, dash: [6, 6] };
+export const DISABLED_PAINT: Paint = { stroke: 'you', thick: 2, dash: [6, 6] };
 
-export function wall({ x, y, width, height }: Box, paint: Paint): Mark {
+export function vesselOutline({ x, y, width, height }: Box, paint: Paint): Mark {
   const [right, bottom, r] = [x + width, y + height, Math.min(12, height / 2, width / 4)];
-  const legs: Leg[] = [
+  const legs: PathSegment[] = [
     [x, y],
     [x, bottom - r],
     [x, bottom - r / 2, x + r / 2, bottom, x + r, bottom],
@@ -18,15 +18,15 @@ export function wall({ x, y, width, height }: Box, paint: Paint): Mark {
   return line(legs, paint);
 }
 
-export function lacking(name: string, body: Box): Mark[] {
-  const type = { align: 'middle', ink: 'you', size: 15, isBold: true } as const;
+export function disabledVesselMarks(name: string, body: Box): Mark[] {
+  const textStyle = { align: 'middle', ink: 'you', size: 15, isBold: true } as const;
   const [words, room] = [`no ${name}`, body.width * 0.88];
   const at = {
     x: body.x + body.width / 2,
-    y: body.y + body.height / 2 - 9 * (broken(words, room, type).length - 1),
+    y: body.y + body.height / 2 - 9 * (wrapText(words, room, textStyle).length - 1),
   };
   return [
-    wall(body, LACKING),
-    ...paragraph(words, at, room, Math.min(3, Math.floor(body.height / 18)), type),
+    vesselOutline(body, DISABLED_PAINT),
+    ...paragraph(words, at, room, Math.min(3, Math.floor(body.height / 18)), textStyle),
   ];
 }

@@ -4,20 +4,20 @@ import type { Box, Point } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
 import { formatNumber } from '../../../../ui/format';
 import { arrowMarks } from '../arrows';
-import type { Named } from '../drawers';
+import type { WidgetData } from '../renderers';
 import { box, disc, line, text, type Ink, type Mark } from '../marks';
 import { noteMarks } from '../note';
 import { cross, tick } from '../signs';
-import { fitted, STRESS } from '../type';
-import { LACKING } from './wall';
+import { fitText, STRESS_INK } from '../text';
+import { DISABLED_PAINT } from './wall';
 
-type Vessel = Named<'vessel'>;
+type Vessel = WidgetData<'vessel'>;
 
-const ACROSS = 10;
+const CALLS_PER_ROW = 10;
 const CENTRED = { align: 'middle' } as const;
 const TITLE = { ...CENTRED, size: 17, isBold: true } as const;
 /** The tip of the switch's lever by the severity of the breaker's state, in fractions of the lever's length. */
-const TIPS = { calm: [1, 0], warns: [0.98, -0.2], hurts: [0.87, -0.5] } as const;
+const LEVER_TIPS = { calm: [1, 0], warns: [0.98, -0.2], hurts: [0.87, -0.5] } as const;
 
 const wire = (from: number, to: number, y: number, stroke: Ink): Mark =>
   line(
@@ -39,29 +39,32 @@ function windowMarks(
   { x, y, width, height }: Box,
 ): Mark[] {
   const [places, middle] = [limit ?? 0, x + width / 2];
-  const rows = Math.ceil(places / ACROSS);
-  const cell = Math.min(24, width / ACROSS, (height - 40) / rows);
+  const rows = Math.ceil(places / CALLS_PER_ROW);
+  const cell = Math.min(24, width / CALLS_PER_ROW, (height - 40) / rows);
   const signs = Array.from({ length: cell >= 13 && rows <= 4 ? places : 0 }, (_, i) =>
     callMarks(
       items[i]?.look,
-      { x: middle + ((i % ACROSS) + 0.5 - ACROSS / 2) * cell, y: y + (Math.floor(i / ACROSS) + 0.5) * cell },
+      {
+        x: middle + ((i % CALLS_PER_ROW) + 0.5 - CALLS_PER_ROW / 2) * cell,
+        y: y + (Math.floor(i / CALLS_PER_ROW) + 0.5) * cell,
+      },
       cell,
     ),
   );
   const [failed, all] = [formatNumber(level), formatNumber(calls)];
   return [
     ...signs.flat(),
-    ...fitted(
+    ...fitText(
       [...(calls > 1 ? [`${failed} of the last ${all} calls failed`] : []), `${failed} of ${all} failed`],
       { x: middle, y: y + height - 28 },
       width,
       { ...CENTRED, ink: 'ink' },
     ),
-    ...fitted([mark?.says ?? ''], { x: middle, y: y + height - 10 }, width, CENTRED),
+    ...fitText([mark?.says ?? ''], { x: middle, y: y + height - 10 }, width, CENTRED),
   ];
 }
 
-function switchMarks(stress: keyof typeof TIPS, width: number, y: number, length: number): Mark[] {
+function switchMarks(stress: keyof typeof LEVER_TIPS, width: number, y: number, length: number): Mark[] {
   const [from, to] = [(width - length) / 2, (width + length) / 2];
   const ink = stress === 'calm' ? 'acc' : 'warn';
   return [
@@ -70,7 +73,7 @@ function switchMarks(stress: keyof typeof TIPS, width: number, y: number, length
     line(
       [
         [from, y],
-        [from + length * TIPS[stress][0], y + length * TIPS[stress][1]],
+        [from + length * LEVER_TIPS[stress][0], y + length * LEVER_TIPS[stress][1]],
       ],
       { stroke: ink, thick: 5 },
     ),
@@ -90,7 +93,7 @@ function returnMarks(words: string, { x, y }: Point): Mark[] {
       { stroke: 'warn', thick: 2 },
     ),
     ...arrowMarks({ x, y: top }, { x: 0, y: top }, { text: '', look: 'repeat' }),
-    ...fitted([words], { x: (x + 14) / 2, y: top - 14 }, x - 10, {
+    ...fitText([words], { x: (x + 14) / 2, y: top - 14 }, x - 10, {
       ...CENTRED,
       size: 15,
       ink: 'warn',
@@ -99,12 +102,12 @@ function returnMarks(words: string, { x, y }: Point): Mark[] {
   ];
 }
 
-export function drawWindow(data: Vessel, { width, height }: Size): Mark[] {
+export function drawBreaker(data: Vessel, { width, height }: Size): Mark[] {
   const { name, state, note, isOff } = data;
   const isHigh = height >= 250;
   const [x, y] = [width / 2, isHigh ? height * 0.46 : Math.max(height / 2, Math.min(height - 10, 62))];
   const frame = { x: 10, y: 1, width: width - 20, height: height - 2 };
-  const told = noteMarks(
+  const noteLines = noteMarks(
     note,
     { x, y: y + 26 },
     frame.width - 16,
@@ -113,29 +116,34 @@ export function drawWindow(data: Vessel, { width, height }: Size): Mark[] {
   );
   if (isOff)
     return [
-      box(frame, 14, LACKING),
+      box(frame, 14, DISABLED_PAINT),
       wire(0, width, y, 'acc'),
-      ...fitted([`no ${name}`, 'no breaker'], { x, y: y - 24 }, frame.width - 8, { ...TITLE, ink: 'you' }),
-      ...told,
+      ...fitText([`no ${name}`, 'no breaker'], { x, y: y - 24 }, frame.width - 8, { ...TITLE, ink: 'you' }),
+      ...noteLines,
     ];
-  const [mode, stress] = [String(state?.value ?? ''), state?.stress ?? 'calm'];
-  const ink = STRESS[stress === 'calm' ? stress : 'warns'];
+  const [stateLabel, stress] = [String(state?.value ?? ''), state?.stress ?? 'calm'];
+  const ink = STRESS_INK[stress === 'calm' ? stress : 'warns'];
   const titles = isHigh
     ? [
-        ...fitted([name], { x, y: 24 }, frame.width, { ...TITLE, ink: 'ink' }),
-        text(mode, { x, y: 52 }, { ...TITLE, size: 24, ink }),
+        ...fitText([name], { x, y: 24 }, frame.width, { ...TITLE, ink: 'ink' }),
+        text(stateLabel, { x, y: 52 }, { ...TITLE, size: 24, ink }),
       ]
-    : fitted([`${name}: ${mode}`, `breaker: ${mode}`, mode], { x, y: 16 }, frame.width - 8, {
-        ...TITLE,
-        size: 15,
-        ink,
-      });
+    : fitText(
+        [`${name}: ${stateLabel}`, `breaker: ${stateLabel}`, stateLabel],
+        { x, y: 16 },
+        frame.width - 8,
+        {
+          ...TITLE,
+          size: 15,
+          ink,
+        },
+      );
   return [
     box(frame, 14, { stroke: 'ink', thick: 2 }),
     ...titles,
     ...(isHigh && stress === 'hurts' ? returnMarks(data.returns ?? '', { x: x - 42, y }) : []),
     ...switchMarks(stress, width, y, isHigh ? 84 : 52),
-    ...told,
+    ...noteLines,
     ...(isHigh
       ? windowMarks(data, {
           x: 18,

@@ -6,11 +6,12 @@ type Range = readonly [from: readonly unknown[], to: readonly unknown[]];
 export class Database {
   readonly drafts = new Map<string, StoredDraft>();
   /** If set, opening the database fails with this error. */
-  refusal: Error | null = null;
+  openError: Error | null = null;
 
   /** Replaces the exports of the package `idb`. */
   readonly idb = {
-    openDB: (): Promise<Database> => (this.refusal ? Promise.reject(this.refusal) : Promise.resolve(this)),
+    openDB: (): Promise<Database> =>
+      this.openError ? Promise.reject(this.openError) : Promise.resolve(this),
   };
 
   get store() {
@@ -48,7 +49,7 @@ export class Database {
 }
 
 /** A fake `localStorage` backed by a map. */
-export function storageOf(kept: Map<string, string>): Storage {
+export function fakeStorage(kept: Map<string, string>): Storage {
   return {
     get length() {
       return kept.size;

@@ -9,13 +9,13 @@ import type { Moment } from '../../../../scenario/moment';
 import { builtIn } from '../../../../scenario/parts';
 import { ENGINE_REVISION, labRevision } from '../../../../scenario/revision';
 import type { Lab, Scenario } from '../../../../scenario/types';
-import { linkOf } from '../link';
+import { momentLink } from '../link';
 import { startOfMoment, type OriginalLab } from '../../../state/run/start';
 
 const US_PER_MS = 1_000;
 
 /** The position of a run, with the same fields as `window.faultline.run()` in the page. */
-export interface Stand {
+export interface RunPosition {
   us: number;
   events: number;
   hash: string;
@@ -26,7 +26,7 @@ export function sampleText(name: string): string {
   return readFileSync(join(import.meta.dirname, '..', 'released', name), 'utf8');
 }
 
-async function homeOf(id: string): Promise<OriginalLab> {
+async function loadOriginalLab(id: string): Promise<OriginalLab> {
   const lab = await loadLab(id);
   if (!lab) throw new Error(`There is no lab called ${id}.`);
   return { id, lab, revision: labRevision(lab) };
@@ -36,30 +36,35 @@ async function homeOf(id: string): Promise<OriginalLab> {
  * Opens a moment.
  * @returns the position of its run, and whether its scenario is known
  */
-export async function openMoment(moment: Moment): Promise<{ stand: Stand; known: boolean }> {
-  const { spec, at, known } = await startOfMoment(moment, await homeOf(moment.lab));
+export async function openMoment(moment: Moment): Promise<{ stand: RunPosition; known: boolean }> {
+  const { spec, at, known } = await startOfMoment(moment, await loadOriginalLab(moment.lab));
   const session = new Session(builtIn, spec, { clockMs: () => 0, recorded: false });
   session.returnTo(at.events, at.us);
-  return { stand: standOf(session), known };
+  return { stand: positionOf(session), known };
 }
 
 /** Runs a scenario from its beginning. */
-export function runScenario(scenario: Scenario, seconds: number): Stand {
+export function runScenario(scenario: Scenario, seconds: number): RunPosition {
   const { seed } = scenario;
   const spec = { scenario, knobs: {}, seed, invariants: [], log: createLog() };
   const session = new Session(builtIn, spec, { clockMs: () => 0, recorded: false });
   session.advance(seconds * 1000 * US_PER_MS);
-  return standOf(session);
+  return positionOf(session);
 }
 
-function standOf({ sim, playheadUs }: Session): Stand {
+function positionOf({ sim, playheadUs }: Session): RunPosition {
   const { nodes, events } = sim.world;
   const modes = nodes.filter(({ present, mode }) => present && mode !== '').map(({ id, mode }) => [id, mode]);
-  return { us: playheadUs, events, hash: sim.hashHex(), modes: Object.fromEntries(modes) as Stand['modes'] };
+  return {
+    us: playheadUs,
+    events,
+    hash: sim.hashHex(),
+    modes: Object.fromEntries(modes) as RunPosition['modes'],
+  };
 }
 
 /** A moment of a lab with several kinds of content: a spike, a crash, and a second branch. */
-export async function makeSample(id: string, lab: Lab): Promise<{ lab: string; link: string } & Stand> {
+export async function makeSample(id: string, lab: Lab): Promise<{ lab: string; link: string } & RunPosition> {
   const { scenario, invariants } = lab;
   const present = scenario.nodes.filter((node) => node.present !== false);
   const source = present.find(({ kind }) => kind === 'traffic-source');
@@ -76,10 +81,10 @@ export async function makeSample(id: string, lab: Lab): Promise<{ lab: string; l
   session.seek(5_000 * US_PER_MS);
   actAt(2_700, 'slow', victim.id, [2], 1_000);
   session.seek(4_321 * US_PER_MS);
-  const stand = standOf(session);
+  const stand = positionOf(session);
   const place = { us: stand.us, events: stand.events, selection: null, views: [], speed: 1 };
   const made = { engine: ENGINE_REVISION, revision: labRevision(lab), knobs: {}, seed: spec.seed };
   const moment: Moment = { lab: id, scenario: null, ...made, log: session.log, ...place, hash: stand.hash };
-  const link = await linkOf(moment, '');
+  const link = await momentLink(moment, '');
   return { lab: id, link, ...stand };
 }

@@ -19,13 +19,13 @@ import {
 } from '../../../state/why/player';
 import styles from '../../../diagram/replay/replay.module.css';
 import { Rows } from './rows';
-import { Says } from '../../../diagram/replay/says';
+import { CaptionText } from '../../../diagram/replay/caption-text';
 
 export function Panel({ replay }: { replay: Replay }) {
   const { captions, question, request } = replay;
   const index = usePlayer((state) => state.index);
-  const isOnPicture = usePlayer((state) => state.isOnDiagram);
-  const leftUs = usePlayer(({ origin: left }) => left?.position.us ?? 0);
+  const isOnDiagram = usePlayer((state) => state.isOnDiagram);
+  const originUs = usePlayer(({ origin }) => origin?.position.us ?? 0);
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(listenToKeys, []);
   useEffect(() => {
@@ -35,7 +35,7 @@ export function Panel({ replay }: { replay: Replay }) {
   const isFailed = request?.fate === 'failed';
   return (
     <section
-      className={classes(styles.panel, !isOnPicture && styles.withList)}
+      className={classes(styles.panel, !isOnDiagram && styles.withList)}
       aria-label="Replay"
       ref={markParent}
     >
@@ -45,16 +45,16 @@ export function Panel({ replay }: { replay: Replay }) {
         </h2>
         <p>{request ? 'One request, played again from its start.' : 'No single request shows it.'}</p>
       </header>
-      <ol className={isOnPicture ? 'visually-hidden' : styles.list} aria-label="Captions" aria-live="polite">
+      <ol className={isOnDiagram ? 'visually-hidden' : styles.list} aria-label="Captions" aria-live="polite">
         {captions.slice(0, index + 1).map(({ says }, i) => (
           <li key={`${i} ${says}`} className={styles.caption} aria-current={i === index ? 'step' : undefined}>
-            <Says says={says} index={i} />
+            <CaptionText says={says} index={i} />
           </li>
         ))}
       </ol>
       <div className={styles.buttons}>
         <Button look={next ? 'plain' : 'primary'} onClick={() => void leaveReplay()}>
-          <X size={16} aria-hidden="true" /> Back to {formatSince(leftUs)}
+          <X size={16} aria-hidden="true" /> Back to {formatSince(originUs)}
         </Button>
         <Button
           look={next ? 'primary' : 'plain'}

@@ -13,12 +13,12 @@ const MARK_PX = 40;
 const BOLD = { isBold: true };
 
 /** Moves overlapping marks apart, and keeps all of them on the axis. */
-function spread(wanted: readonly number[], widths: readonly number[], room: number): number[] {
+function spreadMarks(wanted: readonly number[], widths: readonly number[], availableWidth: number): number[] {
   const places: number[] = [];
   for (const [i, x] of wanted.entries())
     places.push(Math.max(x, (places[i - 1] ?? 0) + (widths[i - 1] ?? 0)));
   for (let i = places.length - 1; i >= 0; i--)
-    places[i] = Math.min(places[i] ?? 0, (places[i + 1] ?? room) - (widths[i] ?? 0));
+    places[i] = Math.min(places[i] ?? 0, (places[i + 1] ?? availableWidth) - (widths[i] ?? 0));
   return places;
 }
 
@@ -30,7 +30,7 @@ export function Rows({ replay: { captions, request, tries, act } }: { replay: Re
   const fromUs = captions[0]?.atUs ?? 0;
   const toUs = Math.max(fromUs + 1, captions.at(-1)?.atUs ?? 0);
   const xOf = (us: number): number => width * Math.min(1, Math.max(0, (us - fromUs) / (toUs - fromUs)));
-  const places = spread(
+  const places = spreadMarks(
     captions.map((caption) => xOf(caption.atUs) - 12),
     captions.map(({ label }) => MARK_PX + widthOf(label, BOLD)),
     width + 12,

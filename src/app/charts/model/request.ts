@@ -1,0 +1,102 @@
+/** Builds the request that the row of charts sends to the worker for its data. */
+import type { RunDescription, ChartRowRequest } from '../../../protocol/messages';
+import { currentChartId, gridAt, PLAIN_GRID, scopeOf } from '../../../scenario/signals';
+import type { ChartSpec, Lab } from '../../../scenario/types';
+import type { Range } from '../time-axis';
+import type { ChartedStep, Subject } from './subject';
+
+/** What the charts depend on besides the data of the run. */
+export interface RowConfig {
+  lab: Lab;
+  opened: Pick<RunDescription, 'nodes' | 'metrics' | 'params'>;
+  subject: Subject;
+  /** The ids of the visible nodes and groups; null if all are visible. */
+  shown: readonly string[] | null;
+  /** Which charts to build: the main row, the row plus *More charts*, or only the chart with this id. */
+  charts: 'row' | 'all' | { id: string };
+  /** The selected node. *More charts* shows its metrics. */
+  node?: string;
+}
+
+/** For a system without requests, the row shows this many of the lab's own charts. */
+const LAB_CHARTS_IN_ROW = 3;
+
+export function hasRequests({ nodes }: Pick<RunDescription, 'nodes'>): boolean {
+  return nodes.some(({ isSource }) => isSource);
+}
+
+/** The chart of the successes and rejections that a lesson counts in addition to its main metric (`figure`). */
+function outcomeSpecs({ subject: { figure } }: RowConfig): ChartSpec[] {
+  const { opposite, beside } = figure ?? {};
+  if (!opposite) return [];
+  const series: ChartSpec['series'] = [
+    { label: opposite.says, metric: opposite.metric, less: opposite.less, stat: 'rate', colour: 'calm' },
+    ...(beside ? [{ label: beside.says, metric: beside.metric, stat: 'rate', colour: 'warn' } as const] : []),
+  ];
+  const title = opposite.says.charAt(0).toUpperCase() + opposite.says.slice(1);
+  return [
+    {
+      id: 'lesson-outcomes',
+      title,
+      unit: '/s',
+      help: 'What went well, beside the figure of the lesson.',
+      series,
+    },
+  ];
+}
+
+const NODE_GAUGES = [
+  { metric: 'busyWorkers', title: 'Utilisation', unit: 'busy workers' },
+  { metric: 'queueLength', title: 'Queue depth', unit: 'queued' },
+];
+
+export function nodeSpecs({ node, opened, charts }: RowConfig): ChartSpec[] {
+  return NODE_GAUGES.flatMap(({ metric, title, unit }) => {
+    const known = charts === 'all' && opened.metrics.find(({ name }) => name === `${node ?? ''}.${metric}`);
+    if (!known) return [];
+    return {
+      id: `node-${metric}`,
+      title,
+      unit,
+      help: known.help,
+      series: [{ label: title, metric: known.name, stat: 'last' }],
+    };
+  });
+}
+
+export function labSpecs(setting: RowConfig): ChartSpec[] {
+  const { lab, charts, opened } = setting;
+  if (charts === 'all') return [...outcomeSpecs(setting), ...lab.charts];
+  if (charts === 'row') return hasRequests(opened) ? [] : lab.charts.slice(0, LAB_CHARTS_IN_ROW);
+  return lab.charts.filter(({ id }) => id === currentChartId(charts.id, lab.charts));
+}
+
+export function rowRequestOf(
+  setting: RowConfig,
+  range: Range,
+  playheadUs: number,
+  isForecast = false,
+): ChartRowRequest {
+  const { lab, subject, shown, charts } = setting;
+  const { figure, step } = subject;
+  return {
+    range: { fromUs: range.fromUs, toUs: range.toUs },
+    grid: isForecast ? PLAIN_GRID : gridAt(step?.grid, playheadUs),
+    scope: scopeOf(lab, shown, figure?.metric),
+    lesson: {
+      figure: figure && { metric: figure.metric, stat: figure.stat },
+      pressUs: step?.staged.now.atUs,
+      acts: step ? figure?.acts?.metric : undefined,
+    },
+    specs: [...labSpecs(setting), ...nodeSpecs(setting)],
+    node: charts === 'all' ? setting.node : undefined,
+  };
+}
+
+/** The request for the run that a lesson step is compared with: only its signals, over the whole step. */
+export function comparisonRequestOf(
+  request: ChartRowRequest,
+  { staged: { now, endUs } }: ChartedStep,
+): ChartRowRequest {
+  return { ...request, range: { fromUs: now.atUs, toUs: endUs }, lesson: null, specs: [], node: undefined };
+}

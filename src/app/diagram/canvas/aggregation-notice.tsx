@@ -1,0 +1,20 @@
+/** A notice that messages are aggregated into bundles or flows. */
+import { useLab } from '../../state/run/store';
+import styles from './canvas.module.css';
+
+const DETAIL_WORDS = {
+  bundle: 'Messages are drawn in bundles.',
+  flow: 'Too fast for single messages: the links show their flow.',
+} as const;
+
+/** Shown only during playback, and only when messages are not drawn individually. */
+export function AggregationNotice() {
+  const detail = useLab((state) => (state.life === 'running' ? state.detail : 'single'));
+  return (
+    detail !== 'single' && (
+      <p className={styles.upcoming}>
+        <span>{DETAIL_WORDS[detail]}</span>
+      </p>
+    )
+  );
+}

@@ -1,0 +1,48 @@
+/** The buttons for actions on the whole system: traffic spike, partition and heal. */
+import { HeartPulse, Scissors, TrendingUp } from 'lucide-react';
+import { Button } from '../../../ui/button';
+import { healEverything, trafficActions } from '../../state/actions/actions';
+import { openPartitionDialog } from '../../state/dialogs';
+import { sourceIds } from '../../state/run/nodes';
+import { whyNothingToHeal } from '../../state/run/active-faults';
+import { useLab } from '../../state/run/store';
+import { usePartitionTool } from './partition-tool';
+import styles from './quiet-buttons.module.css';
+
+/** Without a diagram to draw on, *Partition* opens a dialog instead. */
+export function SystemButtons() {
+  const { armed, diagrams } = usePartitionTool();
+  const first = useLab((state) => sourceIds(state)[0]);
+  const refusal = useLab(whyNothingToHeal);
+  const heal = healEverything();
+  return (
+    <div className={styles.buttons} role="group" aria-label="The whole system">
+      {first !== undefined && (
+        <Button look="ghost" title="Key: S" onClick={trafficActions(first)[0]?.run}>
+          <TrendingUp size={16} aria-hidden="true" /> Spike ×10
+        </Button>
+      )}
+      <Button
+        look="ghost"
+        className={armed ? styles.chosen : undefined}
+        aria-pressed={armed}
+        title={diagrams > 0 ? 'Draw a line between two sides' : 'Choose two sides'}
+        onClick={() => {
+          if (diagrams > 0 || armed) usePartitionTool.setState({ armed: !armed });
+          else openPartitionDialog();
+        }}
+      >
+        <Scissors size={16} aria-hidden="true" /> Partition
+      </Button>
+      <Button
+        look="ghost"
+        className={refusal === null ? styles.live : undefined}
+        refusal={refusal}
+        title="Key: H"
+        onClick={heal.run}
+      >
+        <HeartPulse size={16} aria-hidden="true" /> {heal.title}
+      </Button>
+    </div>
+  );
+}

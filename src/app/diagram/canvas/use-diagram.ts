@@ -1,0 +1,95 @@
+/** Computes the diagram's layout for the canvas size, and applies and stores the user's drags. */
+import { useCallback, useMemo, useState } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import type { Size } from '../../../ui/use-size';
+import { dropPosition } from '../layout/drop';
+import { foldedGroups, diagramNodes, layOutDiagram, type LayoutOptions } from '../layout/lay-out-diagram';
+import type { Diagram, LayoutSpace } from '../layout/types';
+import { useLab, type Selection } from '../../state/run/store';
+import { WIDE_SCREEN } from '../../state/sheet';
+import type { Box, Point } from './geometry';
+import { loadPositions, savePositions } from './stored-positions';
+import { useAbsentIds } from './side';
+
+/** Below this width the layout runs top to bottom, as on a phone. */
+const NARROW = 560;
+const NARROW_HEIGHT = 320;
+/** Kept free between the cards and what covers the corner. */
+const CLEAR = 14;
+const EMPTY_DIAGRAM: Diagram = {
+  cards: [],
+  frames: [],
+  lines: [],
+  ways: [],
+  width: 0,
+  height: 0,
+  pans: false,
+};
+
+function roomFor(size: Size, corner: Size | null, lane?: readonly string[]): LayoutSpace {
+  if (lane && size.width < NARROW)
+    return matchMedia(WIDE_SCREEN).matches
+      ? { ...size, isPhone: false, lane }
+      : { ...roomFor(size, corner), lane };
+  // A narrow canvas takes its height from the layout, so the layout must not depend on that height.
+  if (size.width < NARROW) return { width: size.width, height: NARROW_HEIGHT, isPhone: true };
+  if (!corner) return { ...size, isPhone: false };
+  return { ...size, isPhone: false, corner: { width: corner.width + CLEAR, height: corner.height + CLEAR } };
+}
+
+function selectedNodes(selection: Selection | null): string[] {
+  if (selection?.kind === 'node') return [selection.id];
+  return selection?.kind === 'link' ? [selection.from, selection.to] : [];
+}
+
+/** @param corner the area that the layout leaves free at its lower left */
+export function useDiagram(
+  labId: string,
+  size: Size | null,
+  corner: Size | null,
+  { cards, opening, opened: openedCards }: Pick<LayoutOptions, 'cards' | 'opening' | 'opened'>,
+) {
+  const lab = useLab((state) => state.lab);
+  const opened = useLab((state) => state.opened);
+  const absent = useAbsentIds();
+  const [places, setPlaces] = useState({ labId: '', places: loadPositions('') });
+  const [dragged, setDragged] = useState<({ id: string } & Point) | null>(null);
+  if (places.labId !== labId) setPlaces({ labId, places: loadPositions(labId) });
+  const nodes = useMemo(() => {
+    const options = { cards, opening, opened: openedCards, absent: absent.split(' '), moved: places.places };
+    return diagramNodes(lab, opened?.nodes ?? [], options);
+  }, [lab, opened, absent, places, cards, opening, openedCards]);
+  const lane = lab?.opening?.isColumn && cards === lab.opening.cards ? cards : undefined;
+  // A collapsed group expands while one of its nodes or links is selected.
+  const open = useLab(
+    useShallow(({ selection }) => {
+      const ids = selectedNodes(selection);
+      return foldedGroups(lab, opening).filter((one) =>
+        nodes.some(({ id, group }) => group === one && ids.includes(id)),
+      );
+    }),
+  );
+  const picture = useMemo(
+    () =>
+      opened && size && size.width > 0
+        ? layOutDiagram(lab, nodes, opened.links, roomFor(size, corner, lane), opening, open)
+        : EMPTY_DIAGRAM,
+    [lab, nodes, opened, size, corner, lane, opening, open],
+  );
+  /** A drop only changes the card's order among its neighbours. The layout is then computed again. */
+  const drop = useCallback(
+    (id: string, point: Point) => {
+      setDragged(null);
+      const order = dropPosition(id, point, picture.cards, nodes);
+      savePositions(labId, { [id]: order });
+      setPlaces(({ places: known }) => ({ labId, places: { ...known, [id]: order } }));
+    },
+    [labId, nodes, picture],
+  );
+  return { picture, dragged, drag: setDragged, drop };
+}
+
+/** The card of each visible node. The members of a collapsed group share one. */
+export function boxesOf({ cards }: Diagram): Map<string, Box> {
+  return new Map(cards.flatMap((card) => card.nodes.map((id): [string, Box] => [id, card])));
+}

@@ -1,0 +1,112 @@
+/**
+ * The entry point of the diagram's layout: places the nodes of a run, with the cards and groups that the lab and the
+ * user have expanded or collapsed. The page, exported videos and tests all use it.
+ */
+import type { RunDescription } from '../../../protocol/messages';
+import type { Lab, OpenedCard, Opening } from '../../../scenario/types';
+import { alsoForPrograms } from '../../state/programs/load';
+import { placeDiagram } from './place';
+import type { Diagram, DiagramNode, LayoutSpace } from './types';
+
+const forPrograms = alsoForPrograms(() => import('./for-programs'));
+
+export interface LayoutOptions {
+  /** Ids of the nodes and groups to show; null for all. */
+  cards: readonly string[] | null;
+  /** The lab's initial view, if that is what is being laid out. */
+  opening: Opening | null;
+  /** The expanded cards. */
+  opened: readonly OpenedCard[];
+  absent: readonly string[];
+  /** The positions to which the user has dragged cards. */
+  moved?: Readonly<Partial<Record<string, { x: number; y: number }>>>;
+}
+
+/** The expanded cards, with each group entry resolved to one entry for each member. */
+export function openedNodes(
+  nodes: Readonly<RunDescription['nodes']>,
+  opened: readonly OpenedCard[],
+): OpenedCard[] {
+  return opened.flatMap((card) =>
+    nodes
+      .filter(({ id, group, hasDetail }) => hasDetail && (id === card.id || group === card.id))
+      .map(({ id }) => ({ ...card, id }))
+      .concat(card.asOne ? [card] : []),
+  );
+}
+
+export function diagramNodes(
+  lab: Lab | null,
+  nodes: RunDescription['nodes'],
+  options: LayoutOptions,
+): DiagramNode[] {
+  const { cards, absent, moved = {} } = options;
+  const opened = openedNodes(nodes, options.opened);
+  return nodes.map(({ id, group, isSource }) => {
+    const [own, card] = [moved[id], opened.find((one) => one.id === id)];
+    const at = own
+      ? ([own.x, own.y] as const)
+      : (lab?.scenario.nodes.find((one) => one.id === id)?.at ?? ([0, 0] as const));
+    const present = (!cards || cards.includes(id) || cards.includes(group)) && !absent.includes(id);
+    return {
+      id,
+      group,
+      isSource,
+      at,
+      present,
+      ...(card && {
+        opened: {
+          wide: card.wide ?? 1,
+          high: card.high ?? 1,
+          isSpare: card.isSpare,
+          apart: card.apart,
+          below: card.below,
+          hasLanes: card.hasLanes,
+        },
+      }),
+    };
+  });
+}
+
+/** The groups that are collapsed to one card until the user selects a member. */
+export function foldedGroups(lab: Lab | null, opening: Opening | null): string[] {
+  return [...(lab?.folded ?? []), ...(opening?.folded ?? []), ...openedAsOne(opening)];
+}
+
+function openedAsOne(opening: Opening | null): string[] {
+  return (opening?.opened ?? []).flatMap(({ id, asOne }) => (asOne ? [id] : []));
+}
+
+/** When a group with more members than this expands, their cards are not expanded. */
+const MAX_OPENED_MEMBERS = 6;
+
+/** @param open the collapsible groups that currently show their members */
+export function layOutDiagram(
+  lab: Lab | null,
+  nodes: readonly DiagramNode[],
+  links: RunDescription['links'],
+  room: LayoutSpace,
+  opening: Opening | null,
+  open: readonly string[] = [],
+): Diagram {
+  const facing = opening?.rows && forPrograms.placeFacing?.(opening.rows, nodes, links, room);
+  const given = facing ?? (opening?.crowd && forPrograms.placeCrowd?.(opening.crowd, nodes, links, room));
+  if (given) return given;
+  const { cards = [], columns: counts } = opening ?? {};
+  const rest = [...cards];
+  const columns = counts?.map((count) => rest.splice(0, count));
+  const folded = foldedGroups(lab, opening).filter(
+    (group) =>
+      openedAsOne(opening).includes(group) || !nodes.some((one) => one.group === group && one.opened),
+  );
+  const isUnused = (from: string, to: string): boolean =>
+    opening?.unused?.some((ends) => ends.includes(from) && ends.includes(to)) ?? false;
+  // An unused link keeps its index, but gets ends that match no card and so has no path.
+  const drawn = links.map((link) => (isUnused(link.from, link.to) ? { ...link, from: '', to: '' } : link));
+  const isCrowd = (group = ''): boolean =>
+    open.includes(group) &&
+    nodes.filter((one) => one.group === group && one.present).length > MAX_OPENED_MEMBERS;
+  const shown = nodes.map((one) => (one.opened && isCrowd(one.group) ? { ...one, opened: undefined } : one));
+  const lanes = shown.some((one, i) => one !== nodes[i]) ? undefined : columns;
+  return placeDiagram(shown, drawn, { ...room, columns: lanes }, { stacks: lab?.stacks, folded }, open);
+}

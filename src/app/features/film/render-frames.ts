@@ -1,0 +1,97 @@
+/**
+ * Runs inside the film's iframe: advances the run from frame to frame and captures each. Frames are chosen by simulated
+ * time, so they do not depend on how long rendering takes.
+ */
+import { create } from 'zustand';
+import type { Narration } from '../../../protocol/messages';
+import { scopeOf } from '../../../scenario/signals';
+import { RowReader } from '../../charts/live/feed';
+import { Plot } from '../../charts/live/lazy-plot';
+import type { Row } from '../../charts/model/row';
+import { loadRenderers } from '../../diagram/widgets/renderers';
+import { codeFailure } from '../narration/code-failure';
+import { openedNodes } from '../../diagram/layout/lay-out-diagram';
+import { overrideTheme } from '../../state/storage/prefs';
+import { controller } from '../../state/run/controller';
+import { useLab } from '../../state/run/store';
+import { setOpenViews } from '../../state/open-views';
+import { VIEWS } from '../../views/views';
+import { captureElement } from './camera';
+import type { FilmSpec, DrawFrame } from './shot';
+
+export const useFilmFrame = create<{ shot: FilmSpec | null; line: Narration['parts']; row: Row | null }>(
+  () => ({
+    shot: null,
+    line: [],
+    row: null,
+  }),
+);
+
+/** The space-time view delays its data request, by less than this. */
+const SLOW_VIEW_MS = 160;
+/** Recharts draws new data up to two animation frames after it receives them. */
+const QUIET_ROUNDS = 3;
+/** Give up waiting after this many animation frames. */
+const MAX_ROUNDS = 3_000;
+
+const sleep = (ms: number): Promise<void> => new Promise((done) => setTimeout(done, ms));
+
+/**
+ * Waits until the page has loaded and drawn everything that it needs.
+ * @param quietRounds the number of consecutive animation frames without a DOM change or a request
+ */
+async function waitUntilSettled(root: HTMLElement, quietRounds: number): Promise<void> {
+  let quiet = 0;
+  const observer = new MutationObserver(() => (quiet = 0));
+  observer.observe(root, { subtree: true, childList: true, attributes: true, characterData: true });
+  try {
+    for (let round = 0; quiet < quietRounds; round++) {
+      if (round > MAX_ROUNDS) throw new Error('The picture does not come to rest.');
+      const requestsBefore = controller.settledRequests;
+      quiet++;
+      await new Promise(requestAnimationFrame);
+      await sleep(0);
+      const isLoading = document.fonts.status === 'loading' || root.querySelector('[data-loading]') !== null;
+      if (requestsBefore === null || requestsBefore !== controller.settledRequests || isLoading) quiet = 0;
+    }
+  } finally {
+    observer.disconnect();
+  }
+}
+
+/**
+ * Opens the film's run at its start time.
+ * @throws Error when the run cannot be opened
+ */
+export async function prepareFilm(shot: FilmSpec, root: HTMLElement): Promise<DrawFrame> {
+  const { lab, spec, shown, subject, selection, speed, fromUs } = shot;
+  overrideTheme(shot.theme);
+  const at = { branch: spec.log.current, us: fromUs, events: Number.MAX_SAFE_INTEGER };
+  if (!(await controller.open({ spec, at, playing: false }))) throw new Error('The run was not opened.');
+  const scope = scopeOf(lab, shown.cards, subject.figure?.metric);
+  await controller.request('chartContext', { context: { scope, step: subject.step?.grid ?? null } });
+  await Promise.all([Plot.preload(), ...shown.open.map(async (id) => VIEWS[id]?.preload())]);
+  const { opened, labId } = useLab.getState();
+  useLab.setState({ lab, selection });
+  setOpenViews(labId, shown.opening ? [] : shown.open);
+  const cards = openedNodes(opened?.nodes ?? [], shown.opening?.opened ?? []);
+  const detailsRequest = cards.length > 0 ? { opened: { cards, names: lab.names ?? {} } } : {};
+  const charts = opened && new RowReader({ lab, opened, subject, shown: shown.cards, charts: 'row' });
+  return async (us, pen) => {
+    const isFirst = useFilmFrame.getState().shot === null;
+    const still = await controller.request('still', { us, speed, ...detailsRequest });
+    if (!still) throw new Error('The run has ended.');
+    await loadRenderers(still.details);
+    const row = (await charts?.read()) ?? null;
+    const failure = codeFailure(useLab.getState());
+    useFilmFrame.setState({
+      shot,
+      row,
+      line: failure ? [{ text: failure }] : shot.captionAt(us, still.narration),
+    });
+    if (isFirst) await waitUntilSettled(root, 12);
+    if (shown.open.includes('space-time')) await sleep(SLOW_VIEW_MS);
+    await waitUntilSettled(root, QUIET_ROUNDS);
+    await captureElement(root, pen);
+  };
+}

@@ -1,0 +1,82 @@
+import { describe, expect, it } from 'vitest';
+import { paramProblem } from '../../../kernel/params';
+import { loadLesson } from '../../../labs/lessons';
+import { loadLab } from '../../../labs/index';
+import { outages } from '../../../labs/outages/index';
+import { testedLabs } from '../../../labs/testing/open-lab';
+import { inputsOf } from '../../../labs/testing/runs';
+import { clipsOf, createLog } from '../../../run/history/log';
+import { buildModel } from '../../../scenario/build';
+import { builtIn } from '../../../scenario/parts';
+import { describeRun } from '../../../worker/opened';
+import { enterLesson } from '../../state/lesson/store';
+import { knobSpec } from '../../state/run/knob-spec';
+import { EMPTY_RUN, useLab, type LabState } from '../../state/run/store';
+import { lessonSetting, spikeLabel, trafficSetting } from './choose-main-settings';
+import { sliderStops } from './slider-stops';
+
+async function stateOf(labId: string): Promise<LabState> {
+  const [lab, lesson] = [await loadLab(labId), await loadLesson(labId)];
+  if (!lab) throw new Error(`There is no lab called ${labId}.`);
+  const spec = {
+    scenario: lab.scenario,
+    knobs: lesson?.opening ?? {},
+    seed: 1,
+    invariants: [],
+    log: createLog(),
+  };
+  const opened = describeRun(buildModel(builtIn, lab.scenario, spec.knobs), []);
+  enterLesson(lab, lesson, true);
+  useLab.setState({ ...EMPTY_RUN, labId, lab, opened, spec });
+  return useLab.getState();
+}
+
+const ids = [...testedLabs.map(({ id }) => id), ...outages.map(({ id }) => `outages/${id}`)];
+
+describe('the settings of the first screen', () => {
+  it.each(ids)('are Traffic and another one in %s, and each slider has valid, rising values', async (id) => {
+    const state = await stateOf(id);
+    const [traffic, lesson] = [trafficSetting(state), lessonSetting(state)];
+    for (const setting of [traffic, lesson])
+      expect(setting?.inputFor?.(setting.value)).toMatchObject({ action: 'set' });
+    expect(lesson?.target).not.toBe(traffic?.target);
+    for (const spec of [traffic?.spec, ...(state.lab?.knobs ?? []).map((knob) => knobSpec(state, knob))]) {
+      if (spec?.type !== 'number') continue;
+      const stops = sliderStops(spec);
+      expect(stops).toEqual([...new Set(stops)].sort((a, b) => a - b));
+      expect(stops.flatMap((stop) => paramProblem(spec.title, spec, stop) ?? [])).toEqual([]);
+    }
+  });
+
+  it('are the rate of the clients and what the fix turns', async () => {
+    const state = await stateOf('load-balancing');
+    expect(trafficSetting(state)).toMatchObject({ target: 'clients.ratePerSec', value: 40 });
+    expect(lessonSetting(state)?.target).toBe('lb.strategy');
+  });
+
+  it('have a factor for clients without a rate, which divides their pause', async () => {
+    const traffic = trafficSetting(await stateOf('raft'));
+    const [usualMs, shorterMs] = [1, 2].map((factor) => Number(traffic?.inputFor?.(factor)?.args[0]));
+    expect(traffic).toMatchObject({ target: 'clients.thinkTimeMs', value: 1 });
+    expect(shorterMs).toBe(usualMs / 2);
+  });
+
+  it('name a spike of the traffic while it lasts', async () => {
+    const state = await stateOf('load-balancing');
+    const clips = clipsOf(inputsOf(['1s spike clients 10x 2s']), []);
+    const at = (us: number) =>
+      [trafficSetting(state), lessonSetting(state)].map(
+        (setting) => setting && spikeLabel({ ...state, clips, position: { ...state.position, us } }, setting),
+      );
+    expect([at(2_000_000), at(4_000_000)]).toEqual([
+      ['spike ×10', ''],
+      ['', ''],
+    ]);
+  });
+
+  it('have no Traffic without clients', async () => {
+    const { opened, ...state } = await stateOf('gossip');
+    const nodes = opened?.nodes.filter(({ isSource }) => !isSource) ?? [];
+    expect(trafficSetting({ ...state, opened: opened && { ...opened, nodes } })).toBeNull();
+  });
+});

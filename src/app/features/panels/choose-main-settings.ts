@@ -1,0 +1,133 @@
+/** Chooses the two settings that a lab's overview shows: the traffic, and the one that the lesson is about. */
+import type { NumberSpec, ParamSpec, ParamValue } from '../../../protocol/messages';
+import { mainKnobs } from '../../../scenario/main-knobs';
+import type { LabKnob } from '../../../scenario/types';
+import { lessonFor, openingKnobs } from '../../state/lesson/store';
+import type { Setting } from '../../state/run/forecast';
+import {
+  knobInput,
+  knobProblem,
+  isKnobRelevant,
+  knobSpec,
+  setKnob,
+  withNodeInTitle,
+} from '../../state/run/knob-spec';
+import { activeClips } from '../../state/run/active-faults';
+import { knobValue, splitTarget, useLab, type LabState } from '../../state/run/store';
+
+/** A setting on the overview, and the knob that it controls. */
+export type MainSetting = Setting & {
+  target: string;
+  /** The group of clients whose traffic it sets. */
+  clients?: string;
+};
+
+const RATE = 'ratePerSec';
+/** Closed-loop clients have a think time instead of a rate. The traffic factor divides it, as a spike does. */
+const THINK_TIME_PARAMS = ['thinkTimeMs', 'thinkMs'];
+/** The largest traffic multiplier, for labs that define no range. */
+const MAX_TRAFFIC_FACTOR = 10;
+/** A setting with a longer title is chosen only as a last resort. */
+const MAX_TITLE_CHARS = 26;
+
+/** The setting for a knob; null unless it has a control, currently has an effect, and can change without a restart. */
+function liveSetting(state: LabState, knob: LabKnob): MainSetting | null {
+  const { target } = knob;
+  const [spec, value] = [knobSpec(state, knob), knobValue(state, target)];
+  if (!spec || value === undefined || spec.restarts === true || !isKnobRelevant(state, target, spec))
+    return null;
+  if (!['number', 'choice', 'switch'].includes(spec.type)) return null;
+  return {
+    ...{ target, spec, value },
+    turn: (to) => setKnob(target, spec, to),
+    problem: (to) => knobProblem(useLab.getState(), target, spec, to),
+    inputFor: (to) => knobInput(useLab.getState(), target, spec, to),
+  };
+}
+
+/** The value of a numeric knob when the lab opens. */
+function initialValue(state: LabState, target: string): number {
+  const spec = state.spec && { ...state.spec, knobs: openingKnobs() };
+  return Number(knobValue({ ...state, spec, log: null }, target));
+}
+
+function isNumber(spec: ParamSpec | undefined): spec is NumberSpec {
+  return spec?.type === 'number';
+}
+
+function rateSetting(state: LabState, name: string, members: number): MainSetting | null {
+  const target = `${name}.${RATE}`;
+  const maxRate = MAX_TRAFFIC_FACTOR * Math.max(MAX_TRAFFIC_FACTOR, initialValue(state, target));
+  const range = state.lab?.knobs.find((knob) => knob.target === target)?.range ?? [0, maxRate];
+  const rate = liveSetting(state, { target, range, title: 'Traffic' });
+  if (!rate || !isNumber(rate.spec)) return null;
+  const [unit, help] = members > 1 ? ['req/s each', `each of ${name}`] : ['req/s', name];
+  return { ...rate, spec: { ...rate.spec, unit, help: `Requests per second from ${help}.` } };
+}
+
+function trafficFactorSetting(state: LabState, name: string): MainSetting | null {
+  const pause = THINK_TIME_PARAMS.flatMap(
+    (param) => liveSetting(state, { target: `${name}.${param}` }) ?? [],
+  ).at(0);
+  if (!pause || !isNumber(pause.spec)) return null;
+  const [baseMs, { integer }] = [initialValue(state, pause.target), pause.spec];
+  if (baseMs === 0 || pause.value === 0) return null;
+  const value = Number((baseMs / Number(pause.value)).toPrecision(2));
+  const pauseAt = (factor: ParamValue): ParamValue => {
+    const ms = baseMs / Number(factor);
+    return factor === 1 ? baseMs : integer ? Math.round(ms) : Number(ms.toPrecision(4));
+  };
+  return {
+    target: pause.target,
+    value,
+    spec: {
+      ...{ type: 'number', title: 'Traffic', unit: '×', integer: false, logScale: true },
+      ...{ min: 1 / MAX_TRAFFIC_FACTOR, max: MAX_TRAFFIC_FACTOR, default: 1 },
+      help: `Divides the pause of ${name} between two requests.`,
+    },
+    // The factor is rounded, so the same one need not give the same pause again.
+    turn: (to) => pause.turn(to === value ? pause.value : pauseAt(to)),
+    problem: (to) => pause.problem(pauseAt(to)),
+    inputFor: (to) => pause.inputFor?.(pauseAt(to)) ?? null,
+  };
+}
+
+/** The traffic of the clients whose requests the charts count, or else of the first ones; null without clients. */
+export function trafficSetting(state: LabState): MainSetting | null {
+  const { lab, opened } = state;
+  const sources = (opened?.nodes ?? []).filter(({ isSource, present }) => isSource && present);
+  const counted = sources.filter(({ id, group }) => lab?.victims?.some((name) => [id, group].includes(name)));
+  for (const { group } of [...counted, ...sources]) {
+    const members = sources.filter((source) => source.group === group).length;
+    const setting = rateSetting(state, group, members) ?? trafficFactorSetting(state, group);
+    if (!setting) continue;
+    // The charts then include traffic that this slider does not control, so its title names the group.
+    const hasOthers = (counted.length > 0 ? counted : sources).some((source) => source.group !== group);
+    const title = hasOthers ? `Traffic of ${group}` : setting.spec.title;
+    return { ...setting, clients: group, spec: { ...setting.spec, title } };
+  }
+  return null;
+}
+
+/** Of the knobs that can change during a run, prefers one that the lesson's fix changes, then the lab's main ones. */
+export function lessonSetting(state: LabState): MainSetting | null {
+  const { lab } = state;
+  if (!lab) return null;
+  const lesson = lessonFor(state);
+  const fixed = Object.keys((lesson && 'cure' in lesson && lesson.cure.knobs) || {});
+  const ofFix = fixed.flatMap((target) => lab.knobs.filter((knob) => knob.target === target));
+  const settings = [...ofFix, ...mainKnobs(lab), ...lab.knobs]
+    .filter(({ target }) => ![RATE, ...THINK_TIME_PARAMS].includes(splitTarget(target)[1]))
+    .flatMap((knob) => liveSetting(state, withNodeInTitle(state, knob)) ?? []);
+  return settings.find(({ spec }) => spec.title.length <= MAX_TITLE_CHARS) ?? settings.at(0) ?? null;
+}
+
+/** A label for the active traffic spike on the setting's clients, such as `spike ×10`; empty when there is none. */
+export function spikeLabel(state: LabState, { clients }: MainSetting): string {
+  const isOfClients = (target: string): boolean =>
+    target === clients || state.opened?.nodes.find(({ id }) => id === target)?.group === clients;
+  const spike = activeClips(state).findLast(
+    ({ input }) => input.action === 'spike' && isOfClients(input.target),
+  );
+  return spike && clients !== undefined ? `spike ×${String(spike.input.args[0])}` : '';
+}

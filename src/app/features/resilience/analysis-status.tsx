@@ -1,0 +1,40 @@
+/** Shows the status of a background analysis: its headline, a progress bar, and a button to stop or restart it. */
+import { Button } from '../../../ui/button';
+import styles from './breaking.module.css';
+import type { AnalysisStatus } from './use-analysis';
+
+interface ProgressProps<T> {
+  status: AnalysisStatus<T>;
+  /** Stops the analysis, or starts it again. */
+  toggle: () => void;
+}
+
+interface Props<T> extends ProgressProps<T> {
+  /** Describes the analysis while it runs. */
+  description: string;
+  /** Makes the headline from the result. */
+  says: (result: T) => string;
+}
+
+export function AnalysisHeadline<T>({ status, toggle, description, says }: Props<T>) {
+  return (
+    <>
+      <p className={styles.says} role="status">
+        {status.is === 'working' ? description : status.is === 'done' ? says(status.result) : status.says}
+      </p>
+      <Progress status={status} toggle={toggle} />
+    </>
+  );
+}
+
+export function Progress<T>({ status, toggle }: ProgressProps<T>) {
+  const work = status.is === 'working' ? status : null;
+  if (!work && status.is !== 'stopped') return null;
+  return (
+    <div className={styles.working}>
+      {work && <progress value={work.done} aria-label="Progress" />}
+      <span>{work && `${work.doing}…`}</span>
+      <Button onClick={toggle}>{work ? 'Stop' : 'Start again'}</Button>
+    </div>
+  );
+}

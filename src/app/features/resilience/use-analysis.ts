@@ -1,0 +1,66 @@
+/** A hook that runs an analysis, such as a resilience report, in its own worker pool while a component is mounted. */
+import { useEffect, useState } from 'react';
+import { dispatchTo, type RunJob, type ResiliencePlan } from '../../../run/resilience/jobs';
+import { maxWorkers, poolSize, WorkerPool } from '../../state/run/worker-pool';
+
+/** More workers take longer to start than they save. */
+const MAX_WORKERS = 8;
+
+export interface Analysis<T> {
+  plan: ResiliencePlan;
+  /** Dispatches the jobs and combines their results. Resolves to a string with the reason if there is no result. */
+  coordinate: (runJob: RunJob, onProgress: (done: number, doing: string) => void) => Promise<T | string>;
+}
+
+export type AnalysisStatus<T> =
+  | { is: 'working'; done: number; doing: string }
+  | { is: 'stopped' | 'refused'; says: string }
+  | { is: 'done'; result: T };
+
+const INITIAL_STATUS = { is: 'working', done: 0, doing: 'Running the system as it is' } as const;
+
+/** @returns a function that cancels the analysis */
+function startAnalysis<T>(
+  { plan, coordinate }: Analysis<T>,
+  onStatus: (status: AnalysisStatus<T>) => void,
+): () => void {
+  const update = (status: AnalysisStatus<T>): void => {
+    if (!pool.ended) onStatus(status);
+    if (status.is !== 'working') pool.end();
+  };
+  const fail = (problem: unknown): void => {
+    update({
+      is: 'stopped',
+      says: `The runs stopped: ${problem instanceof Error ? problem.message : String(problem)}`,
+    });
+  };
+  // The run on screen is paused, so its core is free too.
+  const pool = new WorkerPool(Math.min(MAX_WORKERS, maxWorkers(plan.scenario), poolSize() + 1), fail);
+  const work = async (): Promise<void> => {
+    const runJob = dispatchTo(await pool.open('report', plan));
+    const result = await coordinate(runJob, (done, doing) => {
+      update({ is: 'working', done, doing });
+    });
+    update(typeof result === 'string' ? { is: 'refused', says: result } : { is: 'done', result });
+  };
+  work().catch(fail);
+  return () => {
+    pool.end();
+  };
+}
+
+/** @param known a cached result; if given, the analysis does not run */
+export function useAnalysis<T>(
+  work: Analysis<T>,
+  known?: T,
+): { status: AnalysisStatus<T>; toggle: () => void } {
+  const [status, setStatus] = useState<AnalysisStatus<T>>(
+    known ? { is: 'done', result: known } : INITIAL_STATUS,
+  );
+  const isWorking = status.is === 'working';
+  useEffect(() => (isWorking ? startAnalysis(work, setStatus) : undefined), [work, isWorking]);
+  const toggle = (): void => {
+    setStatus(isWorking ? { is: 'stopped', says: 'Stopped.' } : INITIAL_STATUS);
+  };
+  return { status, toggle };
+}

@@ -1,0 +1,23 @@
+/** A full-width status banner with action buttons. */
+import type { ReactNode } from 'react';
+import styles from './moment-bar.module.css';
+
+export function Banner({
+  text,
+  warning = null,
+  children,
+}: {
+  text: string;
+  warning?: string | null;
+  children?: ReactNode;
+}) {
+  return (
+    <div className={styles.line} role="status">
+      <p title={text}>
+        {text}
+        {warning !== null && <strong className={styles.warning}> {warning}</strong>}
+      </p>
+      <div className={styles.buttons}>{children}</div>
+    </div>
+  );
+}

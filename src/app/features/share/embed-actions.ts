@@ -1,0 +1,57 @@
+/** Lists the actions, such as crashing the leader, that a link in a host page can send to an embedded lab. Pure. */
+import { breaksOf, firstBreak, type Break } from '../../../scenario/first-break';
+import type { Lab } from '../../../scenario/types';
+import { formatInput } from '../../../scenario/words';
+import { faultTitleOf } from '../narration/breaks';
+import type { LabState } from '../../state/run/store';
+
+export interface EmbedAction {
+  title: string;
+  /** The action, in the input syntax of the command line. */
+  does: string;
+}
+
+/** Leadership can move, so a fault on the node that the lab's first fault targets is aimed at the current leader. */
+function retargetToLeader(lab: Lab, one: Break): Break {
+  const hasRole = lab.firstBreakRole !== undefined && one.target === firstBreak(lab)?.target;
+  return hasRole ? { ...one, target: 'the leader' } : one;
+}
+
+export function formatFault(lab: Lab, one: Break): string {
+  const input = { ...retargetToLeader(lab, one), id: '', atUs: 0, untilUs: null, muted: false };
+  return formatInput(input).replace(/^\S+ /, '');
+}
+
+export function embedActions({
+  lab,
+  opened,
+  summaries,
+}: Pick<LabState, 'lab' | 'opened' | 'summaries'>): EmbedAction[] {
+  if (!lab || !opened) return [];
+  const toAction = (one: Break, does = formatFault(lab, one)): EmbedAction => {
+    const actions = opened.nodes.find(({ id }) => one.action === 'do' && id === one.target)?.actions;
+    return {
+      title:
+        actions?.find(({ name }) => name === one.args[0])?.title ?? faultTitleOf(retargetToLeader(lab, one)),
+      does,
+    };
+  };
+  const hasLeader = lab.firstBreakRole !== undefined || Object.values(summaries).some(({ leads }) => leads);
+  const roles = [
+    { title: 'Crash the leader', does: 'crash the leader' },
+    { title: 'Cut off the leader', does: 'isolate the leader' },
+    { title: 'Crash a follower', does: 'crash a follower' },
+  ];
+  const all = [
+    ...(hasLeader ? roles : []),
+    // `break` applies the lab's first fault, and waits for its precondition.
+    ...breaksOf(lab).map((one, i) => toAction(one, i === 0 && lab.firstBreakWhen ? 'break' : undefined)),
+    { title: 'Heal everything', does: 'heal' },
+    ...opened.nodes.flatMap(({ id, present }) =>
+      present ? { title: `Crash ${id}`, does: `crash ${id}` } : [],
+    ),
+  ];
+  return all.filter(
+    (one, i) => all.findIndex(({ title, does }) => title === one.title || does === one.does) === i,
+  );
+}

@@ -1,0 +1,105 @@
+/** The hook that loads and opens a lab when its page mounts, and closes it on unmount. */
+import { useEffect, useState } from 'react';
+import { loadLesson } from '../../../labs/lessons';
+import { loadLab } from '../../../labs/index';
+import { followLesson } from '../lesson/follow';
+import { beforeReload } from '../../state/loading/reload';
+import { trackProgress } from '../progress/follow';
+import { controller } from '../../state/run/controller';
+import { useLab } from '../../state/run/store';
+import { loadWithRetry } from '../../state/run/load-with-retry';
+import { displayModeOf, withDisplayMode } from '../../state/address';
+import { isGuideLeading, useGuide } from '../../state/guide';
+import { useOnStage } from '../../state/stage';
+import { hasDrafts, startAutosave } from './keep';
+import { encodedMomentIn, momentLink } from './link';
+import { enterLab, handleUrlChange, urlNamesGuide, type LabToOpen } from './open';
+import { openPart } from './parts';
+import { useShare } from '../../state/share';
+import { momentAt } from './take';
+import { isRegularLab } from './title';
+
+/**
+ * Opens a lab at the moment in the URL, follows later changes of the URL, and autosaves the lab's runs.
+ * @param autosaves false in an embedded iframe, whose runs are not the visitor's own work
+ * @param loadOwn loads the lab of a user-built system
+ * @returns the reason why the lab could not be loaded, or null
+ */
+export function useOpenLab(
+  labId: string,
+  autosaves: boolean,
+  loadOwn?: () => Promise<LabToOpen>,
+): string | null {
+  const [problem, setProblem] = useState<string | null>(null);
+  useEffect(() => {
+    useShare.setState({ openPart });
+    let ended = false;
+    const isMounted = (): boolean => !ended;
+    let stopAutosave = (): void => undefined;
+    const follow = (): void => void handleUrlChange();
+    const load = async () => {
+      const loading = loadOwn?.() ?? loadLab(labId)?.then((lab): LabToOpen => ({ lab }));
+      if (loading) controller.prepare();
+      const reading = encodedMomentIn(location.hash, labId) !== null && import('./read-link');
+      return Promise.all([loading, loadLesson(labId), reading]);
+    };
+    loadWithRetry('The lab', load, isMounted)
+      .then(async ([entry, lesson]) => {
+        if (!isMounted() || !entry) return;
+        await enterLab(labId, entry.lab, isMounted, lesson, entry);
+        if (!isMounted()) return;
+        if (autosaves) {
+          stopAutosave = startAutosave();
+          void offerSavedRun(labId);
+        }
+        window.addEventListener('hashchange', follow);
+        useShare.setState({ hasArrived: true, awaitsGuide: false });
+        entry.onOpen?.();
+      })
+      .catch((error: unknown) => {
+        setProblem(`The lab could not be loaded: ${error instanceof Error ? error.message : String(error)}`);
+      });
+    return () => {
+      ended = true;
+      stopAutosave();
+      window.removeEventListener('hashchange', follow);
+      useShare.setState({ hasArrived: false });
+      controller.leave();
+    };
+  }, [labId, autosaves, loadOwn]);
+  useEffect(() => beforeReload(writeMomentToUrl), []);
+  useEffect(followLesson, []);
+  useEffect(() => {
+    if (autosaves && isRegularLab({ labId }))
+      return trackProgress(labId, displayModeOf(location.hash).length === 0);
+  }, [labId, autosaves]);
+  useDismissBannerOnPlay();
+  return problem;
+}
+
+/**
+ * Offers to restore an autosaved run, if any. A load failure is ignored: the run is still in the list of saved runs.
+ */
+async function offerSavedRun(lab: string): Promise<void> {
+  const code = (await hasDrafts(lab)) ? await import('./kept').catch(() => null) : null;
+  await code?.offerRestore(lab);
+}
+
+/** Replaces the URL with a link to the current moment. The display mode, such as stage or embed, is preserved. */
+async function writeMomentToUrl(): Promise<void> {
+  const place = controller.resumePoint();
+  const moment = place && momentAt(place, null);
+  // A guide's URL already restores its current slide.
+  if (!moment || (isGuideLeading(useGuide.getState()) && urlNamesGuide(moment.lab))) return;
+  const others = displayModeOf(location.hash).filter((word) => word !== 'stage');
+  const displayMode = useOnStage.getState().isOn ? ['stage'] : others;
+  history.replaceState(null, '', withDisplayMode(await momentLink(moment, location.href), displayMode));
+}
+
+/** The notice about the opened moment disappears when the run continues. */
+function useDismissBannerOnPlay(): void {
+  const running = useLab((state) => state.life === 'running');
+  useEffect(() => {
+    if (running) useShare.setState({ arrival: null });
+  }, [running]);
+}

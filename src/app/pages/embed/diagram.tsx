@@ -1,0 +1,92 @@
+/** The diagram of an embedded lab. It reports the height that the iframe needs to show everything without scrolling. */
+import { ArrowDown } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import { Button } from '../../../ui/button';
+import { ActionMenu } from '../../diagram/canvas/action-menu';
+import { ChosenMessage } from '../../diagram/canvas/letter';
+import { useSize } from '../../../ui/use-size';
+import { ErrorGuard } from '../../state/loading/guard';
+import { LoadError } from '../../state/loading/missing';
+import { useLab } from '../../state/run/store';
+import { useShare } from '../../state/share';
+import { useOpeningCards } from '../../views/opening';
+import { useShownViews } from '../../views/use-shown-views';
+import styles from './embed.module.css';
+import { ViewLayout } from '../../views/picture';
+import { GOOD_HEIGHT, requestEmbedHeight, USABLE_HEIGHT } from '../../state/embed-height';
+
+export function EmbedDiagram({ isLocked, chartsHeight }: { isLocked: boolean; chartsHeight: number }) {
+  const viewport = useRef<HTMLDivElement>(null);
+  const diagram = useRef<HTMLDivElement>(null);
+  const [viewportSize, size] = [useSize(viewport), useSize(diagram)];
+  const { open, opening } = useShownViews();
+  const cards = useOpeningCards(opening);
+  const missing = useLab((state) => state.missing);
+  const isOpen = useLab(({ opened }) => opened !== null);
+  const awaitsGuide = useShare((share) => share.awaitsGuide);
+  const isShown = isOpen && !awaitsGuide;
+  const [isScrolled, setScrolled] = useState(false);
+  const hasMore = !isScrolled && size && viewportSize && size.height > viewportSize.height;
+  useEffect(() => {
+    // After a change of width, wait for the layout to settle before measuring.
+    const timer = setTimeout(() => {
+      if (isShown && viewport.current && diagram.current)
+        reportRequiredHeight(viewport.current, diagram.current, chartsHeight);
+    }, 150);
+    return () => {
+      clearTimeout(timer);
+    };
+  }, [isShown, viewportSize, size, chartsHeight]);
+  return (
+    <div
+      ref={viewport}
+      className={styles.room}
+      role="group"
+      aria-label="Picture"
+      tabIndex={isLocked ? 0 : -1}
+      onScroll={({ currentTarget }) => {
+        setScrolled(currentTarget.scrollTop > 0);
+      }}
+    >
+      <div
+        ref={diagram}
+        inert={isLocked}
+        className={styles.picture}
+        // The wheel must scroll the page instead of zooming the diagram.
+        onWheelCapture={(event) => {
+          event.stopPropagation();
+        }}
+      >
+        {missing && <LoadError {...missing} />}
+        {size && size.width > 0 && isShown && (
+          <ErrorGuard what="The picture">
+            <ViewLayout width={size.width} open={open} opening={opening} cards={cards} />
+          </ErrorGuard>
+        )}
+      </div>
+      {hasMore && (
+        <div className={styles.more}>
+          <Button
+            size="small"
+            onClick={() => viewport.current?.scrollBy({ top: viewportSize.height, behavior: 'smooth' })}
+          >
+            More below <ArrowDown size={14} aria-hidden="true" />
+          </Button>
+        </div>
+      )}
+      <ActionMenu />
+      <ChosenMessage />
+    </div>
+  );
+}
+
+function reportRequiredHeight(viewport: HTMLElement, diagram: HTMLElement, chartsHeight: number): void {
+  const below = viewport.parentElement?.nextElementSibling?.getBoundingClientRect().height ?? 0;
+  // Briefly stop the diagram from stretching, to measure its minimum height.
+  diagram.style.flexGrow = '0';
+  const least = diagram.offsetHeight;
+  diagram.style.flexGrow = '';
+  const fills = diagram.querySelector('[data-fit="fills"]') !== null;
+  const wanted = Math.max(least, fills ? GOOD_HEIGHT : 0, chartsHeight > 0 ? USABLE_HEIGHT : 0);
+  requestEmbedHeight(window.innerWidth, wanted + chartsHeight + below + 1);
+}

@@ -1,0 +1,72 @@
+/** The text below the diagram of an embedded lab. */
+import { useEffect } from 'react';
+import { isOutage } from '../../../scenario/guide';
+import { lazyComponent } from '../../state/loading/lazy-component';
+import { useInvitation } from '../../state/lesson/store';
+import { StopPrompt } from '../../features/guide/asking';
+import { scoreOf, verdictOf } from '../../features/guide/result';
+import { useGuide, type AtStop } from '../../state/guide';
+import { VerdictLine } from '../../features/guide/verdict-line';
+import { followNarration, useHeldNarration } from '../../features/narration/held-narration';
+import { textOf } from '../../features/narration/hold';
+import { useLab } from '../../state/run/store';
+import styles from './embed.module.css';
+
+const Story = lazyComponent(
+  'The outage',
+  async () => (await import('../../features/outage/story')).OutageStory,
+);
+
+/** Shows the narration or, with a guide, the caption and the question of its current stop. */
+export function EmbedText({ isLocked }: { isLocked: boolean }) {
+  const { guide, index, phase } = useGuide();
+  const isOfOutage = guide !== null && phase !== 'astray' && isOutage(guide);
+  // The narration could give the cause of an outage away.
+  useEffect(() => (isOfOutage ? undefined : followNarration()), [isOfOutage]);
+  const sentence = useHeldNarration(({ held }) => held?.narration && textOf(held.narration));
+  const title = useLab(({ lab }) => lab?.scenario.title);
+  const invitation = useInvitation()?.is;
+  const stop = phase === 'astray' ? undefined : guide?.stops[index];
+  if (isOfOutage && stop)
+    return <Story guide={guide} index={index} stop={stop} form="embed" isLocked={isLocked} />;
+  return (
+    <div className={styles.words}>
+      {guide && stop ? (
+        <StopText guide={guide} index={index} stop={stop} isLocked={isLocked} />
+      ) : (
+        <h1>{sentence ?? invitation ?? title ?? 'Loading…'}</h1>
+      )}
+    </div>
+  );
+}
+
+function StopText({ isLocked, ...at }: AtStop & { isLocked: boolean }) {
+  const { guide, index, stop } = at;
+  const state = useGuide();
+  const { question } = stop;
+  if (state.phase === 'playing') {
+    const guessed = question?.answers[state.guesses[index] ?? -1];
+    return (
+      <div>
+        <h1>{question?.asks ?? stop.task?.says ?? stop.caption}</h1>
+        <p className={styles.text}>{guessed ? `Your guess: ${guessed.text}` : 'Watch what follows.'}</p>
+      </div>
+    );
+  }
+  const verdict = verdictOf(guide, index - 1, state);
+  const hasTried =
+    Object.keys(state.guesses).length + state.done.length + Object.keys(state.tries).length > 0;
+  // Visitors of a locked embed cannot inject faults, so *Next* performs the task for them.
+  const { task, goal } = isLocked ? { task: undefined, goal: undefined } : stop;
+  return (
+    <>
+      <div>
+        {verdict && <VerdictLine verdict={verdict} />}
+        <h1>{stop.caption}</h1>
+        {stop.text !== undefined && <p className={styles.text}>{stop.text}</p>}
+        {hasTried && index === guide.stops.length - 1 && <p>Your result: {scoreOf(guide, state)}.</p>}
+      </div>
+      {(question ?? task ?? goal) !== undefined && <StopPrompt {...at} stop={{ ...stop, task, goal }} />}
+    </>
+  );
+}

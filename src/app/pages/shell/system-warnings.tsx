@@ -1,0 +1,52 @@
+/** Warns about what the components of a user-built or modified system are missing. */
+import { useEffect, useState } from 'react';
+import { releasedRevision } from '../../../labs/index';
+import { OWN_LAB } from '../../../scenario/types';
+import { Button } from '../../../ui/button';
+import { classes } from '../../../ui/classes';
+import { DismissButton } from '../../../ui/dismiss-button';
+import { controller } from '../../state/run/controller';
+import { useLab } from '../../state/run/store';
+import { useShare } from '../../state/share';
+import styles from './shell.module.css';
+
+/** Shows one warning at a time, until the user dismisses them. */
+export function SystemWarnings() {
+  const home = useShare((state) => (state.home?.id === OWN_LAB ? null : state.home?.lab.scenario));
+  const spec = useLab(({ spec }) =>
+    spec && spec.scenario !== home && releasedRevision(spec.scenario) === null ? spec : null,
+  );
+  const [warnings, setWarnings] = useState<readonly string[]>([]);
+  useEffect(() => {
+    if (!spec) return;
+    let isOpen = true;
+    void controller.tryRequest('lacks', {}).then((found) => {
+      if (isOpen) setWarnings(found ?? []);
+    });
+    return () => {
+      isOpen = false;
+      setWarnings([]);
+    };
+  }, [spec]);
+  if (warnings.length === 0) return null;
+  return (
+    <div className={classes(styles.notice, styles.warn)} role="status">
+      <span>{warnings[0]}</span>
+      {warnings.length > 1 && (
+        <Button
+          size="small"
+          onClick={() => {
+            setWarnings(warnings.slice(1));
+          }}
+        >
+          {warnings.length - 1} more
+        </Button>
+      )}
+      <DismissButton
+        onClick={() => {
+          setWarnings([]);
+        }}
+      />
+    </div>
+  );
+}

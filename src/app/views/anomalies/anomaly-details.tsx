@@ -1,0 +1,68 @@
+/** The panel that explains the selected anomaly. */
+import { ChevronLeft, ChevronRight } from 'lucide-react';
+import type { AnomalyEvent, AnomalyView } from '../../../nodes/consistency/view';
+import { Button, IconButton } from '../../../ui/button';
+import { formatMoment } from '../../../ui/format';
+import styles from './anomalies.module.css';
+import { describeAnomalyEvent } from './model';
+
+/**
+ * Describes one anomaly in words. Each of its operations links to its moment, and buttons lead to the previous and
+ * the next anomaly.
+ */
+export function AnomalyDetails({
+  list,
+  anomaly,
+  request,
+  onAnomaly,
+  onEvent,
+}: {
+  list: readonly AnomalyView[];
+  anomaly: AnomalyView;
+  /** The selected operation. */
+  request: number;
+  onAnomaly: (anomaly: AnomalyView) => void;
+  onEvent: (event: AnomalyEvent) => void;
+}) {
+  const earlier = list.findLast(({ atUs }) => atUs < anomaly.atUs);
+  const later = list.find(({ atUs }) => atUs > anomaly.atUs);
+  const go = (to: AnomalyView | undefined) => (): void => {
+    if (to) onAnomaly(to);
+  };
+  return (
+    <div className={styles.telling} role="region" aria-label="The chosen anomaly">
+      <p>
+        <span className={styles.time}>{formatMoment(anomaly.atUs)}</span> {anomaly.says}
+      </p>
+      <div className={styles.ways}>
+        <IconButton
+          size="small"
+          label="The one before"
+          icon={<ChevronLeft size={15} />}
+          refusal={earlier ? null : 'there is none'}
+          onClick={go(earlier)}
+        />
+        <IconButton
+          size="small"
+          label="The one after"
+          icon={<ChevronRight size={15} />}
+          refusal={later ? null : 'there is none'}
+          onClick={go(later)}
+        />
+        {anomaly.events.map((event) => (
+          <Button
+            key={event.request}
+            size="small"
+            look={event.request === request ? 'chosen' : 'plain'}
+            title={`Goes to ${formatMoment(event.toldUs)}, key ${event.key}`}
+            onClick={() => {
+              onEvent(event);
+            }}
+          >
+            {describeAnomalyEvent(event)}
+          </Button>
+        ))}
+      </div>
+    </div>
+  );
+}

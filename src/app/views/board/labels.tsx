@@ -1,0 +1,182 @@
+/** The text around the cells of a board: column headers, row labels and totals. */
+import { memo, type CSSProperties } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import { widthOf } from '../../../ui/text-width';
+import type { BoardRow } from '../../../nodes/serving/view';
+import { openActionMenu } from '../../diagram/canvas/open-menu';
+import { downLabel } from '../../state/down-words';
+import { useLab } from '../../state/run/store';
+import { epochColour } from '../../../ui/epochs';
+import { useNodeButton } from '../ring/use-node-button';
+import { faultLabel } from '../ring/words';
+import styles from './board.module.css';
+import {
+  countMarksByColumn,
+  LINE_PX,
+  describeCell,
+  pickLabelIndices,
+  hasAlertStatus,
+  TWO_LINES_PX,
+  type BoardLayout,
+  type BoardTable,
+} from './layout';
+
+const SMALL = { size: 12 };
+
+export function BoardLabels({ table, layout }: { table: BoardTable; layout: BoardLayout }) {
+  const { frame, rows } = table;
+  const { columns } = frame;
+  const { nameW, left, top, cellW, cellH, isDense } = layout;
+  const priorityNodes = usePriorityNodes();
+  const counts = frame.counts ? countMarksByColumn(table, frame.counts.letters) : [];
+  const counted = counts.flatMap((count, i) => (count > 0 ? [i] : []));
+  counted.sort((a, b) => (counts[b] ?? 0) - (counts[a] ?? 0));
+  const nameWidth = Math.max(...columns.map((id) => widthOf(id, SMALL))) + (isDense ? 10 : 0);
+  const labelledColumns = pickLabelIndices(columns.length, cellW, nameWidth, [
+    ...priorityNodes.map((id) => columns.indexOf(id)),
+    ...counted,
+  ]);
+  const labelledRows = pickLabelIndices(rows.length, cellH, LINE_PX, [
+    ...priorityNodes.map((id) => rows.findIndex(({ name }) => name === id)),
+    ...rows.flatMap((row, i) => (hasAlertStatus(row) ? [i] : [])),
+  ]);
+  const foot = top + rows.length * cellH + 3;
+  return (
+    <>
+      <p className={styles.corner} style={{ height: top }} hidden={layout.hasPills}>
+        <span style={{ width: nameW }}>{frame.rowsAre}</span>
+        {frame.valuesAre}
+      </p>
+      {labelledColumns.map((i) => (
+        <div key={columns[i]} className={styles.head} style={{ left: left + (i + 0.5) * cellW, height: top }}>
+          {frame.hasPlainColumns ? (
+            columns[i]
+          ) : (
+            <NodeLabel id={columns[i] ?? ''} hasRole={!isDense} isRoomy={cellW >= 58} />
+          )}
+        </div>
+      ))}
+      <ol aria-label={frame.title}>
+        {labelledRows.map((i) => (
+          <li key={i} className={styles.row} style={{ top: top + i * cellH, height: cellH }}>
+            {rows[i] && <RowLabels table={table} row={rows[i]} layout={layout} />}
+          </li>
+        ))}
+      </ol>
+      {frame.counts && (
+        <p className={styles.counts} style={{ top: foot }}>
+          {frame.counts.title}
+          {pickLabelIndices(0, cellW, widthOf('00', SMALL) + 2, counted).map((i) => (
+            <b key={i} style={{ left: left + (i + 0.5) * cellW }} title={columns[i]}>
+              {counts[i]}
+            </b>
+          ))}
+        </p>
+      )}
+    </>
+  );
+}
+
+/** The nodes whose labels have priority: the selected one, then those with a fault. */
+function usePriorityNodes(): readonly string[] {
+  return useLab(
+    useShallow(({ selection, summaries }) => [
+      ...(selection?.kind === 'node' ? [selection.id] : []),
+      ...Object.values(summaries).flatMap((summary) =>
+        summary.life === 'down' || faultLabel(summary) !== '' ? [summary.id] : [],
+      ),
+    ]),
+  );
+}
+
+/** A button that selects a node. Under the name it shows the node's fault, or else its role. */
+const NodeLabel = memo(function NodeLabel({
+  id,
+  hasRole,
+  isRoomy,
+}: {
+  id: string;
+  hasRole: boolean;
+  isRoomy: boolean;
+}) {
+  const button = useNodeButton(id);
+  const fault = useLab(({ summaries }) =>
+    summaries[id]?.life === 'down' ? 'down' : faultLabel(summaries[id]),
+  );
+  const chip = useLab(({ summaries }) => summaries[id]?.chip);
+  const leads = useLab(({ summaries }) => summaries[id]?.leads === true);
+  const downText = useLab(({ summaries }) => downLabel(summaries[id]));
+  const role = (fault === 'down' && isRoomy ? downText : fault) || (chip?.text.split(' · ')[0] ?? '');
+  // A narrow column shows the role only if it is unusual.
+  const showsRole = hasRole && (isRoomy || fault !== '' || chip?.tone !== 'calm');
+  return (
+    <button
+      type="button"
+      className={styles.node}
+      {...button}
+      aria-label={role === '' ? id : `${id}: ${role}`}
+      data-fault={fault || undefined}
+      data-leads={(leads && fault === '') || undefined}
+      onContextMenu={(event) => {
+        event.preventDefault();
+        openActionMenu({ kind: 'node', id }, event.clientX, event.clientY);
+      }}
+    >
+      <b>{id}</b>
+      {hasRole && <small data-tone={fault === '' ? chip?.tone : undefined}>{showsRole && role}</small>}
+    </button>
+  );
+});
+
+function RowLabels({
+  table: { frame },
+  row,
+  layout,
+}: {
+  table: BoardTable;
+  row: BoardRow;
+  layout: BoardLayout;
+}) {
+  const { values = [], edge } = row;
+  const { name, by, remark } = (layout.hasPills && row.inFull) || row;
+  const { nameW, valueW, left, cellW, cellH, isDense, isNarrow } = layout;
+  const hasTwoLines = cellH >= TWO_LINES_PX;
+  const cells = frame.columns.flatMap((id, i) => {
+    const says = isDense ? '' : describeCell(frame, row, i);
+    return says === '' ? [] : [`${id}: ${says}`];
+  });
+  return (
+    <>
+      <span className={styles.name} style={{ width: nameW }} data-tall={cellH >= 56 || undefined}>
+        {frame.columns.includes(name) ? (
+          <NodeLabel id={name} hasRole={false} isRoomy={false} />
+        ) : (
+          <b>{name}</b>
+        )}
+        {by !== undefined && <small>{by}</small>}
+      </span>
+      <span className={styles.values} style={{ width: valueW }}>
+        {values.map(({ text, colour }) => (
+          <b key={text} style={valueStyle(colour)}>
+            {text}
+          </b>
+        ))}
+        {remark !== undefined && hasTwoLines && <small>{remark}</small>}
+      </span>
+      <span className="visually-hidden">{cells.join('; ')}</span>
+      {edge && (
+        <span
+          className={isDense && (isNarrow || !hasAlertStatus(row)) ? 'visually-hidden' : styles.edge}
+          style={{ left: left + frame.columns.length * cellW + layout.tallyW }}
+        >
+          <b data-tone={edge.tone}>{edge.text}</b>
+          {edge.detail !== undefined && hasTwoLines && <small>{edge.detail}</small>}
+        </span>
+      )}
+    </>
+  );
+}
+
+function valueStyle(colour: number): CSSProperties {
+  return { background: epochColour(colour) };
+}

@@ -1,0 +1,93 @@
+/** The overlays of a board with labelled cells: faults, arrows, the partition tool, and the status line below it. */
+import { ReactFlowProvider } from '@xyflow/react';
+import { useShallow } from 'zustand/react/shallow';
+import type { BoardFrame } from '../../../nodes/serving/view';
+import type { SummaryView } from '../../../protocol/messages';
+import { PartitionTool } from '../../diagram/canvas/partition';
+import { Drawing } from '../../diagram/detail/drawing';
+import { NONE, useLab } from '../../state/run/store';
+import { describeClients } from '../ring/words';
+import styles from './board.module.css';
+import { valueArrowMarks } from './value-arrows';
+import type { BoardLayout, BoardTable } from './layout';
+
+interface OverlayProps {
+  table: BoardTable;
+  layout: BoardLayout;
+}
+
+/**
+ * Highlights rows that violate an invariant and columns of nodes that are down, and draws the partition line.
+ * @param side the nodes on the first side of the partition
+ */
+export function Faults({ table: { frame, rows }, layout, side }: OverlayProps & { side: readonly string[] }) {
+  const { left, top, cellW, cellH } = layout;
+  // A node also counts as down if it reports a fault of its own and has no mark in the newest row.
+  const isOut = (summary: SummaryView | undefined, i: number): boolean =>
+    summary?.life === 'down' || (summary?.chip?.tone === 'bad' && rows.at(-1)?.marks.at(-1)?.[i] === ' ');
+  const down = useLab(useShallow(({ summaries }) => frame.columns.map((id, i) => isOut(summaries[id], i))));
+  const height = top + rows.length * cellH;
+  const firstSideCount = frame.columns.filter((id) => side.includes(id)).length;
+  const broken = rows.flatMap(({ edge, inFull }) => (edge?.tone === 'bad' ? [inFull?.name] : []));
+  return (
+    <>
+      {rows.map(
+        ({ inFull }, i) =>
+          broken.includes(inFull?.name) && (
+            <i key={i} className={styles.broken} style={{ top: top + i * cellH, height: cellH }} />
+          ),
+      )}
+      {frame.columns.map(
+        (id, i) =>
+          down[i] && (
+            <i key={id} className={styles.down} style={{ left: left + i * cellW, width: cellW, height }} />
+          ),
+      )}
+      {firstSideCount > 0 && firstSideCount < frame.columns.length && (
+        <i className={styles.wall} style={{ left: left + firstSideCount * cellW, height }} />
+      )}
+    </>
+  );
+}
+
+/** The arrows from the responses in one row to the value that the next row takes from them. */
+export function ValueArrows({ table, layout }: OverlayProps) {
+  return (
+    <svg className={styles.feeds} aria-hidden="true">
+      <Drawing marks={valueArrowMarks(table, layout)} />
+    </svg>
+  );
+}
+
+/** Lets the user partition the network by drawing a line between two columns. */
+export function BoardPartitionTool({ table: { frame }, layout: { left, top, cellW, cellH } }: OverlayProps) {
+  const boxes = new Map(
+    frame.columns.map((id, i) => [id, { x: left + i * cellW, y: top, width: cellW, height: cellH }]),
+  );
+  return (
+    <ReactFlowProvider>
+      <PartitionTool boxes={boxes} />
+    </ReactFlowProvider>
+  );
+}
+
+/** The status line: the board's conclusion and, unless that is a violation, how the clients are doing. */
+export function StatusLine({ verdict }: Pick<BoardFrame, 'verdict'>) {
+  const { says, tone } = useLab(
+    useShallow(({ opened, summaries, step }) =>
+      describeClients(
+        (opened?.nodes ?? NONE).flatMap(({ id, isSource }) => (isSource ? (summaries[id] ?? []) : [])),
+        {
+          hasLeader: Object.values(summaries).some(({ leads, life }) => leads && life !== 'down'),
+          isStepping: step !== null,
+        },
+      ),
+    ),
+  );
+  return (
+    <p className={styles.verdict}>
+      <b data-tone={verdict?.tone}>{verdict?.text}</b>
+      {verdict?.tone !== 'bad' && <span data-tone={tone}>Clients: {says}</span>}
+    </p>
+  );
+}

@@ -1,0 +1,19 @@
+/** A hook for a protocol's own terminology, such as "term" or "ballot". */
+import type { ClusterLabels } from '../../../protocol/messages';
+import { useLab } from '../../state/run/store';
+
+/** The default for node kinds that declare no labels: Raft's terms. */
+const RAFT_LABELS: ClusterLabels = {
+  epoch: 'term',
+  leader: 'leader',
+  roles: {},
+  arc: {
+    title: 'The arc is the election timeout',
+    text: 'Each message from the leader fills it again. When it runs out, the server asks the others to vote for it.',
+  },
+};
+
+/** The labels for the cluster of a node. */
+export function useClusterLabels(id: string | undefined): ClusterLabels {
+  return useLab(({ opened }) => opened?.nodes.find((node) => node.id === id)?.cluster ?? RAFT_LABELS);
+}

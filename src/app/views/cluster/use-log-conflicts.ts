@@ -1,0 +1,12 @@
+/** A hook that polls the servers for conflicts between their logs. */
+import type { Clash, ClashPicture } from '../../../nodes/serving/view';
+import { NONE } from '../../state/run/store';
+import { useViewData } from './use-view-data';
+
+export type NodeLogConflict = ClashPicture & { id: string };
+
+/** The servers whose log has diverged from another server's. */
+export function useLogConflicts(): NodeLogConflict[] {
+  const snapshots = useViewData<Clash>('clash', null) ?? NONE;
+  return snapshots.flatMap(({ id, picture }) => (picture ? [{ ...picture, id }] : []));
+}

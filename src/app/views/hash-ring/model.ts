@@ -1,0 +1,129 @@
+/** Derives key owners, node styles and the text of the hash ring view from a router's view data. Pure. */
+import type { RingPicture } from '../../../nodes/placement/view';
+import { counted } from '../../../scenario/wording';
+import { formatNumber, formatPercent } from '../../../ui/format';
+
+/** The owner of a drawn key; empty when it has none. */
+export function ownerOf({ ids, owners }: RingPicture, key: number): string {
+  return ids[owners[key] ?? -1] ?? '';
+}
+
+/** The owner of a key before the last change; empty when the change did not move the key. */
+export function movedFrom(picture: RingPicture, key: number): string {
+  const { before } = picture;
+  const was = before?.ids[before.owners[key] ?? -1] ?? '';
+  return was === ownerOf(picture, key) ? '' : was;
+}
+
+/** The keys moved by the last change, with the expected share: `34 of 200 keys moved, 17.0 %`. */
+export function describeKeyMovement({ last, keys, ids, before }: RingPicture): string {
+  if (last === null) return 'No node has joined or left yet.';
+  const moved = `${last.why}: ${formatNumber(last.moved)} of ${formatNumber(keys)} keys moved, ${formatPercent(last.moved / keys, 1)}.`;
+  const n = Math.max(last.nodesBefore, ids.length);
+  const byOne = Math.abs(last.nodesBefore - ids.length) === 1 && before !== null;
+  return byOne ? `${moved} Expected: 1/${n} = ${formatPercent(1 / n, 1)}.` : moved;
+}
+
+/** The keys that the same change moves under modulo; empty when the change was not a single node. */
+export function describeModuloMovement({ last, ids }: RingPicture): string {
+  if (last === null || Math.abs(last.nodesBefore - ids.length) !== 1) return '';
+  const n = Math.max(last.nodesBefore, ids.length);
+  return `Modulo n: ${n - 1}/${n} = ${formatPercent(1 - 1 / n, 1)}.`;
+}
+
+/** Describes how evenly the keys are distributed. */
+export function describeKeySpread({ shares }: RingPicture): string {
+  const { cv, expectedCv, maxByMean } = shares;
+  return `Spread ${cv.toFixed(3)}, expected ${expectedCv.toFixed(3)}; the fullest node has ${maxByMean.toFixed(2)} × the mean.`;
+}
+
+const HASHES: Readonly<Record<string, string>> = { murmur3: 'Murmur3', fnv1a: 'FNV-1a', md5: 'MD5' };
+
+export function hashTitle(hash: string): string {
+  return HASHES[hash] ?? hash;
+}
+
+/** A position as eight hexadecimal digits. */
+export function hex(position: number): string {
+  return position.toString(16).padStart(8, '0');
+}
+
+/**
+ * The colour and shape of a node. The colour is that of its line in the charts. From the ninth node on, the shape
+ * differs too.
+ */
+export interface NodeStyle {
+  colour: string;
+  /** The node uses the second shape (a square), because the colours have run out. */
+  second: boolean;
+}
+
+const COLOURS = 8;
+
+export function nodeStyleAt(index: number): NodeStyle {
+  if (index < 0) return { colour: 'var(--ink3)', second: false };
+  return { colour: `var(--r${(index % COLOURS) + 1})`, second: index >= COLOURS };
+}
+
+export function describeScheme({ points }: RingPicture): string {
+  return points ? 'A ring: each key belongs to the owner of its part' : 'No ring: a formula picks the owner';
+}
+
+/** An example hash, small enough for mental arithmetic. */
+const EXAMPLE_HASH = 26;
+
+/** Explains, in several lines, how a scheme without a ring picks a key's owner. */
+export function describeFormula({ scheme, ids, before }: RingPicture): string {
+  if (scheme !== 'modulo' || ids.length === 0) return 'A formula picks\nthe owner of each key';
+  const sumOf = (all: readonly string[]): string =>
+    `${EXAMPLE_HASH} modulo ${all.length} = ${EXAMPLE_HASH % all.length}`;
+  const ownerIn = (all: readonly string[]): string => all[EXAMPLE_HASH % all.length] ?? '';
+  const was = before?.ids ?? [];
+  if (was.length === 0 || was.length === ids.length)
+    return `A key with hash ${EXAMPLE_HASH}:\n${sumOf(ids)},\nso ${ownerIn(ids)} owns it`;
+  return `A key with hash ${EXAMPLE_HASH}\nwas on ${ownerIn(was)}:\n${sumOf(was)}\nis now on ${ownerIn(ids)}:\n${sumOf(ids)}`;
+}
+
+/** The nodes to highlight, and the key count with its caption for the centre of the ring. */
+export interface Highlight {
+  nodes: readonly string[];
+  tone: 'bad' | 'warn' | 'ink';
+  count: number;
+  lines: string[];
+}
+
+/** A node with more than this multiple of the mean number of keys is highlighted. */
+const OVERLOAD_FACTOR = 1.8;
+
+/**
+ * Picks what to highlight. In order of priority: keys on unreachable nodes, keys on an overloaded node, the keys that
+ * moved last, or all keys.
+ * @param unreachable ids of the nodes that the router cannot reach
+ */
+export function pickHighlight(
+  { ids, keys, shares, last, before, points }: RingPicture,
+  unreachable: readonly string[],
+): Highlight {
+  const gone = ids.filter((id) => unreachable.includes(id));
+  const ofAll = `of ${formatNumber(keys)} keys`;
+  if (gone.length > 0) {
+    const count = gone.reduce((sum, id) => sum + (shares.counts[ids.indexOf(id)] ?? 0), 0);
+    const whose = gone.length === 1 ? gone.join() : counted(gone.length, 'node');
+    return { nodes: gone, tone: 'bad', count, lines: [ofAll, `are on ${whose},`, 'out of reach'] };
+  }
+  if (shares.maxByMean > OVERLOAD_FACTOR) {
+    const count = Math.max(...shares.counts);
+    const fullest = ids[shares.counts.indexOf(count)] ?? '';
+    return { nodes: [fullest], tone: 'warn', count, lines: [`keys belong to ${fullest}`] };
+  }
+  if (!last) return { nodes: [], tone: 'ink', count: keys, lines: ['keys'] };
+  const nodes = ids.filter((id) => before && !before.ids.includes(id));
+  if (!points || nodes.length !== 1)
+    return { nodes: [], tone: 'ink', count: last.moved, lines: [ofAll, 'got a new owner'] };
+  return {
+    nodes,
+    tone: 'bad',
+    count: last.moved,
+    lines: ['keys moved to the', `parts of ${nodes.join()}`],
+  };
+}

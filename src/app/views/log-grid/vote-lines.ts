@@ -1,0 +1,71 @@
+/** Formats the votes that servers cast in an election, to fit the text lines of their rows in the log grid. Pure. */
+import type { ElectionPicture, VoteAnswer, VoteCount } from '../../../nodes/serving/view';
+
+export interface VoteLine {
+  marks: { isYes: boolean; text: string }[];
+  why: string;
+}
+
+/** Beyond this many candidates, a count replaces their names. */
+const MAX_NAMES = 2;
+
+/**
+ * Gives each vote response a line. If there are too few lines, the first responses share one, which shows the reason of
+ * the last of them.
+ * @param candidates the number of candidates; with only one, a rejection needs no name
+ */
+export function voteLines(answers: readonly VoteAnswer[], lines: number, candidates: number): VoteLine[] {
+  const sharing = Math.max(1, answers.length - lines + 1);
+  const groups = [answers.slice(0, sharing), ...answers.slice(sharing).map((answer) => [answer])];
+  const markOf = (isYes: boolean, to: readonly string[]): VoteLine['marks'] => {
+    const names = to.length > MAX_NAMES ? `${to.length} ${isYes ? 'servers' : 'others'}` : to.join(' ');
+    return to.length === 0 ? [] : [{ isYes, text: isYes ? names : candidates === 1 ? 'no' : `not ${names}` }];
+  };
+  return groups.map((group) => {
+    const named = (isYes: boolean): string[] => group.flatMap((one) => (one.isYes === isYes ? one.to : []));
+    const last = group.at(-1);
+    // A reason that does not apply to all names is prefixed with the one that it applies to.
+    const isShared = last !== undefined && named(last.isYes).length === last.to.length;
+    const why = isShared || !last ? (last?.why ?? '') : `${last.to[0]}: ${last.why}`;
+    return { marks: [...markOf(true, named(true)), ...markOf(false, named(false))], why };
+  });
+}
+
+/** Expands a line with a single granted vote to "for s1" or "for itself". A vote for itself needs no reason. */
+export function expandVoteLine(line: VoteLine, voter: string): VoteLine {
+  const mark = line.marks.at(0);
+  if (!mark?.isYes || line.marks.length > 1) return line;
+  const isOwn = mark.text === voter && line.why.endsWith('for itself');
+  return {
+    marks: [{ isYes: true, text: `for ${isOwn ? 'itself' : mark.text}` }],
+    why: isOwn ? '' : line.why,
+  };
+}
+
+export function countedVotes({ seats }: VoteCount): number {
+  return seats.filter(({ state }) => state === 'counted').length;
+}
+
+/**
+ * Splits the candidates' tallies into those drawn in full and the rest. The `next` node to act is always drawn.
+ * @param isTight a second tally would displace the note beside the first
+ */
+export function splitTallies(
+  { counts, note }: Pick<ElectionPicture, 'counts' | 'note'>,
+  next: string | null | undefined,
+  isTight: boolean,
+) {
+  const sorted = counts.toSorted((a, b) => countedVotes(b) - countedVotes(a));
+  const maxShown = isTight && (note.isAlarm || counts.length > 2) ? 1 : 2;
+  const wanted = sorted.findIndex(({ candidate }) => candidate === next);
+  if (wanted >= maxShown) sorted.splice(maxShown - 1, 0, ...sorted.splice(wanted, 1));
+  return { shown: sorted.slice(0, maxShown), rest: sorted.slice(maxShown) };
+}
+
+/** Describes all of a server's vote responses in one sentence. */
+export function describeVoteResponses(id: string, answers: readonly VoteAnswer[]): string {
+  const parts = answers.map(
+    ({ isYes, to, why }) => `${isYes ? 'votes for' : 'refuses'} ${to.join(', ')}${why && ` (${why})`}`,
+  );
+  return `${id} ${parts.join(', and ')}`;
+}

@@ -1,0 +1,109 @@
+/** The labels and summaries of the schedule view, shared by the live view and its static image. Pure. */
+import type { Fate, Schedule } from '../../../nodes/scheduling/view';
+import { counted } from '../../../scenario/wording';
+
+/** Labels for each outcome of a job run: `says` in full, `word` in the cell, and `sign` in a narrow cell. */
+export const OUTCOME_LABELS: Readonly<Record<Fate, { says: string; word?: string; sign?: string }>> = {
+  ahead: { says: 'due', word: 'due' },
+  waits: { says: 'due', word: 'due' },
+  onTime: { says: 'ran on time', word: 'ran', sign: '✓' },
+  overdue: { says: 'overdue', word: 'waits', sign: '…' },
+  late: { says: 'ran late', word: 'late' },
+  skipped: { says: 'skipped by rule', word: 'skipped', sign: '–' },
+  replaced: { says: 'replaced by rule', word: 'replaced', sign: '›' },
+  missed: { says: 'missed', word: 'missed', sign: '×' },
+  lost: { says: 'lost, and nobody knows', word: 'lost', sign: '?' },
+  double: { says: 'ran twice', word: 'twice', sign: '2' },
+};
+
+/** The minutes up to now, merged into spans with the same leader. */
+export function leaderSpans({ minutes, now }: Schedule['picture']): { leader: string; length: number }[] {
+  const spans: { leader: string; length: number }[] = [];
+  for (const { leader } of minutes.slice(0, now + 1)) {
+    const last = spans.at(-1);
+    if (last?.leader === leader) last.length++;
+    else spans.push({ leader, length: 1 });
+  }
+  return spans;
+}
+
+const RUN_COUNT_PHRASES = ['has not run', 'has run once', 'has run twice'];
+
+/** How often each daily job that was due has run. */
+export function describeDailyJobs({ rows }: Schedule['picture']): string {
+  return rows
+    .filter(({ isDaily, totals: { ran, lost } }) => isDaily && ran + lost > 0)
+    .map(
+      ({ job, totals: { ran } }) =>
+        `The job ${job} ${RUN_COUNT_PHRASES.at(ran) ?? `has run ${counted(ran, 'time')}`}.`,
+    )
+    .join(' ');
+}
+
+export const CATCH_UP_LABELS = {
+  none: ['No catch-up', 'a new leader drops the runs that are long overdue'],
+  latest: ['Catch-up of the latest', 'a new leader launches only the last overdue run of each job'],
+  all: ['Catch-up', 'a new leader launches every overdue run'],
+} as const;
+
+/** The outcomes that get a summary, worst first: the outcome, its label, and whether it counts as a failure. */
+const SUMMARISED_OUTCOMES: readonly (readonly [Fate, string, boolean])[] = [
+  ['double', 'ran twice', true],
+  ['lost', 'lost', true],
+  ['missed', 'missed', true],
+  ['overdue', 'overdue', false],
+  ['late', 'late', false],
+  ['skipped', 'skipped', false],
+  ['replaced', 'replaced', false],
+];
+
+interface Bracket {
+  from: number;
+  to: number;
+  says: string;
+  /** Extra text that is appended when the view is wide enough. */
+  more: string;
+  isFailure: boolean;
+}
+
+function bracketOver(
+  { rows }: Schedule['picture'],
+  [fate, what, isDamage]: (typeof SUMMARISED_OUTCOMES)[number],
+): Bracket[] {
+  const found = rows.flatMap(({ cells }) =>
+    cells.flatMap((cell, column) => (cell?.fate === fate ? { column, runs: cell.runs } : [])),
+  );
+  if (found.length === 0) return [];
+  const columns = found.map(({ column }) => column);
+  // A cell with several runs records only the worst outcome, so those runs cannot be counted.
+  const count = found.every(({ runs }) => runs === 1) ? counted(found.length, 'run') : 'Runs';
+  const more = fate === 'missed' ? ': their work is never done' : '';
+  return [
+    {
+      from: Math.min(...columns),
+      to: Math.max(...columns),
+      says: `${count} ${what}`,
+      more,
+      isFailure: isDamage,
+    },
+  ];
+}
+
+/**
+ * Brackets the columns that have the worst outcome, with a count of those runs. If the worst is `overdue`, earlier late
+ * runs may get a bracket of their own.
+ */
+export function bracketsOf(board: Schedule['picture']): Bracket[] {
+  const all = SUMMARISED_OUTCOMES.map((outcome) => ({
+    fate: outcome[0],
+    brackets: bracketOver(board, outcome),
+  }));
+  const worst = all.find(({ brackets }) => brackets.length > 0);
+  const late = all.find(({ fate }) => fate === 'late')?.brackets.at(0);
+  if (!worst || !late) return worst?.brackets ?? [];
+  if (worst.fate === 'late') return [{ ...late, more: ', but none is missed' }];
+  const from = worst.brackets[0]?.from ?? 0;
+  if (worst.fate !== 'overdue' || from - late.from < 4) return worst.brackets;
+  const waiting = worst.brackets.map((one) => ({ ...one, says: '', more: 'New runs wait' }));
+  return [{ ...late, to: Math.min(late.to, from - 1) }, ...waiting];
+}

@@ -1,0 +1,25 @@
+/** The input of the functions that draw the sequence diagram. */
+import type { Clip } from '../../../protocol/messages';
+import type { SpaceTimeData } from '../../../protocol/space-time';
+import type { ChainHighlights } from '../../state/why/highlights';
+import type { SpaceTimePalette } from './colours';
+import type { Filter, DowntimeSpan, StateSpan, LifelineEvent } from './rows';
+
+/** Everything that is drawn, independent of the viewport. */
+export interface SpaceTimeScene {
+  data: SpaceTimeData | null;
+  longestUs: number;
+  nowUs: number;
+  nodes: readonly { id: string }[];
+  /** The times at which each node was down or paused, by the index of the node. */
+  downtimes: readonly (readonly DowntimeSpan[])[];
+  stateSpans: readonly (readonly StateSpan[])[];
+  clips: readonly Clip[];
+  filter: Filter;
+  lit: ChainHighlights | null;
+  /** The index of the selected node, or −1. */
+  focus: number;
+  hover: LifelineEvent | null;
+  chosen: LifelineEvent | null;
+  palette: SpaceTimePalette;
+}
