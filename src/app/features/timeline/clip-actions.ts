@@ -92,12 +92,7 @@ export function clipActions(clip: Clip): ClipAction[] {
       title: 'Begin at the playhead',
       refusal: late,
       run: () => {
-        setSpan(
-          clip,
-          lasts && input.untilUs !== null
-            ? { atUs: playheadUs + 1, untilUs: input.untilUs }
-            : { atUs: playheadUs + 1, untilUs: null },
-        );
+        setSpan(clip, { atUs: playheadUs + 1, untilUs: lasts ? input.untilUs : null });
       },
     },
     {
