@@ -1,4 +1,4 @@
-/** Parses drafts (autosaved runs). Stored texts are validated as strictly as links. Pure. */
+/** Parses drafts (autosaved runs). Stored texts are validated as strictly as links. */
 import type { Checked } from '../../../patterns/reading/checked';
 import { checkMoment } from '../../../scenario/moment';
 import { DRAFT_FORMAT, randomId, type Draft, type StoredDraft } from './drafts';
