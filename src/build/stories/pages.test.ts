@@ -78,7 +78,7 @@ function playground(): Set<string> {
 describe('all pages', () => {
   it('are one for each lab and outage, the glossary, and a list that leads to all of them', () => {
     const folders = readdirSync(join(ROOT, 'src/labs'), { recursive: true, encoding: 'utf8' })
-      .filter((file) => /[\\/]card\.ts$/.test(file))
+      .filter((file) => /[\\/]card\.ts$/.test(file) && !file.startsWith('testing'))
       .map((file) => file.replaceAll('\\', '/').replace('card.ts', 'story/'));
     expect([...pages.keys()].sort()).toEqual([...folders, 'glossary/', 'stories/'].sort());
     const listed = all(pages.get('stories/') ?? '', /<a href="\.\.\/([^"]+\/story\/)"/g);

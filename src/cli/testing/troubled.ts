@@ -24,7 +24,7 @@ export async function tryTroublesIn(cwd: string): Promise<void> {
     errorOf('search', scenario, {
       workers: 1,
       outcome: 'invariant:own-verdict',
-      invariants: ['own-verdict'],
+      promises: ['own-verdict'],
     }),
   ]);
   expect(unsure).toMatch(/^CheckFailed: No verdict[^]*#\/code\/echo\/m\//);

@@ -10,7 +10,7 @@ const files = readdirSync(APP, { recursive: true, encoding: 'utf8' })
   .filter((path) => /\.tsx?$/.test(path) && !/\.test\.|testing\/|^features\/backup\//.test(path))
   .map((path) => ({ path, code: readFileSync(join(APP, path), 'utf8').replace(/\/\*[^]*?\*\//g, '') }));
 const writers = files.filter(({ code }) =>
-  /import \{[^}]*\b(keepText|keepAll|remember)\b[^}]*\} from '[./\w]+\/storage'/.test(code),
+  /import \{[^}]*\b(writeText|writeAll|saveFields)\b[^}]*\} from '[./\w]+\/storage'/.test(code),
 );
 
 /** Examples of the names that a file makes. */

@@ -134,7 +134,7 @@ async function animateRewind(fromUs: number, toUs: number, isWanted: () => boole
 /**
  * Restores the lesson step of a saved moment that has just been opened, with its narration and its comparison run.
  * @param number the result of `lessonStepNumber`
- * @param pressUs the result of `pressTime`. It defaults to just before the first input, which is right for most steps
+ * @param pressUs the result of `lessonStartUs`. It defaults to just before the first input, which is right for most steps
  */
 export async function restoreLessonStep(number: number, pressUs?: number): Promise<void> {
   const state = useLab.getState();

@@ -11,13 +11,10 @@ const MIN_PROGRESS_US = 500_000;
  * the run continues.
  * @param fromUs the time up to which the two runs are identical
  */
-export function shouldCompareAgain(
-  { divergence, searchedUs: lookedUs }: DivergenceSearch,
-  fromUs: number,
-): boolean {
+export function shouldCompareAgain({ divergence, searchedUs }: DivergenceSearch, fromUs: number): boolean {
   const { headUs, life } = useLab.getState();
-  if (!divergence || divergence.effect || headUs <= lookedUs) return false;
-  return life === 'paused' || headUs - lookedUs > Math.max(MIN_PROGRESS_US, lookedUs - fromUs);
+  if (!divergence || divergence.effect || headUs <= searchedUs) return false;
+  return life === 'paused' || headUs - searchedUs > Math.max(MIN_PROGRESS_US, searchedUs - fromUs);
 }
 
 /** The time at which the current run diverges from the compared branch, or otherwise from the pinned run. */

@@ -24,7 +24,7 @@ export function stopComparing(): void {
 }
 
 async function findDivergence(before: Overlay): Promise<void> {
-  const overlay = { ...before, lookedUs: useLab.getState().headUs };
+  const overlay = { ...before, searchedUs: useLab.getState().headUs };
   useLab.setState({ overlay });
   const divergence: Divergence | null = await controller.tryRequest('diverge', { branch: overlay.branch });
   if (divergence && useLab.getState().overlay?.run === overlay.run) {

@@ -64,36 +64,36 @@ function BoardView({ all, of }: { all: BoardTable; of: string | null }) {
   const fitted =
     isStepping && size && all.rows.some((row) => row.of) ? fitRowsToHeight(all, size.height, of) : all;
   const layout = size && size.width > 0 ? layOutBoard(fitted, size.width, size.height) : null;
-  const hasWords = layout?.hasPills === true;
-  const table = hasWords ? reorderTable(fitted, side) : fitted;
+  const hasPills = layout?.hasPills === true;
+  const table = hasPills ? reorderTable(fitted, side) : fitted;
   const { title, note, looks, verdict, isUnsafe } = table.frame;
   return (
     <section
       className={styles.view}
       aria-label="Board"
       data-dense={isDense(table) || undefined}
-      data-words={hasWords || undefined}
+      data-words={hasPills || undefined}
       data-stepping={isStepping || undefined}
       data-narrow={layout?.isNarrow === true || undefined}
       style={{ ['--wanted' as string]: `${preferredHeight(all)}px` }}
     >
       <header>
         <h2>{title}</h2>{' '}
-        {(hasWords || sides === undefined || isDense(table)) &&
+        {(hasPills || sides === undefined || isDense(table)) &&
           (isUnsafe ? <b>{note}</b> : <span>{note}</span>)}{' '}
         {sides !== undefined && !isDense(table) && (
-          <b>The network is split{hasWords ? '.' : `: ${sides.replaceAll(',', ', ')}`}</b>
+          <b>The network is split{hasPills ? '.' : `: ${sides.replaceAll(',', ', ')}`}</b>
         )}
       </header>
       <div ref={stage} className={styles.stage}>
-        {layout && hasWords && <Faults table={table} layout={layout} side={side} />}
+        {layout && hasPills && <Faults table={table} layout={layout} side={side} />}
         {layout && <StepHighlight table={table} layout={layout} of={of} />}
         {layout && <CellCanvas table={table} layout={layout} />}
         {layout && <BoardLabels table={table} layout={layout} />}
-        {layout && hasWords && <ValueArrows table={table} layout={layout} />}
-        {layout && hasWords && <BoardPartitionTool table={table} layout={layout} />}
+        {layout && hasPills && <ValueArrows table={table} layout={layout} />}
+        {layout && hasPills && <BoardPartitionTool table={table} layout={layout} />}
       </div>
-      {hasWords ? (
+      {hasPills ? (
         <StatusLine verdict={verdict} />
       ) : (
         <KeyList>

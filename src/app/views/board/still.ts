@@ -145,7 +145,7 @@ function narrowMarks(context: DrawContext, wide: BoardLayout): Mark[] {
     left: 0,
     cellW: width / table.frame.columns.length,
     cellH,
-    hasWords: true,
+    hasPills: true,
     tallyW: 0,
   };
   const rows = table.rows.flatMap((row, i) => {

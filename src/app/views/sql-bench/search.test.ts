@@ -33,7 +33,7 @@ it('an honest apostrophe breaks the pasted query only', () => {
 
 it('limits rows and memory, and no text changes the next search', () => {
   const many = search(engine, "' UNION ALL SELECT a.id, 2, 3 FROM orders a, orders b --").pasted;
-  expect(many).toMatchObject({ isCut: true });
+  expect(many).toMatchObject({ isTruncated: true });
   expect(idsOf(many)).toHaveLength(20);
   expect(idsOf(search(engine, "' OR length(hex(zeroblob(99999999))) --").pasted)).toMatch(/memory/);
   search(engine, "'; DROP TABLE orders; --");

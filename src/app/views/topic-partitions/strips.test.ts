@@ -53,7 +53,7 @@ describe('strips', () => {
       start: 0,
       end: 30,
       mark: 28,
-      copies: [
+      followers: [
         { id: 'b2', end: 28, inSync: true },
         { id: 'b3', end: 11, inSync: false },
       ],

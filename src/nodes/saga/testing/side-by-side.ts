@@ -23,7 +23,7 @@ export function watchTogether(
   const model = {
     ...buildModel(builtIn, scenario, knobs, seed),
     invariants,
-    waiting: subscribersByTrigger(invariants),
+    subscribers: subscribersByTrigger(invariants),
   };
   const sim = new Simulation(model);
   sim.setInputs(inputsOf(inputs));
