@@ -46,7 +46,7 @@ export function add(
   spot?: Spot,
 ): Edit {
   const part = partById(id);
-  if (!part) return refused(`The palette has no part called ${id}.`);
+  if (!part) return refused(`The palette has no component called ${id}.`);
   const taken = takenNames(scenario);
   const [called, members] = [name ?? freeName(part.name, taken), count ?? part.count ?? 1];
   const problem = nameProblem(called, taken);

@@ -42,7 +42,7 @@ const nobodyAsks: Rule = (kinds, scenario) => {
   const edit = add(kinds, scenario, 'clients');
   return cards.length === 0
     ? gap('Nothing is here yet.', 'Begin with Clients: they send the requests.', edit)
-    : gap('Nothing flows yet: nobody sends requests.', 'Add Clients.', edit);
+    : gap('Nothing flows yet: no client sends requests.', 'Add Clients.', edit);
 };
 
 const freePort: Rule = (kinds, scenario) => {
@@ -89,7 +89,7 @@ const noWorkers: Rule = (kinds, scenario) => {
   )?.name;
   if (!queue) return undefined;
   const idle = cards.find((card) => isWorker(card) && !links.some(({ to }) => to === card.name))?.name;
-  const says = `Nobody takes the messages of {${queue}}.`;
+  const says = `No consumer reads from {${queue}}.`;
   return idle
     ? gap(says, `Drag from its events port to {${idle}}.`, connect(kinds, scenario, queue, null, idle))
     : gap(

@@ -47,11 +47,11 @@ function typeProblem(kinds: Kinds, { owner, named, param, spec }: Filling): stri
   switch (spec.port?.type) {
     case 'requests':
       // The parts of a lab's protocol do not say what they take.
-      return takes || !named.part ? null : `${named.name} takes no requests. Choose a service or a store.`;
+      return takes || !named.part ? null : `${named.name} accepts no requests. Choose a service or a store.`;
     case 'data':
-      return takes === 'data' ? null : `${named.name} keeps no data. Choose a database or a cache.`;
+      return takes === 'data' ? null : `${named.name} stores no data. Choose a database or a cache.`;
     case 'events':
-      return takes === 'events' ? null : `${named.name} keeps no events. Choose a queue or a topic.`;
+      return takes === 'events' ? null : `${named.name} stores no events. Choose a queue or a topic.`;
     case 'members':
       return takes === 'requests'
         ? null
@@ -79,12 +79,12 @@ export function linkProblem(
   to: DrawnCard,
   links = drawnLinks(kinds, scenario),
 ): string | null {
-  if (from === to) return `${from.name} cannot be linked to itself. Choose another part.`;
+  if (from === to) return `${from.name} cannot be linked to itself. Choose another component.`;
   const filling = fillingOf(kinds, from, port, to);
   if (!filling) {
     if (specOf(kinds, from.front).takes === 'events')
-      return `Only a worker or a service takes messages from ${from.name}.`;
-    return `${from.name} sends no ${port.replace('.', '')}. Draw the link from the part that asks.`;
+      return `Only a worker or a service consumes messages from ${from.name}.`;
+    return `${from.name} sends no ${port.replace('.', '')}. Draw the link from the caller.`;
   }
   const isSame = (link: DrawnLink): boolean =>
     link.port === port || (link.type !== 'own' && filling.spec.port !== undefined);
@@ -95,7 +95,7 @@ export function linkProblem(
   return (
     typeProblem(kinds, filling) ??
     (isCircle
-      ? `${to.name} already waits for ${from.name}, and a circle of calls answers nobody. Put a queue between them.`
+      ? `${to.name} already waits for ${from.name}, and a cycle of calls never completes. Put a queue between them.`
       : null)
   );
 }

@@ -32,7 +32,7 @@ function problemsOf(kinds: Kinds, { id, kind, params = {} }: ScenarioNode): stri
 export function paste(kinds: Kinds, scenario: Scenario, copied: Scenario): Edit {
   const clashes = zonesOf(copied)
     .filter((zone) => cardOf(scenario, zone))
-    .map((zone) => `the zone ${zone} has the name of a part.`);
+    .map((zone) => `the zone ${zone} has the name of a component.`);
   const problem = [...copied.nodes.flatMap((node) => problemsOf(kinds, node)), ...clashes].at(0);
   const refusal = problem
     ? refused(`Nothing was pasted: ${problem}`)

@@ -27,7 +27,7 @@ export function growthWords(kinds: Kinds, scenario: Scenario): string[] {
     const { name, count, front } = card;
     const behind = links.flatMap(({ from, to, reversed }) => (from === name && !reversed ? to : []));
     if (count === 1 || behind.length === 0) return [];
-    const work = `more work for ${behind.join(' and ')}`;
+    const work = `more load for ${behind.join(' and ')}`;
     const topic = repeatedTopic(kinds, scenario, card);
     const callers = links.flatMap((link) =>
       link.to === name && isCall(link) ? (cardOf(scenario, link.from) ?? []) : [],
@@ -38,7 +38,7 @@ export function growthWords(kinds: Kinds, scenario: Scenario): string[] {
       front.kind === 'cache-level' &&
         `Each server of ${name} fills its own cache, so more of them make ${work}.`,
       callers.some((one) => asksAgain(kinds, one)) &&
-        `A request that times out is sent again to another server of ${name}, which makes ${work}.`,
+        `A request that times out is retried on another server of ${name}, which makes ${work}.`,
     ].filter((words) => words !== false);
   });
 }

@@ -13,7 +13,7 @@ export interface Kinds {
   kind: (name: string) => KindSpec | undefined;
 }
 
-const UNKNOWN: KindSpec = { title: 'Unknown part', glyph: 'server', params: {} };
+const UNKNOWN: KindSpec = { title: 'Unknown component', glyph: 'server', params: {} };
 
 export const specOf = (kinds: Kinds, { kind }: ScenarioNode): KindSpec => kinds.kind(kind) ?? UNKNOWN;
 

@@ -36,7 +36,7 @@ export function breachOf(kinds: Kinds, limits: Limits, before: Scenario, after: 
       !(name in limits.given),
   );
   if (alien)
-    return `This challenge does not offer the part “${alien.part?.title ?? alien.name}”. Choose one from the list.`;
+    return `This challenge does not offer the component “${alien.part?.title ?? alien.name}”. Choose one from the list.`;
   for (const node of after.nodes) {
     const old = before.nodes.find(({ id, kind }) => id === node.id && kind === node.kind);
     if (!old || old.params === node.params) continue;
@@ -66,9 +66,9 @@ function linkBreach(kinds: Kinds, before: Scenario, after: Scenario): string | n
   for (const link of drawnLinks(kinds, after).filter((one) => !old.includes(keyOf(one)))) {
     const owner = link.reversed ? link.to : link.from;
     if (cardOf(after, owner)?.part?.id === 'partner')
-      return `${owner} belongs to somebody else: you can only call it.`;
+      return `${owner} is a third-party service: you can only call it.`;
     if (isCall(link) && cardOf(after, link.to)?.part?.isFed)
-      return `${link.to} takes only messages. Put a queue before it.`;
+      return `${link.to} only consumes messages. Put a queue in front of it.`;
   }
   return null;
 }

@@ -21,13 +21,13 @@ const IMPACTS: Readonly<Record<Newer, Impact>> = {
   skipsDead: (kinds, scenario, { name, front }) => {
     const copies = namedIn(kinds, front, 'replicas').find((one) => nodesCalled(scenario, one).length > 1);
     if (copies)
-      return `When a copy of {${cardOf(scenario, copies)?.name ?? ''}} dies, reads would still go to it.`;
+      return `When a replica of {${cardOf(scenario, copies)?.name ?? ''}} dies, reads would still go to it.`;
     const group = groupBehind(kinds, scenario, name);
-    return group && `When a server of {${group}} dies, {${name}} would go on asking it.`;
+    return group && `When a server of {${group}} dies, {${name}} would keep calling it.`;
   },
   outlivesWitness: (kinds, _scenario, { name, members: [first] }) =>
     valuesOf(kinds, first).witness !== '' &&
-    `While its managed service is down, {${name}} would take no writes.`,
+    `While its managed service is down, {${name}} would accept no writes.`,
   spread: (kinds, scenario, { name, front }) => {
     const group = front.part === 'cdn' && groupBehind(kinds, scenario, name);
     return group && `{${name}} would send everything to one server of {${group}}.`;
@@ -74,7 +74,7 @@ export function olderSettings(
   const titles = [...new Set([own, ...all].map(({ title }) => `“${title}”`))];
   return {
     says: own.says,
-    hint: `Set ${titles.join(' and ')}, as new parts have it.`,
+    hint: `Set ${titles.join(' and ')}, as new components have it.`,
     fixes: forMe(settle(kinds, scenario, next)),
   };
 }

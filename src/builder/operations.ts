@@ -42,9 +42,9 @@ export function weighed(ways: readonly Way[]): (Way & { share: number })[] {
 
 function stepWords({ workMs, calls = [], atOnce = calls.length }: OperationStep): string[] {
   const work = meanMs(workMs) > 0 ? [`${Number(meanMs(workMs).toPrecision(3))} ms`] : [];
-  const names = calls.map(({ to, waits }) => (waits === false ? `${to} (without waiting)` : to));
+  const names = calls.map(({ to, waits }) => (waits === false ? `${to} (async)` : to));
   if (names.length < 2 || atOnce === 1) return [...work, ...names];
-  const how = atOnce < names.length ? `, ${atOnce} at a time` : ' side by side';
+  const how = atOnce < names.length ? `, ${atOnce} at a time` : ' in parallel';
   return [...work, `${names.slice(0, -1).join(', ')} and ${names[names.length - 1]}${how}`];
 }
 
@@ -53,8 +53,8 @@ export function sentencesOf(ways: readonly Way[]): string[] {
   const common = weighed(ways).filter(({ share }) => share > RARE);
   const sentences = common.map(({ share, steps, fails }) => {
     const words = [...steps.flatMap(stepWords), ...(fails ? ['it fails'] : [])].join(', then ');
-    return `${ways.length > 1 ? `${Math.round(share * 100)} %: ` : ''}${words || 'answers at once'}`;
+    return `${ways.length > 1 ? `${Math.round(share * 100)} %: ` : ''}${words || 'responds at once'}`;
   });
   const rare = ways.length - common.length;
-  return rare === 0 ? sentences : [...sentences, `${rare} rare ${rare === 1 ? 'way' : 'ways'}`];
+  return rare === 0 ? sentences : [...sentences, `${rare} rare ${rare === 1 ? 'path' : 'paths'}`];
 }

@@ -21,7 +21,7 @@ const NEAR_LIMIT = 0.6;
 const rounded = (perSec: number): string => Number(perSec.toPrecision(2)).toLocaleString('en');
 
 const numbersOf = ({ perSec, share }: Load): string =>
-  `it gets ${rounded(perSec)} request${rounded(perSec) === '1' ? '' : 's'} a second, and can do about ${rounded(perSec / share)}`;
+  `it gets ${rounded(perSec)} req/s, and its capacity is about ${rounded(perSec / share)}`;
 
 const isLimiter = (scenario: Scenario, { name }: Load): boolean =>
   cardOf(scenario, name)?.part?.id === 'limiter';
@@ -38,7 +38,7 @@ const tightLimit: Rule = (kinds, scenario) => {
     (one) => one.front.kind === 'broker' && reached(links, [one.name]).has(name),
   );
   const who = limitPer === 'everyone' ? 'it gets' : 'one client sends';
-  const says = `{${name}} ${share < 1 ? 'may' : 'would'} refuse requests: ${who} ${rounded(perSec)} a second, and the limit allows ${rounded(perSec / share)}.`;
+  const says = `{${name}} ${share < 1 ? 'may' : 'would'} reject requests: ${who} ${rounded(perSec)} req/s, and the limit allows ${rounded(perSec / share)}.`;
   // To refuse one greedy client is the job of a limiter.
   const about = limitPer === 'everyone' ? 'overload' : 'ready';
   if (!topic) return { about, says, hint: 'Raise its limit, unless you want that.', fixes: [] };
@@ -51,7 +51,7 @@ const tightLimit: Rule = (kinds, scenario) => {
   return {
     about: 'overload',
     says,
-    hint: `All messages of {${topic.name}} count as one client. A limit of ${limit.toLocaleString('en')} would leave room.`,
+    hint: `All messages of {${topic.name}} count as one client. A limit of ${limit.toLocaleString('en')} would leave headroom.`,
     fixes: forMe(edit),
   };
 };
@@ -97,7 +97,7 @@ function coldStart(kinds: Kinds, scenario: Scenario): Finding | undefined {
   if (!load || load.share < BUSY) return undefined;
   return {
     about: 'overload',
-    says: `While the caches are still empty, {${load.name}} would be ${load.share < 1 ? 'nearly full' : 'overloaded'}: ${numbersOf(load)}.`,
+    says: `While the caches are still empty, {${load.name}} would be ${load.share < 1 ? 'nearly saturated' : 'overloaded'}: ${numbersOf(load)}.`,
     hint: 'Give it more servers, or let the caches start warm.',
     fixes: forMe(
       settle(
@@ -119,7 +119,7 @@ function fullest(kinds: Kinds, scenario: Scenario): Finding {
   if (unknown)
     return {
       about: 'ready',
-      says: `{${name}} may be full first: ${numbers}.`,
+      says: `{${name}} may be the bottleneck: ${numbers}.`,
       hint: `That leaves out what {${unknown.name}} does. A run will tell.`,
       fixes: [],
     };
@@ -127,14 +127,14 @@ function fullest(kinds: Kinds, scenario: Scenario): Finding {
     return (
       coldStart(kinds, scenario) ?? {
         about: 'ready',
-        says: `{${name}} would be full first: ${numbers}.`,
+        says: `{${name}} would be the bottleneck: ${numbers}.`,
         hint,
         fixes: [],
       }
     );
-  const says = `{${name}} would be ${share < 1 ? 'nearly full' : 'overloaded'}: ${numbers}.`;
+  const says = `{${name}} would be ${share < 1 ? 'nearly saturated' : 'overloaded'}: ${numbers}.`;
   if (!['service', 'shard', 'quorum-node'].includes(card.members[0].kind))
-    return { about: 'overload', says, hint: 'A cache spares it reads. Shards share its writes.', fixes: [] };
+    return { about: 'overload', says, hint: 'A cache offloads its reads. Shards split its writes.', fixes: [] };
   const topic = repeatedTopic(kinds, scenario, card);
   if (topic !== undefined && card.count > 1)
     return {
@@ -147,7 +147,7 @@ function fullest(kinds: Kinds, scenario: Scenario): Finding {
   return {
     about: 'overload',
     says,
-    hint: `A count of ${count.toLocaleString('en')} would leave room.`,
+    hint: `A count of ${count.toLocaleString('en')} would leave headroom.`,
     fixes: forMe(setCount(kinds, scenario, name, count)),
   };
 }

@@ -93,28 +93,28 @@ function skippingSteps(one: Case, links: readonly DrawnLink[]): Step[] {
 function skipping(one: Case, links: readonly DrawnLink[]): Idea[] {
   const { name, count } = one.card;
   if (count === 1 || !one.isLost) return [];
-  const says = `Let callers skip a dead server of ${name}`;
-  const why = 'After one call without an answer, a caller asks only the servers that live.';
-  return [{ says, why, means: 'skipping dead servers', steps: skippingSteps(one, links) }];
+  const says = `Add passive health checks for ${name}`;
+  const why = 'After one call times out, a caller marks that instance unhealthy and skips it.';
+  return [{ says, why, means: 'health checks', steps: skippingSteps(one, links) }];
 }
 
-const SHARDS_HELP = 'Each shard has only a part of the keys, so fewer requests need any one of them.';
+const SHARDS_HELP = 'Each shard has only some of the keys, so fewer requests need any one of them.';
 
 function whyMore({ card: { part, count }, isLost }: Case): string {
   if (part?.id === 'shard') return SHARDS_HELP;
-  if (!isLost) return 'Each of them gets a smaller part of the requests.';
+  if (!isLost) return 'Each of them gets a smaller share of the requests.';
   return count === 1
-    ? 'When one dies, callers turn to another.'
-    : 'Fewer requests meet the dead one, and more are left to carry the load.';
+    ? 'When one dies, callers fail over to another.'
+    : 'Fewer requests reach the dead one, and more are left to carry the load.';
 }
 
 function standingBy(one: Case): Idea[] {
   const { name, count, front } = one.card;
   if (!one.isLost || valuesAt(one, name).standby !== false) return [];
   const says =
-    count === 1 ? `Give ${name} a standby` : `Let one server of ${name} work, and keep the rest as standby`;
+    count === 1 ? `Give ${name} a standby` : `Run ${name} active-passive: one server works, and the rest are on standby`;
   const risk = front.kind === 'queue' ? { catch: 'After a failover, a message can be delivered twice.' } : {};
-  const why = `The standby has a copy of each ${front.kind === 'queue' ? 'message' : 'entry'}, and takes over when the first server is silent.`;
+  const why = `The standby has a copy of each ${front.kind === 'queue' ? 'message' : 'entry'}, and takes over when the first server stops responding.`;
   return [{ says, why, means: 'a standby', ...risk, steps: [set(one.kinds, name, 'standby', true)] }];
 }
 
@@ -134,9 +134,9 @@ function growing(one: Case, links: readonly DrawnLink[]): Idea[] {
       says: `Give ${name} ${all === 2 ? 'a replica' : `${all - 1} replicas`}`,
       means: 'replicas',
       why: isLost
-        ? 'A replica has the data too. It answers reads, and becomes the new primary.'
-        : 'Reads go to the replicas, so the primary has only the writes to do.',
-      catch: 'A read from a replica can be old.',
+        ? 'A replica has the data too. It serves reads, and becomes the new primary.'
+        : 'Reads go to the replicas, so the primary serves only writes.',
+      catch: 'A read from a replica can be stale.',
       steps: as('replica', all),
     }));
     const shards = counts.map((all) => ({
@@ -150,20 +150,20 @@ function growing(one: Case, links: readonly DrawnLink[]): Idea[] {
   // Each subscriber of a topic gets all its messages, so another one only repeats the work.
   if (repeatedTopic(kinds, scenario, card) !== undefined) {
     const workers = Math.ceil((Number(valuesAt(one, name).workers) * (needs ?? 0)) / BASELINE);
-    const says = `Let ${name} work on ${workers} messages at a time`;
+    const says = `Let ${name} process ${workers} messages at a time`;
     const group = {
-      says: `Give ${name} ${counts[0]} servers that share the topic`,
-      means: 'more servers',
+      says: `Run ${counts[0]} instances of ${name} as competing consumers`,
+      means: 'more instances',
       why: 'Each message goes to only one of them, so they divide the work.',
       steps: [sized(counts[0]), set(kinds, name, 'sharesTopics', true)],
     };
-    const why = 'More messages are done in the same time.';
+    const why = 'More messages are processed in the same time.';
     const more = { says, why, means: 'more workers', steps: [set(kinds, name, 'workers', workers)] };
     return needs === null ? [] : count === 1 ? [group, more] : [more];
   }
   const [unit, skips] = [part.unit?.[1] ?? 'servers', skippingSteps(one, links)];
   return counts.map((all) => ({
-    says: `Give ${name} ${all} ${unit}, not ${count}${skips.length > 0 ? ', and let callers skip a dead one' : ''}`,
+    says: `Run ${all} ${unit === 'servers' ? 'instances' : unit} of ${name}${skips.length > 0 ? ', with health checks' : ''}`,
     means: `more ${unit}`,
     why: whyMore(one),
     ...(part.family === 'Messages' && { catch: 'The messages of a dead server wait until it is back.' }),
@@ -194,8 +194,8 @@ function caching({ kinds, scenario, card }: Case, calls: readonly DrawnLink[]): 
   const idea = {
     says: `Put a cache beside ${card.name}`,
     means: 'a cache',
-    why: `Reads that the cache answers do not need ${card.name}.`,
-    catch: 'A read from the cache can be old.',
+    why: `Cache hits do not need ${card.name}.`,
+    catch: 'A read from the cache can be stale.',
   };
   return callers.length > 0 ? [{ ...idea, steps }] : [];
 }
@@ -206,8 +206,8 @@ function queueing({ kinds, scenario, card }: Case, calls: readonly DrawnLink[]):
     .map((link) => ({
       says: `Put a queue and a worker between ${link.from} and ${card.name}`,
       means: 'a queue',
-      why: `The queue keeps each write until ${card.name} takes it, so ${link.from} does not wait.`,
-      catch: `Clients get their answer before ${card.name} has done its work.`,
+      why: `The queue keeps each write until ${card.name} processes it, so ${link.from} does not wait.`,
+      catch: `Clients get their response before ${card.name} has done its work.`,
       steps: [
         (now) => disconnect(kinds, now, link),
         withNew(kinds, 'queue', (queue) => [
@@ -227,19 +227,19 @@ function balancing(one: Case, links: readonly DrawnLink[]): Idea[] {
     .filter(({ from }) => card.count > 1 && cardOf(scenario, from)?.front.kind === 'balancer')
     .flatMap(({ from }) => [
       {
-        says: `Let ${from} try another server when one refuses`,
-        means: 'another server after a refusal',
-        why: 'A refused request is not lost: a server that lives gets it at once.',
+        says: `Let ${from} retry on another server when one refuses the connection`,
+        means: 'a retry on another server',
+        why: 'A refused request is not lost: a live server gets it at once.',
         steps: [set(kinds, from, 'redispatch', true)],
       },
       {
-        says: `Let ${from} choose the server with the fewest open requests`,
+        says: `Let ${from} balance by least connections`,
         means: 'least connections',
-        why: 'Requests pile up at a slow or silent server, so new ones go to the others.',
+        why: 'Requests pile up at a slow or unresponsive server, so new ones go to the others.',
         steps: [set(kinds, from, 'strategy', 'leastConnections')],
       },
       {
-        says: `Let ${from} wait ${roundMs(p99Ms)} ms for a server, and eject one that fails`,
+        says: `Give ${from} a ${roundMs(p99Ms)} ms timeout, and eject servers that fail`,
         means: 'ejection',
         why: `${from} learns from failed requests, and does not wait for its health checks.`,
         steps: [set(kinds, from, 'serverTimeoutMs', roundMs(p99Ms)), set(kinds, from, 'ejection', true)],
@@ -251,14 +251,14 @@ function balancing(one: Case, links: readonly DrawnLink[]): Idea[] {
 function routing({ kinds, card: { name, part, count }, p99Ms }: Case): Idea[] {
   if (part?.id !== 'replica' || count === 1) return [];
   const ms = roundMs(p99Ms / 2);
-  const says = `Wait ${ms} ms for a copy of ${name}, and then ask another`;
-  const why = 'A read gets to a healthy copy while its caller still waits.';
+  const says = `Wait ${ms} ms for a replica of ${name}, and then try another`;
+  const why = 'A read reaches a healthy replica before its caller times out.';
   return [
     { says, why, means: 'a shorter timeout', steps: [set(kinds, name, 'timeoutMs', ms)] },
     {
       says: `Read from the primary of ${name} too`,
-      why: 'Each copy gets a smaller part of the reads.',
-      means: 'reads from all copies',
+      why: 'Each replica gets a smaller share of the reads.',
+      means: 'reads from all replicas',
       steps: [set(kinds, name, 'readsFrom', 'any')],
     },
   ];
@@ -293,48 +293,48 @@ function calling(one: Case, calls: readonly DrawnLink[]): Idea[] {
   const doesWithout =
     facts.every(({ optional }) => optional === 'any') && !calls.some((link) => isOnlyWayToData(one, link));
   const lacks =
-    facts[0].carries === 'writes' ? `writes are confirmed that ${name} never got` : 'answers are incomplete';
+    facts[0].carries === 'writes' ? `writes are acknowledged that ${name} never got` : 'responses are incomplete';
   const loses = calls[0].type === 'events' ? 'new messages are lost' : lacks;
   const without = {
-    means: 'doing without it',
+    means: 'a fallback',
     why: `A failed call to ${name} no longer fails the request.`,
     catch: `While ${name} fails, ${loses}.`,
   };
   const ideas: (Idea | false)[] = [
     isShorter && {
-      says: `Wait ${wait}${usualMs > 0 ? `, not ${usualMs.toLocaleString('en')} ms` : ''}`,
+      says: `Time out after ${wait}${usualMs > 0 ? `, not ${usualMs.toLocaleString('en')} ms` : ''}`,
       means: 'a shorter timeout',
-      why: `The workers of ${callers} give up sooner, and are free for other requests.`,
+      why: `The workers of ${callers} time out sooner, and are free for other requests.`,
       steps: waits,
     },
     {
-      says: `Let each server of ${callers} have only ${counted(connections, 'call')} to ${name} open (a bulkhead)`,
+      says: `Limit each instance of ${callers} to ${counted(connections, 'concurrent call')} to ${name} (a bulkhead)`,
       means: 'a bulkhead',
       why: `Calls to ${name} cannot hold all workers, so other requests still get one.`,
       steps: each({ connections }),
     },
     off.length > 0 && {
-      says: `Give ${callers} a circuit breaker${isShorter ? `, and wait ${wait}` : ''}`,
+      says: `Give ${callers} a circuit breaker${isShorter ? `, and time out after ${wait}` : ''}`,
       means: 'a circuit breaker',
-      why: `After some failures, calls to ${name} fail at once and hold no worker.`,
+      why: `After some failures, calls to ${name} fail fast and hold no worker.`,
       steps: [...waits, ...breaker],
     },
     card.members.length > 1 && {
-      says: `Wait ${wait}, and then try once more`,
+      says: `Time out after ${wait}, and retry once`,
       means: 'a retry',
-      why: `The second try can reach a healthy server of ${name}.`,
-      catch: 'A write can be done twice.',
+      why: `The retry can reach a healthy server of ${name}.`,
+      catch: 'A write can be applied twice.',
       steps: [...waits, ...each({ attempts: 2 })],
     },
     doesWithout && {
       ...without,
-      says: `Wait ${wait}, and then do without it`,
+      says: `Time out after ${wait}, and fall back`,
       steps: [...waits, ...each({ optional: true })],
     },
     doesWithout && {
       ...without,
-      says: `Wait ${wait}, then do without it, and give ${callers} a circuit breaker`,
-      why: `${without.why} Once the breaker is open, nobody waits for it.`,
+      says: `Time out after ${wait}, fall back, and give ${callers} a circuit breaker`,
+      why: `${without.why} Once the breaker is open, no call waits for it.`,
       steps: [...waits, ...each({ optional: true }), ...breaker],
     },
   ];
@@ -346,6 +346,6 @@ function budgeting(one: Case): Idea[] {
     .map(({ name }) => name)
     .filter((name) => valuesAt(one, name).retry === true && valuesAt(one, name).retryBudget === false);
   const steps = names.map((name) => set(one.kinds, name, 'retryBudget', true));
-  const why = 'Retries can no longer multiply the load on a part that is in trouble.';
+  const why = 'Retries can no longer multiply the load on a failing component.';
   return [{ says: `Give ${names.join(' and ')} a retry budget`, why, means: 'a retry budget', steps }];
 }

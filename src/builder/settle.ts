@@ -10,7 +10,7 @@ import { refsOf, remembered, specOf, valuesOf, type Kinds } from './kinds';
 export type Edit = { ok: true; value: Scenario; says?: string } | { ok: false; problem: string };
 
 export const refused = (problem: string): Edit => ({ ok: false, problem });
-export const missing = (name: string): Edit => refused(`There is no part called ${name}.`);
+export const missing = (name: string): Edit => refused(`There is no component called ${name}.`);
 export const saying = (edit: Edit, says: string | undefined): Edit =>
   edit.ok && says ? { ...edit, says } : edit;
 
@@ -48,7 +48,7 @@ export const neededLinks = remembered((kinds, scenario: Scenario): Map<string, S
 export function tooMany(count: number, what: 'nodes' | 'links'): Edit | null {
   if (count <= LIMITS[what]) return null;
   const [needed, most] = [count, LIMITS[what]].map((one) => one.toLocaleString('en'));
-  return refused(`That needs ${needed} ${what}, and a system can have ${most}. Lower the count of a part.`);
+  return refused(`That needs ${needed} ${what}, and a system can have ${most}. Lower the count of a component.`);
 }
 
 /** Links that the edit does not concern stay as they are, also those that a file leaves out. */

@@ -15,15 +15,15 @@ import { andThen } from './settle';
 type Trap = (kinds: Kinds, scenario: Scenario, card: DrawnCard) => Omit<Finding, 'about'> | false;
 
 const copiesOrShards = (kinds: Kinds, scenario: Scenario, name: string): Finding['fixes'] => [
-  { title: 'Copies', edit: convert(kinds, scenario, name, 'replica') },
+  { title: 'Replicas', edit: convert(kinds, scenario, name, 'replica') },
   { title: 'Shards', edit: convert(kinds, scenario, name, 'shard') },
 ];
 
 const separateStores: Trap = (kinds, scenario, { name, front, count }) =>
   front.kind === 'database' &&
   count > 1 && {
-    says: `{${name}} is ${count} separate databases, so reads can be old.`,
-    hint: 'Copies or shards? Copies survive a crash. Shards take more writes.',
+    says: `{${name}} is ${count} separate databases, so reads can be stale.`,
+    hint: 'Replicas or shards? Replicas survive a crash. Shards take more writes.',
     fixes: copiesOrShards(kinds, scenario, name),
   };
 
@@ -39,7 +39,7 @@ const blindFallback: Trap = (kinds, scenario, { name, front }) => {
   const spared = others.length > 0 ? others : calls.filter(({ may }) => may === 'reads');
   const off = setParam(kinds, scenario, name, 'fallback', false);
   return {
-    says: `The fallback of {${name}} covers {${store.link.to}}: it would confirm writes that were never stored.`,
+    says: `The fallback of {${name}} covers {${store.link.to}}: it would acknowledge writes that were never stored.`,
     hint: 'Switch it off, and choose “Can do without” on single links.',
     fixes: forMe(
       spared.reduce(
@@ -55,7 +55,7 @@ const stubbornClients: Trap = (kinds, scenario, { name, front }) => {
   return (
     triesOthers === false &&
     nodesCalled(scenario, String(to)).length > 1 && {
-      says: `When a server of {${cardOf(scenario, String(to))?.name ?? ''}} dies, {${name}} would go on asking it.`,
+      says: `When a server of {${cardOf(scenario, String(to))?.name ?? ''}} dies, {${name}} would keep calling it.`,
       hint: `Switch on “${specOf(kinds, front).params.triesOthers.title}”, or put a load balancer between them.`,
       fixes: forMe(setParam(kinds, scenario, name, 'triesOthers', true)),
     }
@@ -69,7 +69,7 @@ const circle: Trap = (kinds, scenario, { name }) => {
   const back = calls.find(({ from, to }) => to === name && behind.has(from));
   return (
     back !== undefined && {
-      says: `{${name}} and {${back.from}} wait for each other: a circle of calls answers nobody.`,
+      says: `{${name}} and {${back.from}} wait for each other: a cycle of calls never completes.`,
       hint: `Remove the link from {${back.from}} to {${name}}.`,
       fixes: forMe(disconnect(kinds, scenario, back)),
     }
@@ -90,7 +90,7 @@ const endlessMessages: Trap = (kinds, scenario, { name, front }) => {
   const onward = writes.find(({ from, to }) => from === taken.to && reached(writes, [to]).has(name));
   const link = cardOf(scenario, taken.to)?.part?.isFed && onward ? onward : taken;
   return {
-    says: `Each message that {${taken.to}} takes from {${name}} leads to a new one there, so the work never ends.`,
+    says: `Each message that {${taken.to}} consumes from {${name}} leads to a new one there, so the work never ends.`,
     hint: `Remove the link from {${link.from}} to {${link.to}}.`,
     fixes: forMe(disconnect(kinds, scenario, link)),
   };
@@ -103,7 +103,7 @@ const tooFewCopies: Trap = (kinds, scenario, { name, front, count }) => {
     group === name &&
     count < Number(replicas) && {
       says: `{${name}} should keep each key on ${Number(replicas)} servers, and has only ${count}.`,
-      hint: 'Raise its count, or keep fewer copies.',
+      hint: 'Raise its count, or lower the replication factor.',
       fixes: forMe(setCount(kinds, scenario, name, Number(replicas))),
     }
   );
@@ -114,7 +114,7 @@ const idleBulkhead: Trap = (kinds, scenario, { name, front }) => {
   const [permits, most] = [Number(bulkheadPermits), Number(workers) - 1];
   if (front.kind !== 'service' || front.operations || bulkhead !== true || permits <= most) return false;
   return {
-    says: `The bulkhead of {${name}} can never refuse: it has ${counted(permits, 'permit')}, and a server only ${counted(most + 1, 'worker')}.`,
+    says: `The bulkhead of {${name}} can never reject a call: it has ${counted(permits, 'permit')}, and a server only ${counted(most + 1, 'worker')}.`,
     hint:
       most > 0
         ? `With ${counted(most, 'permit')}, one worker stays free for other work.`

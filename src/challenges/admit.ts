@@ -46,7 +46,7 @@ function notesOf(design: Scenario, run: Scenario): string[] {
     (design.zoneLatencyMs ?? ZONE_LATENCY_MS) !== ZONE_LATENCY_MS &&
       'Your zoneLatencyMs does not count here.',
     design.prices !== undefined && 'Your prices do not count: those of the palette do.',
-    isChanged('part') && 'A node counts as the part whose values it has, whatever its field part says.',
+    isChanged('part') && 'A node counts as the component whose values it has, whatever its field part says.',
     isChanged('zone') && 'Zones that the challenge does not leave to you do not count.',
   ].filter((note) => note !== false);
 }
@@ -59,13 +59,13 @@ function counterProblems({ targets }: Challenge, model: Model): string[] {
   );
   if (blind)
     return [
-      `The target “${blind.says}” needs a part's requests.completed or writes, over the answers of clients.`,
+      `The target “${blind.says}” needs a component's requests.completed or writes, over the responses to clients.`,
     ];
   return targets.flatMap(({ says, metric, over }) =>
     [metric ?? [], over ?? []]
       .flat()
       .filter((name) => catalog.places.get(name)?.type !== 'counter' && !Object.hasOwn(DERIVED_METRICS, name))
-      .map((name) => `The target “${says}” needs the counter ${name}, and no part of this design has it.`),
+      .map((name) => `The target “${says}” needs the counter ${name}, and no component of this design has it.`),
   );
 }
 

@@ -46,7 +46,8 @@ function deathOf(
   const alone = wiresOf(run.model).find(({ to }) => to.every((node) => dead.includes(node)));
   if (!alone) return isFull ? longWait(run, scenario, dead) : undefined;
   const isRouter = standsFor(alone.to[0].kind) === 'driver';
-  return `When ${isRouter ? 'the router of ' : ''}${alone.name} is gone, nothing takes its place.`;
+  return `When ${isRouter ? 'the router of ' : ''}${alone.name} is gone, nothing takes its place: it is a single ` +
+'point of failure.';
 }
 
 /** The last one of a chain. A part that waits for a full or slow one is so too, and more of it would not help. */
@@ -89,7 +90,7 @@ function whySlow(run: Finished, { atMost = 0 }: Target, span: Span): string {
   const slow = deepestOf(run, run.model.nodes.filter(isSlow));
   return slow
     ? `Slow requests spend much of their time at ${slow}.`
-    : 'No single part is slow, but the times on the way add up.';
+    : 'No single component is slow, but the latencies on the path add up.';
 }
 
 /** Follows the requests of the second in which most have failed. */
@@ -112,7 +113,7 @@ function fallbackOf(run: Finished, span: Span): string | undefined {
     ({ id, kind }) => kind.kind === 'service' && countIn(run, `${id}.requests.degraded`, span) > 0,
   );
   return (
-    node && `${node.group} answers without a call that has failed or taken too long. That is no full answer.`
+    node && `${node.group} falls back when a call fails or times out. That is a degraded response.`
   );
 }
 
@@ -134,7 +135,7 @@ function whyUnserved(
     target.of !== 'p95' && run.model.nodes.some(({ id }) => countIn(run, `${id}.refused`, span) > 0);
   const refusal = isLimited && failureOf(run, target, span);
   if (refusal) return refusal;
-  if (full) return `${full} is full: its workers are busy nearly all the time.`;
+  if (full) return `${full} is saturated: its workers are busy nearly all the time.`;
   if (target.of === 'p95' && valueOf(run, target, span) !== null) return whySlow(run, target, span);
   if (target.of === 'answered' && meets(target, valueOf(run, { ...target, of: 'any-answer' }, span)))
     return fallbackOf(run, span);
@@ -150,7 +151,7 @@ export function missOf(run: Finished, scenario: Scenario, inputs: readonly Input
   if (of === 'twice' || (atLeast === undefined && over && WORK.test(metric)))
     return (
       whyRepeated(run) ??
-      `A request reaches ${part} more than once: a caller tries another server, or two links lead there.`
+      `A request reaches ${part} more than once: a caller retries on another server, or two links lead there.`
     );
   if (!WORK.test(metric) || sourcesOf(run, part).length > 0)
     return whyUnserved(run, scenario, inputs, target) ?? '';
@@ -158,7 +159,7 @@ export function missOf(run: Finished, scenario: Scenario, inputs: readonly Input
     (target.beforeAnswer ? undefined : whyUndone(run, inputs, target)) ??
     fallbackOf(run, spanOf(run, target)) ??
     (over && countIn(run, over, spanOf(run, target)) > 0
-      ? `Requests are answered without waiting for ${part}.`
+      ? `Requests get a response without waiting for ${part}.`
       : (whyUnserved(run, scenario, inputs, target) ?? ''))
   );
 }

@@ -35,18 +35,18 @@ export function whyStale(run: Finished): string | undefined {
     (node) => asked(node, 'read') + asked(node, 'write') <= Number(node.params.replicas),
   );
   if (store)
-    return `A write waits for ${asked(store, 'write')} of the ${String(store.params.replicas)} copies in ${store.group}, and a read for ${asked(store, 'read')}. So a read can miss the last write.`;
+    return `A write waits for ${asked(store, 'write')} of the ${String(store.params.replicas)} replicas in ${store.group}, and a read for ${asked(store, 'read')}. So a read can miss the last write.`;
   const edges = ofKind(run, 'cache-level').filter((node) => mostOf(run, 'hits', [node]));
   const deaf = edges.find(({ params }) => params.onWrite === 'nothing');
-  if (deaf) return `${deaf.group} keeps its old copy after a write.`;
+  if (deaf) return `${deaf.group} keeps its stale entry after a write.`;
   const split = edges.find((node) => edges.some((one) => one !== node && one.group === node.group));
-  if (split) return `A write passes one server of ${split.group}, and the others keep their old copies.`;
+  if (split) return `A write passes one server of ${split.group}, and the others keep their stale entries.`;
   const late = mostOf(run, 'accepted', ofKind(run, 'queue')) ?? mostOf(run, 'published');
   const router = ofKind(run, 'replica-router').find(({ params }) => params.readsFrom !== 'primary');
-  if (router) return `${router.group} reads from replicas, and they get each write later.`;
+  if (router) return `${router.group} reads from replicas, and they lag behind the primary.`;
   const cache = mostOf(run, 'hits');
-  if (cache) return `${cache.group} answers from copies that a write has not reached.`;
-  return late && `Writes are confirmed while they still wait in ${late.group}.`;
+  if (cache) return `${cache.group} serves entries that a write has not invalidated.`;
+  return late && `Writes are acknowledged while they are still queued in ${late.group}.`;
 }
 
 export function whyLost(run: Finished): string | undefined {
@@ -55,23 +55,23 @@ export function whyLost(run: Finished): string | undefined {
   const { waitsFor, fallsBackMs } = copy.params;
   const when =
     waitsFor === 'none'
-      ? 'confirms a write before any copy has it'
+      ? 'acknowledges a write before any replica has it'
       : fallsBackMs
-        ? `stops waiting for its copies after ${String(fallsBackMs)} ms`
-        : 'does not wait for the copy that takes over';
+        ? `stops waiting for its replicas after ${String(fallsBackMs)} ms`
+        : 'does not wait for the replica that is promoted';
   return `The primary ${when}. So the new primary lacks the last writes.`;
 }
 
 export function whyRepeated(run: Finished): string | undefined {
   const topic = mostOf(run, 'published');
   if (topic && (mostOf(run, 'delivered')?.sum ?? 0) > topic.sum)
-    return `${topic.group} gives each message to all its subscribers, and each does the work.`;
+    return `${topic.group} delivers each message to all its subscribers, and each does the work.`;
   const [queue, caller] = [mostOf(run, 'redeliveries'), mostOf(run, 'retries')];
   if (queue && queue.sum >= (caller?.sum ?? 0))
-    return `${queue.group} hands a message out again when its worker fails or takes too long: ${counted(queue.sum, 'time')} in this run.`;
+    return `${queue.group} redelivers a message when its worker fails or takes too long: ${counted(queue.sum, 'time')} in this run.`;
   return (
     caller &&
-    `${caller.group} repeats calls that fail or take too long: ${counted(caller.sum, 'time')} in this run.`
+    `${caller.group} retries calls that fail or take too long: ${counted(caller.sum, 'time')} in this run.`
   );
 }
 
@@ -95,13 +95,13 @@ export function whyUndone(
   );
   if (wiped) return `${wiped.group} loses its messages when it stops: it keeps them only in memory.`;
   const [lost, dead] = [mostOf(run, 'losses', queues), mostOf(run, 'deaths', queues)];
-  if (lost) return `${lost.group} hands each message out only once, so it is lost when its worker fails.`;
+  if (lost) return `${lost.group} delivers each message at most once, so it is lost when its worker fails.`;
   if (dead)
     return `${dead.group} gives up on ${counted(dead.sum, 'message')}, because all attempts of its workers fail.`;
   const dropped = mostOf(run, 'lost', topics);
-  if (dropped) return `${dropped.group} loses messages that its subscribers do not take in time.`;
+  if (dropped) return `${dropped.group} loses messages that its subscribers do not consume in time.`;
   const behind = [...queues, ...topics].find(
     ({ id }) => view.mean(`${id}.waiting`, view.untilSec - 1, view.untilSec) >= BACKLOG,
   );
-  return behind && `Messages still wait in ${behind.group} at the end: its workers do not keep up.`;
+  return behind && `Messages are still queued in ${behind.group} at the end: its workers do not keep up.`;
 }

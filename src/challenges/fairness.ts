@@ -54,7 +54,7 @@ function differences(
     .filter((field) => canonical(node[field]) !== canonical(pattern[field]))
     .map((field) => `${field} must ${pattern[field] ? 'stay as given' : 'be left out'}`);
   const hasShares = canonical(sharesOf(node)) !== canonical(sharesOf(pattern));
-  return [...params, ...fields, ...(hasShares ? ['the share of a link cannot be changed'] : [])];
+  return [...params, ...fields, ...(hasShares ? ['the traffic share of a link cannot be changed'] : [])];
 }
 
 export function offPalette(
@@ -88,7 +88,7 @@ export function truePart(kinds: Kinds, node: ScenarioNode, offered: readonly str
 function givenProblems(kinds: Kinds, { given }: Challenge, nodes: readonly ScenarioNode[]): string[] {
   return Object.entries(given).flatMap(([name, piece]) => {
     const [wanted, own] = [nodesOf(name, piece), nodes.filter((node) => groupOf(node) === name)];
-    if (own.length === 0) return `The given part ${name} is missing. Put it back, with this name.`;
+    if (own.length === 0) return `The given component ${name} is missing. Put it back, with this name.`;
     const shape = (some: readonly ScenarioNode[]) => some.map(({ id, kind }) => `${id} ${kind}`).join();
     if (shape(own) !== shape(wanted))
       return `${name} is given: it must be ${counted(wanted.length, 'node')} of the kind ${wanted[0].kind}, called ${wanted.map(({ id }) => id).join(', ')}.`;
@@ -111,7 +111,7 @@ export function checkParts(kinds: Kinds, challenge: Challenge, drawn: readonly S
     if (name in challenge.given) return { ...node, part: given.find(({ id }) => id === node.id)?.part };
     const part = truePart(kinds, node, offered);
     if (!part || !offered.includes(part.id)) {
-      const rest = titles.length > 0 ? `On offer: ${titles.join(', ')}.` : 'No part can be added here.';
+      const rest = titles.length > 0 ? `On offer: ${titles.join(', ')}.` : 'No component can be added here.';
       problems.push(`${name} (${part?.title ?? node.kind}) is not on offer. Remove it. ${rest}`);
     } else {
       const wrong = offPalette(kinds, node, part);

@@ -81,8 +81,8 @@ export function unstored({ model, view }: Finished): string | null {
   );
   const [confirmed, answers] = [count('writesAcknowledged'), count('goodputPerSec')];
   const withData = count('reads') + confirmed;
-  if (withData < STORED_SHARE * answers) return `Only ${withData} of ${answers} answers came from a store.`;
+  if (withData < STORED_SHARE * answers) return `Only ${withData} of ${answers} responses came from a store.`;
   return written + 1 < STORED_SHARE * confirmed
-    ? `Only ${written} of ${confirmed} confirmed writes reached a store.`
+    ? `Only ${written} of ${confirmed} acknowledged writes reached a store.`
     : null;
 }

@@ -157,8 +157,8 @@ export function draftOf(kinds: Kinds, made: Made, wished: readonly string[] = []
 }
 
 export const targetsOf = (answered: number, ms: number): Challenge['targets'] => [
-  { says: `${answered} % answered`, of: 'answered', atLeast: answered },
-  { says: `95 % of answers within ${ms.toLocaleString('en')} ms`, of: 'p95', atMost: ms },
+  { says: `${answered} % succeed`, of: 'answered', atLeast: answered },
+  { says: `95 % of responses within ${ms.toLocaleString('en')} ms`, of: 'p95', atMost: ms },
 ];
 
 /** The draft with the rules that its reference keeps, and with limits that it meets with a margin. */

@@ -64,7 +64,7 @@ const CHECKS: Readonly<Record<Rule, Check>> = {
   'one-door': (_, source, first) =>
     source.params.to === first.params.to
       ? undefined
-      : `${first.group} and ${source.group} ask different parts, but they know only one address. Link both to the same part.`,
+      : `${first.group} and ${source.group} call different components, but they know only one address. Link both to the same component.`,
 };
 
 /** Servers of a plain database do not know of each other. */
@@ -73,7 +73,7 @@ function separateStores({ given }: Challenge, { nodes }: Model): string | undefi
   const second = plain.find(({ group }, i) => plain.findIndex((one) => one.group === group) < i);
   return (
     second &&
-    `The servers of ${second.group} are separate databases, so a read can miss a write. Use copies or shards.`
+    `The servers of ${second.group} are separate databases, so a read can miss a write. Use replicas or shards.`
   );
 }
 
@@ -97,7 +97,7 @@ export function wiringProblems({ given }: Challenge, model: Model, nodes: readon
     const incoming = wires.filter(({ to }) => to.includes(model.nodes[i]));
     const scaler = incoming.find((wire) => portOf(wire)?.type === 'members')?.from.group;
     const caller = incoming.find((wire) => portOf(wire)?.type !== 'members')?.from.group;
-    if (kind.isSource && params.to === '') return `Nothing flows yet: link ${name} to a part.`;
+    if (kind.isSource && params.to === '') return `Nothing flows yet: link ${name} to a component.`;
     if (name in given)
       return scaler && !(scaler in given)
         ? `${name} is given, so ${scaler} cannot change its count. Remove that link.`
@@ -107,7 +107,7 @@ export function wiringProblems({ given }: Challenge, model: Model, nodes: readon
     if (node.present === false && unlike([...present, node], nodes).includes(node))
       return `The spare members of ${name} must be like one that is present at the start.`;
     if (caller && partOf(node)?.isFed)
-      return `${caller} calls ${name}, but a worker only takes messages from a queue or a topic. Use a Service for requests.`;
+      return `${caller} calls ${name}, but a worker only consumes messages from a queue or a topic. Use a Service for requests.`;
     return [];
   });
 }

@@ -71,7 +71,7 @@ export const challengeForm: v.GenericSchema<unknown, Written> = v.strictObject({
   brief: v.optional(words, ''),
   task: v.optional(words),
   given: v.record(idText, v.strictObject({ ...piece, free: v.optional(listOf(line(40), 200, 'names')) })),
-  offers: v.optional(listOf(part, 100, 'parts'), []),
+  offers: v.optional(listOf(part, 100, 'components'), []),
   rules: v.optional(listOf(oneOf(Object.keys(RULES) as Rule[]), 3, 'rules'), []),
   zones: v.optional(listOf(idText, MOST.zones, 'zones')),
   trials: v.optional(listOf(trial, MOST.trials, 'trials'), [{ title: 'An ordinary day' }]),

@@ -23,7 +23,7 @@ import type { Challenge, Figure, TrialRun, Tried } from './types';
 /** Twenty times what the largest of our references takes. */
 const MOST_EVENTS = 1_000_000;
 const TOO_MUCH =
-  'A run sends too many messages to be judged. Look for a circle of queues, very short intervals, or a very high load.';
+  'A run sends too many messages to be judged. Look for a cycle of queues, very short intervals, or a very high load.';
 /** The present members are counted so often in a second. */
 const BILLS = 10;
 

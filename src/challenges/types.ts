@@ -12,7 +12,7 @@ export const ZONE_LATENCY_MS = 1;
 export const RULES = {
   stored: 'Reads and writes reach a store',
   served: 'Clients reach data only through a service',
-  'one-door': 'All clients ask the same part',
+  'one-door': 'All clients call the same component',
 } as const;
 export type Rule = keyof typeof RULES;
 

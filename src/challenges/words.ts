@@ -21,7 +21,7 @@ export function numberWords(target: Target, value: number): string {
 }
 
 export const figureWords = (target: Target, value: number | null): string =>
-  value === null ? 'no answers' : `${numberWords(target, value)} ${unitOf(target)}`.trim();
+  value === null ? 'no responses' : `${numberWords(target, value)} ${unitOf(target)}`.trim();
 
 export const spanWords = ({ between }: Target): string =>
   between ? `from ${between[0]} to ${between[1]} s` : '';

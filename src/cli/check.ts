@@ -18,7 +18,7 @@ export async function checkLab(id: string, json: boolean): Promise<void> {
   if (!lab) throw noSuchLab(id);
   await loadParts(lab.scenario, lab.invariants);
   const tell = (title: string, held: boolean, says: string): void => {
-    if (!json) process.stdout.write(`${held ? 'held   ' : 'broken '} ${title}: ${says}\n`);
+    if (!json) process.stdout.write(`${held ? 'held   ' : 'failed '} ${title}: ${says}\n`);
     if (!held) process.exitCode = 1;
   };
   const guide = outageOf(labIdOf(id)) && (await loadGuide(labIdOf(id), 'tour'));

@@ -20,7 +20,7 @@ export async function helpForLab(subject: string): Promise<string> {
   }
   lines.push('', 'Links');
   for (const link of model.links) lines.push(`  ${link.from}->${link.to}`);
-  lines.push('', 'Knobs (--set <node or group>.<knob>=<value>, --vary in a sweep, or the input set)');
+  lines.push('', 'Settings (--set <node or group>.<name>=<value>, --vary in a sweep, or the input set)');
   for (const [name, specs] of kindsByName(model)) lines.push(...knobLines(name, specs, model));
   lines.push('', 'Actions (--input "<time> <action> <target> [value]")');
   for (const name of Object.keys(ACTIONS)) lines.push(`  ${name.padEnd(10)} ${actionLine(name)}`);
@@ -65,8 +65,8 @@ function rangeOf(spec: ParamSpec): string {
 }
 
 const MEANINGS: Readonly<Partial<Record<string, string>>> = {
-  crash: '. The machine falls silent.',
-  kill: '. The process ends: connections close, and calls are refused at once.',
+  crash: '. The machine powers off, and calls time out.',
+  kill: '. The process ends: connections close, and new ones are refused at once.',
 };
 
 function actionLine(name: string): string {

@@ -53,7 +53,7 @@ function taskLines(challenge: Challenge): string[] {
     ...section(`Targets. ${PASS_MARK}`, [
       ...targets.map((target) => [target.says, spanWords(target)].filter(Boolean).join(', ')),
       ...rules.map((rule) => RULES[rule]),
-      `At most ${euros(budget)} a month, with the given parts`,
+      `At most ${euros(budget)} a month, with the given components`,
     ]),
     ...section(
       `Trials of ${untilSec} s`,

@@ -41,7 +41,7 @@ export function reportLinks(host: Host, links: Links, found: Subject, knobs: Kno
     },
     async text({ failures: [worst], load }, fixes) {
       const blocks = [`The first row: ${worst.title}.\n${links.text(await toRow(worst))}`];
-      if (load?.tips) blocks.push(`The tipping load.\n${links.text(await toRow(load))}`);
+      if (load?.tips) blocks.push(`The load at capacity.\n${links.text(await toRow(load))}`);
       for (const fix of fixes)
         blocks.push(`${fix.says}. Then ${fix.cures}.\n${links.text(await toFix(fix))}`);
       return `${blocks.join('\n')}\nWith --json, every row has its link.\n`;

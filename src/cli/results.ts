@@ -119,7 +119,7 @@ export async function guideKey(lab: GuideLab, guide: Guide, knobs: KnobValues): 
         task && `Task: ${task.says}`,
         goal && `Goal: ${goal.says} ${allowedWords(goal)} ${verdict ?? ''}`,
       ];
-      lines.push(`Stop ${i + 1} at ${atSec} s: ${oneLine(caption)}`);
+      lines.push(`Slide ${i + 1} at ${atSec} s: ${oneLine(caption)}`);
       lines.push(...asked.flatMap((one) => (one === undefined ? [] : `  ${oneLine(one)}`)));
     }
   } catch (error) {

@@ -38,7 +38,7 @@ export function summaryText(summary: RunSummary): string {
   ];
   if (summary.invariants.length > 0) lines.push('');
   for (const { id, held, firstBrokenAtUs } of summary.invariants) {
-    lines.push(held ? `held    ${id}` : `broken  ${id} at ${formatDuration(firstBrokenAtUs ?? 0)}`);
+    lines.push(held ? `held     ${id}` : `violated ${id} at ${formatDuration(firstBrokenAtUs ?? 0)}`);
   }
   return `${lines.join('\n')}\n`;
 }

@@ -148,7 +148,7 @@ class Check {
       const [{ action, target }] = trial.inputs;
       this.tell({ tried: withTried(this.now.tried, trial.inputs), ...(failure && failed(failure)) });
       if (!failure && answered < LEAST_IN_OUTAGE)
-        this.weakness = ` But with ${target} ${action === 'crash' ? 'down' : 'paused'}, only ${Math.round(100 * answered)} % of the requests were answered. A majority should be enough.`;
+        this.weakness = ` But with ${target} ${action === 'crash' ? 'down' : 'paused'}, only ${Math.round(100 * answered)} % of the requests succeeded. A majority should be enough.`;
       return failure !== null || this.weakness !== '';
     });
   }
@@ -160,13 +160,13 @@ class Check {
     if (this.doubt)
       return {
         verdict: 'unsure',
-        says: `No verdict after ${runs}. ${this.doubt.says}`,
+        says: `Inconclusive after ${runs}. ${this.doubt.says}`,
         doubted: this.doubt.run,
       };
     // A storm can silence right code too, but only every second seed is one.
-    const note = silent.length > 0 ? ` In ${silent.length} of them, hardly any request was answered.` : '';
+    const note = silent.length > 0 ? ` In ${silent.length} of them, hardly any request succeeded.` : '';
     if (silent.length > done / 2)
-      return { verdict: 'unsure', says: `No verdict after ${runs}.${note}`, doubted: silent[0] };
+      return { verdict: 'unsure', says: `Inconclusive after ${runs}.${note}`, doubted: silent[0] };
     const says = `No failure in ${runs}.${note}${this.weakness} ${this.leftOut}`;
     return { verdict: 'passed', says: says.trimEnd() };
   }

@@ -16,7 +16,7 @@ const KINDS: Record<FaultKind, { actions: readonly string[]; title: string; one:
   loss: { actions: ['loss'], title: 'loss', one: 'lossy link' },
   duplicate: { actions: ['duplicate'], title: 'duplicates', one: 'duplicating link' },
   delay: { actions: ['latency'], title: 'delays', one: 'slow link' },
-  clock: { actions: ['skew', 'drift'], title: 'wrong clocks', one: 'wrong clock' },
+  clock: { actions: ['skew', 'drift'], title: 'clock skew', one: 'skewed clock' },
 };
 export const FAULT_KINDS = Object.keys(KINDS) as FaultKind[];
 

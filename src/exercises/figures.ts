@@ -14,18 +14,18 @@ const WORDS: Record<
   { title: string; unit: string; says: (value: number, limit: number) => string }
 > = {
   messages: {
-    title: 'Messages for an operation',
+    title: 'Messages per operation',
     unit: '',
     says: (value, limit) =>
       limit === 0
         ? 'Your nodes send messages to each other. This exercise allows none.'
-        : `Your nodes need ${value} messages for an operation. The limit is ${limit}. This average includes the reads.`,
+        : `Your nodes need ${value} messages per operation. The limit is ${limit}. This average includes the reads.`,
   },
   answered: {
-    title: 'Answered',
+    title: 'Success rate',
     unit: '%',
     says: (value, limit) =>
-      `Without faults, your nodes answer ${value} % of the requests. They must answer ${limit} %.`,
+      `Without faults, your nodes serve ${value} % of the requests. They must serve ${limit} %.`,
   },
   median: {
     title: 'Seen by all, median',
@@ -34,7 +34,7 @@ const WORDS: Record<
       `Half of the values need ${value} s or more to reach all nodes. The limit is ${limit} s.`,
   },
   longest: {
-    title: 'Seen by all, slowest',
+    title: 'Seen by all, max',
     unit: 's',
     says: (value, limit) => `A value needs ${value} s to reach all nodes. The limit is ${limit} s.`,
   },
@@ -89,7 +89,7 @@ export function pastLimit(
     if (answeredShare(asked) < (ALWAYS_ANSWERED.includes(type) ? 1 : 0.5))
       return {
         id: 'answered',
-        says: `Without faults, your nodes answer only ${asked.filter(isServed).length} of ${asked.length} requests “${type}”. The others fail or take over 1 s.`,
+        says: `Without faults, your nodes serve only ${asked.filter(isServed).length} of ${asked.length} requests “${type}”. The others fail or take over 1 s.`,
       };
   }
   const past = figures.find(({ value, limit, isMinimum }) => (isMinimum ? value < limit : value > limit));

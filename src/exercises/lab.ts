@@ -11,7 +11,7 @@ import { nodeIdsOf, INVARIANTS, scenarioOf } from './scenario';
 /** The first of these that the exercise has is offered. */
 const BREAKS = [
   { fault: 'crash', does: 'crash n1', says: 'Crash n1, and see what it still knows after a restart.' },
-  { fault: 'partition', does: 'isolate n1', says: 'Cut n1 off, and see what it misses.' },
+  { fault: 'partition', does: 'isolate n1', says: 'Isolate n1, and see what it misses.' },
   { fault: 'pause', does: 'pause n1', says: 'Pause n1, and see what the others do meanwhile.' },
 ];
 
@@ -25,7 +25,7 @@ export function labOf(given: Exercise, program: Program): Lab {
   const failure: Outcome = {
     id: INVARIANTS[0],
     title: 'A failure of your code',
-    help: `A wrong answer or an error, with ${title}.`,
+    help: `A wrong response or an error, with ${title}.`,
     when: { invariant: INVARIANTS[0] },
     untilSec: endUsOf(program) / 1e6,
     aim: aimOf(exercise),
@@ -33,7 +33,7 @@ export function labOf(given: Exercise, program: Program): Lab {
   return {
     ...ownLab(scenarioOf(exercise, program)),
     invitation: {
-      is: `${nodes} your code. Clients ask for 7 s, and once more at ${lastSec} s.`,
+      is: `${nodes} your code. Clients send requests for 7 s, and once more at ${lastSec} s.`,
       try: ofFirst(says),
     },
     firstBreak: ofFirst(does),

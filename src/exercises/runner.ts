@@ -67,7 +67,7 @@ function freeMessages(exercise: Exercise, nodes: readonly SeenNode[]): number {
 function doubtOf({ doubt, baseline }: Memo): string {
   for (const [node, { asked, answered }] of baseline) {
     if (asked >= 10 && answered < asked / 4)
-      return `${node} answered only ${answered} of ${asked} requests while nothing failed.`;
+      return `${node} served only ${answered} of ${asked} requests while nothing failed.`;
   }
   return doubt;
 }

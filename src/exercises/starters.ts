@@ -7,7 +7,7 @@ let timer;
 node.show(() => ({ term, leader }));
 node.on('leader', () => ({ term, leader }));
 
-// Call this with the term of each message and answer.
+// Call this with the term of each message and response.
 function seeTerm(other) {
   if (other <= term) return;
   term = other;
@@ -68,7 +68,7 @@ async function commitRequest(request) {
   // Append the entry to a log, and replicate it.
   // Apply it only when it is committed.
   // A log gets 400 entries: store each under its own key,
-  // and go back by many when a follower refuses.
+  // and go back by many when a follower rejects them.
   return applyEntry({ term, request });
 }
 
@@ -132,7 +132,7 @@ node.show(() => ({ last })); // Its card shows this.
 
 node.on('echo', (body) => {
   last = body.echo;
-  // Return the answer here.
+  // Return the response here.
 });
 `,
   ids: `let count = 0;
@@ -241,7 +241,7 @@ node.on('read', async () => ({ value: await readSum() }));
   register: `const copies = node.disk.get('copies') ?? {};
 node.show(() => ({ copies })); // Its card shows this.
 
-// What a node does with its own copy.
+// What a node does with its own replica.
 const local = {
   get: ({ key }) => ({ copy: copies[key] }),
   put: ({ key, copy }) => {
@@ -252,7 +252,7 @@ const local = {
 node.on('get', local.get);
 node.on('put', local.put);
 
-// Asks all nodes, also this one, and gives the answers
+// Queries all nodes, also this one. Returns the responses
 // of the first majority. It throws after a timeout.
 function askMajority(body) {
   const half = node.ids.length / 2;

@@ -19,7 +19,7 @@ export interface Task {
 }
 
 const BROADCAST: Example[] = [
-  { ask: "{ type: 'broadcast', message: 7 }", answer: '{}', note: 'The answer confirms the value.' },
+  { ask: "{ type: 'broadcast', message: 7 }", answer: '{}', note: 'The response acknowledges the value.' },
   { ask: "{ type: 'read' }", answer: '{ messages: [7, 3] }', note: 'In any order.' },
   {
     ask: "{ type: 'topology', topology: { n1: ['n2', 'n4'], … } }",
@@ -28,7 +28,7 @@ const BROADCAST: Example[] = [
   },
 ];
 const COUNTER: Example[] = [
-  { ask: "{ type: 'add', delta: 3 }", answer: '{}', note: 'Always above 0. The answer confirms it.' },
+  { ask: "{ type: 'add', delta: 3 }", answer: '{}', note: 'Always above 0. The response acknowledges it.' },
   { ask: "{ type: 'read' }", answer: '{ value: 42 }' },
 ];
 const REGISTER: Example[] = [
@@ -49,14 +49,14 @@ const STORE: Example[] = [
   {
     ask: "{ type: 'cas', key: 'x', from: 4, to: 7, create_if_not_exists: true }",
     answer: '{}',
-    note: 'To lin-kv: compare and set. Error 22 if the value is not 4.',
+    note: 'To lin-kv: compare-and-set. Error 22 if the value is not 4.',
   },
 ];
 
 export const TASKS: Record<ExerciseId, Task> = {
   echo: {
-    summary: 'Answer a message.',
-    task: 'Your code is one node. Clients, called c1, c2 and so on, send it messages of the type `echo`. Answer each with the value that came, in a field called `echo`.\n\n`node.on(type, handler)` handles a type of message. The handler gets the body of the message. The object that it returns is the answer.',
+    summary: 'Respond to a message.',
+    task: 'Your code is one node. Clients, called c1, c2 and so on, send it messages of the type `echo`. Respond to each with the value that came, in a field called `echo`.\n\n`node.on(type, handler)` handles a type of message. The handler gets the body of the message. The object that it returns is the response.',
     messages: [
       {
         ask: "{ type: 'echo', echo: 'hello 1' }",
@@ -65,13 +65,13 @@ export const TASKS: Record<ExerciseId, Task> = {
       },
     ],
     hints: [
-      'The answer is an object with one field, `echo`.',
+      'The response is an object with one field, `echo`.',
       'End the handler with `return { echo: body.echo };`.',
     ],
   },
   ids: {
-    summary: 'Never give the same id twice, also after a crash.',
-    task: 'Three nodes run your code. Answer each `generate` with an id that no node has given before. The nodes may send no messages to each other.\n\nNodes crash and pause, and their clocks jump and drift. After a crash your code starts again from its first line, and all variables are lost. Only the disk survives: `node.disk.set(key, value)` and `node.disk.get(key)`.\n\nThe starter looks right. Check it first, and see how it fails.',
+    summary: 'Never generate the same id twice, even after a crash.',
+    task: 'Three nodes run your code. Respond to each `generate` with an id that no node has returned before. The nodes may send no messages to each other.\n\nNodes crash and pause, and their clocks jump and drift. After a crash your code starts again from its first line, and all variables are lost. Only the disk survives: `node.disk.set(key, value)` and `node.disk.get(key)`.\n\nThe starter looks right. Check it first, and see how it fails.',
     messages: [
       {
         ask: "{ type: 'generate' }",
@@ -80,67 +80,71 @@ export const TASKS: Record<ExerciseId, Task> = {
       },
     ],
     hints: [
-      'What is `count` after a crash? Which ids does the node give then?',
-      "Start with `node.disk.get('count') ?? 0`. Store each new count before you answer.",
+      'What is `count` after a crash? Which ids does the node return then?',
+      "Start with `node.disk.get('count') ?? 0`. Store each new count before you respond.",
     ],
   },
   spread: {
-    summary: 'Bring each value to all five nodes.',
-    task: 'Five nodes run your code. A client gives a value to one of them with `broadcast`. Bring it to all others. At the end, a `read` at any node must list every confirmed value, and no invented one.\n\n`node.send(to, { type, … })` sends a message. You may make up types, each with its own handler. `node.peers` names all other nodes.\n\nNothing fails yet. On average, the nodes may send each other 4 messages for an operation, which is one request of a client. Half of them are reads.',
+    summary: 'Broadcast each value to all five nodes.',
+    task: 'Five nodes run your code. A client gives a value to one of them with `broadcast`. Deliver it to all others. At the end, a `read` at any node must list every acknowledged value, and no invented one.\n\n`node.send(to, { type, … })` sends a message. You may make up types, each with its own handler. `node.peers` names all other nodes.\n\nNothing fails yet. On average, the nodes may send each other 4 messages per operation, which is one client request. Half of them are reads.',
     messages: BROADCAST,
     hints: [
-      "Pass a value on: `for (const peer of neighbours) node.send(peer, { type: 'broadcast', message })`.",
-      'The grid has a cycle. Pass on only a value that is new to you, and not back to `from`.',
+      "Forward a value: `for (const peer of neighbours) node.send(peer, { type: 'broadcast', message })`.",
+      'The grid has a cycle. Forward only a value that is new to you, and not back to `from`.',
     ],
   },
   broadcast: {
     summary: 'Lose no value when the network fails.',
-    task: 'Bring every value of a `broadcast` to all five nodes. Now the network splits, and it loses, repeats and delays messages. No node crashes.\n\nAll faults end by 7 s. At 10 s, a `read` at any node must list every confirmed value.\n\n`await node.rpc(to, body, timeoutMs)` sends a message and waits for the answer. It throws if none comes in time. `await sleep(ms)` and `setInterval` work too.\n\nWithout faults, the nodes may send each other 10 messages for an operation. Answers count too.',
+    task: 'Deliver every value of a `broadcast` to all five nodes. Now the network partitions, and it loses, ' +
+'duplicates and delays messages. No node crashes.\n\nAll faults end by 7 s. At 10 s, a `read` at any ' +
+'node must list every acknowledged value.\n\n`await node.rpc(to, body, timeoutMs)` sends a message and ' +
+'waits for the response. It throws if none comes in time. `await sleep(ms)` and `setInterval` work ' +
+'too.\n\nWithout faults, the nodes may send each other 10 messages per operation. Responses count too.',
     messages: BROADCAST,
     hints: [
-      '`node.send` never tells you that a message was lost. Only an answer shows that it arrived.',
+      '`node.send` never tells you that a message was lost. Only a response shows that it arrived.',
       'Write an `async` function that calls `node.rpc` in a loop, with `try` and `catch`, until it succeeds. Start it for each receiver, without `await`.',
     ],
   },
   thrift: {
     summary: 'Reach 25 nodes quickly and cheaply.',
-    task: 'Broadcast again, now with 25 nodes and 100 requests a second. A message takes 100 ms. Each node can reach every other one.\n\nWithout faults, the nodes may send each other 20 messages for an operation. Answers count too. Half of the values must be seen by all nodes within 1 s, and every value within 2 s.\n\nThe network still splits until 7 s. At 10 s, every node must have every confirmed value.',
+    task: 'Broadcast again, now with 25 nodes and 100 req/s. A message takes 100 ms. Each node can reach every other one.\n\nWithout faults, the nodes may send each other 20 messages per operation. Responses count too. Half of the values must be seen by all nodes within 1 s, and every value within 2 s.\n\nThe network still partitions until 7 s. At 10 s, every node must have every acknowledged value.',
     messages: BROADCAST,
     hints: [
-      'One message can carry many values. Collect them, and send them with `setInterval`.',
-      'Paths in the grid are long. Let all nodes talk only to `node.ids[0]`. Keep for each receiver the values that it has not confirmed.',
+      'One message can carry many values. Batch them, and send them with `setInterval`.',
+      'Paths in the grid are long. Let all nodes talk only to `node.ids[0]`. Keep for each receiver the values that it has not acknowledged.',
     ],
   },
   counter: {
     summary: 'Count each add exactly once, on three nodes.',
-    task: 'Three nodes keep one counter. Clients send `add` to any of them. A `read` may be behind for a while. But at 10 s, every node must read the sum of all confirmed adds. An add without an answer may count or not.\n\nUntil 7 s, nodes crash and pause, and their clocks jump and drift. The network splits, and it loses, repeats and delays messages between nodes. Only `node.disk` survives a crash.\n\nWithout faults, the nodes may send each other 5 messages for an operation: about 60 a second in all.',
+    task: 'Three nodes keep one counter. Clients send `add` to any of them. A `read` may be stale for a while. But at 10 s, every node must read the sum of all acknowledged adds. An add without a response may count or not.\n\nUntil 7 s, nodes crash and pause, and their clocks jump and drift. The network partitions, and it loses, duplicates and delays messages between nodes. Only `node.disk` survives a crash.\n\nWithout faults, the nodes may send each other 5 messages per operation: about 60 a second in all.',
     messages: COUNTER,
     hints: [
-      '“Add 3” does harm when it arrives twice. “n1 has counted 17 so far” does not.',
+      '“Add 3” counts twice if it arrives twice. “n1 has counted 17 so far” is idempotent.',
       'Keep a sum for each node, and your own on the disk. Send it to all peers every 200 ms. Keep the larger of two sums of a node. A read adds them up.',
     ],
   },
   cas: {
     summary: 'Share one value without losing an update.',
-    task: "Three nodes keep one counter again. This time, keep it in the store `lin-kv`, which never loses data. Ask it with `await node.rpc('lin-kv', body)`. Its errors are thrown, and have a `code`. Code 0 is a timeout: the request may still take effect.\n\nAt 10 s, every node must read the sum of all confirmed adds. An add that timed out may count or not.\n\nNodes pause, and messages come late, some by seconds. Without faults, 95 % of the requests must be answered within 1 s.",
+    task: "Three nodes keep one counter again. This time, keep it in the store `lin-kv`, which never loses data. Call it with `await node.rpc('lin-kv', body)`. Its errors are thrown, and have a `code`. Code 0 is a timeout: the request may still take effect.\n\nAt 10 s, every node must read the sum of all acknowledged adds. An add that timed out may count or not.\n\nNodes pause, and messages come late, some by seconds. Without faults, 95 % of the requests must succeed within 1 s.",
     messages: [...COUNTER, ...STORE],
     hints: [
       'Two nodes read 4 at the same time. What does each of them write?',
-      'Use `cas`. After error 22, read and try again. After a timeout, throw the error on: a second try could count twice.',
+      'Use `cas`. After error 22, read again and retry. After a timeout, rethrow the error: a retry could count twice.',
     ],
   },
   register: {
-    summary: 'Make three copies look like one.',
-    task: 'Three nodes store values by key, without a leader. They must be linearizable: once a value has been confirmed or read, no later `read` may give an older one.\n\nNodes crash and pause, and their clocks jump and drift. The network splits, and it loses, repeats and delays messages. A request may time out during a fault, but no answer may be wrong. At 10 s, every node must answer.\n\nFor a key without a value, `throw node.error(20)`.\n\nWithout faults, answer 95 % of the requests, with 10 messages between nodes for an operation.',
+    summary: 'Make three replicas look like one.',
+    task: 'Three nodes store values by key, without a leader. They must be linearizable: once a value has been acknowledged or read, no later `read` may give an older one.\n\nNodes crash and pause, and their clocks jump and drift. The network partitions, and it loses, duplicates and delays messages. A request may time out during a fault, but no response may be wrong. At 10 s, every node must respond.\n\nFor a key without a value, `throw node.error(20)`.\n\nWithout faults, serve 95 % of the requests, with 10 messages between nodes per operation.',
     messages: REGISTER,
     hints: [
       'Store each value with a version. A write asks a majority for the highest version, then stores a higher one at a majority. Two writes need different versions, even on one node.',
-      'A read may find a value that only one node has so far. Store it at a majority before you answer.',
+      'A read may find a value that only one node has so far. Store it at a majority before you respond.',
     ],
   },
   election: {
     summary: 'Elect at most one leader in each term.',
-    task: 'Three nodes elect a leader. Each election has a higher number, its term. Clients ask any node for its term and the leader of that term.\n\nNo term may ever have two leaders. A leader that is down or cut off must be replaced within 3 s. All faults end by 7 s. At 10 s, all nodes must name the same leader and term.\n\nNodes crash and pause, and their clocks jump and drift. The network splits, and it loses, repeats and delays messages. Only `node.disk` survives a crash.\n\nThe starter has timers and heartbeats. Add the votes.',
+    task: 'Three nodes elect a leader. Each election has a higher number, its term. Clients ask any node for its term and the leader of that term.\n\nNo term may ever have two leaders. A leader that is down or isolated must be replaced within 3 s. All faults end by 7 s. At 10 s, all nodes must name the same leader and term.\n\nNodes crash and pause, and their clocks jump and drift. The network partitions, and it loses, duplicates and delays messages. Only `node.disk` survives a crash.\n\nThe starter has timers and heartbeats. Add the votes.',
     messages: [
       {
         ask: "{ type: 'leader' }",
@@ -150,29 +154,29 @@ export const TASKS: Record<ExerciseId, Task> = {
     ],
     hints: [
       'A candidate votes for itself, and asks its peers with `node.rpc`. A node has one vote in each term. A majority wins.',
-      'Store term and vote on the disk before you answer. When a vote arrives, check that you are still in the term in which you asked.',
+      'Store term and vote on the disk before you respond. When a vote arrives, check that you are still in the term in which you asked.',
     ],
   },
   raft: {
     summary: 'Build a key-value store on a replicated log.',
-    task: 'Five nodes keep a linearizable store. Write Raft, as in Figure 2 of its paper.\n\nVote once a term, and never for a log older than yours: compare the last entries’ terms, then the lengths.\n\nThe leader logs each request with its term. It sends followers their missing entries, with the index and term of the entry before. A follower that lacks that entry refuses; otherwise it replaces conflicting entries. Once a majority stores an entry of the leader’s term, it and all earlier entries are committed. Apply these in order.\n\nNodes, links and clocks fail until 7 s. At 10 s, every node must answer. Without faults, answer 90 %, with 20 messages an operation.',
+    task: 'Five nodes keep a linearizable store. Write Raft, as in Figure 2 of its paper.\n\nVote once a term, and never for a log older than yours: compare the last entries’ terms, then the lengths.\n\nThe leader logs each request with its term. It sends followers their missing entries, with the index and term of the entry before. A follower that lacks that entry rejects them; otherwise it replaces conflicting entries. Once a majority stores an entry of the leader’s term, it and all earlier entries are committed. Apply these in order.\n\nNodes, links and clocks fail until 7 s. At 10 s, every node must respond. Without faults, serve 90 %, with 20 messages per operation.',
     paper: { title: 'The Raft paper (PDF)', url: 'https://raft.github.io/raft.pdf' },
     messages: [
       ...REGISTER,
       {
         ask: "{ type: 'cas', key: 0, from: 7, to: 9 }",
         answer: '{}',
-        note: 'Compare and set. Error 22 if the value is not 7. Error 20 if there is none.',
+        note: 'Compare-and-set. Error 22 if the value is not 7. Error 20 if there is none.',
       },
     ],
     hints: [
       'Keep term, vote and log on the disk. Put reads into the log too: a leader may have been replaced without knowing it.',
-      'Count copies only for entries of your own term; older ones are committed with them. Messages come late: ignore those of older terms, and cut a log only at a conflict.',
+      'Count replicas only for entries of your own term; older ones are committed with them. Messages come late: ignore those of older terms, and truncate a log only at a conflict.',
     ],
   },
   limiter: {
     summary: 'Share one token bucket among three gateways.',
-    task: 'Three gateways share one token bucket. It holds 5 tokens and starts full. A token takes 200 ms to refill, and time with a full bucket does not count. Allow a `take` only if you can take a token. So in any span of t seconds, at most 5 + 5 t requests are allowed.\n\nYou may keep the bucket in the store `lin-kv`, which never loses data.\n\nGateways crash and pause, and their clocks jump and drift. Messages are lost, repeated and delayed. When in doubt, deny or fail.\n\nWithout faults, use 90 % of the tokens that a perfect bucket would use, also when all requests come to one gateway. Answer 95 % within 1 s.',
+    task: 'Three gateways share one token bucket. It holds 5 tokens and starts full. A token takes 200 ms to refill, and time with a full bucket does not count. Allow a `take` only if you can take a token. So in any span of t seconds, at most 5 + 5 t requests are allowed.\n\nYou may keep the bucket in the store `lin-kv`, which never loses data.\n\nGateways crash and pause, and their clocks jump and drift. Messages are lost, duplicated and delayed. When in doubt, deny or fail.\n\nWithout faults, use 90 % of the tokens that a perfect bucket would use, also when all requests come to one gateway. Serve 95 % within 1 s.',
     messages: [
       { ask: "{ type: 'take' }", answer: '{ allowed: true }', note: 'False without a token.' },
       ...STORE,
@@ -185,7 +189,7 @@ export const TASKS: Record<ExerciseId, Task> = {
   },
   payment: {
     summary: 'Charge each order once, however often it is sent.',
-    task: 'Three nodes take payments. A client sends `pay` for an order. It may send the same order again to any node, even while the first try still runs.\n\nCall the `bank`, which takes 200 ms and charges every call. It must never charge an order twice. Answer with its receipt. A retry may wait for that, or `throw node.error(11)`. Once an order is confirmed, its retries must give the same receipt.\n\nThe store `lin-kv` never loses data. Nodes crash and pause, and their clocks jump. Messages are lost, repeated and delayed. A call that timed out may have worked. After a fault, an order may stay unanswered.',
+    task: 'Three nodes take payments. A client sends `pay` for an order. It may send the same order again to any node, even while the first attempt still runs.\n\nCall the `bank`, which takes 200 ms and charges every call. It must never charge an order twice. Respond with its receipt. A retry may wait for that, or `throw node.error(11)`. Once an order is confirmed, its retries must give the same receipt.\n\nThe store `lin-kv` never loses data. Nodes crash and pause, and their clocks jump. Messages are lost, duplicated and delayed. A call that timed out may have worked. After a fault, an order may get no response.',
     messages: [
       {
         ask: "{ type: 'pay', order: 7, amount: 25 }",
@@ -196,8 +200,8 @@ export const TASKS: Record<ExerciseId, Task> = {
       ...STORE,
     ],
     hints: [
-      'The first try has stored nothing when the retry arrives. Claim the order with `cas` before you call the bank. Only the try that wins may charge.',
-      'Store the receipt before you answer. Never release a claim after a timeout, and let none expire: the bank may have charged.',
+      'The first attempt has stored nothing when the retry arrives. Claim the order with `cas` before you call the bank. Only the attempt that wins may charge.',
+      'Store the receipt before you respond. Never release a claim after a timeout, and let none expire: the bank may have charged.',
     ],
   },
 };

@@ -40,6 +40,6 @@ export function withTerms(
 export function waitText(program: Program): string {
   const { waitSec } = termsOf(program);
   return waitSec > WAIT_SEC.least
-    ? `The nodes had ${waitSec} s to agree at the end, not ${WAIT_SEC.least} s.`
+    ? `The nodes had ${waitSec} s to converge at the end, not ${WAIT_SEC.least} s.`
     : '';
 }

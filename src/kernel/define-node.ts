@@ -167,7 +167,7 @@ function dispatchByName(
 /** The default of `summary`. */
 export function requestsSummary(): NodeSummary {
   const value = { metric: 'requests.completed', stat: 'rate' } as const;
-  return { headline: { value, unit: '/s', help: 'requests answered per second' }, meters: [] };
+  return { headline: { value, unit: '/s', help: 'throughput: requests served per second' }, meters: [] };
 }
 
 function inspectWithTraits(traits: readonly AnyTrait[], state: unknown): Plain {

@@ -101,10 +101,10 @@ export function typedInputProblem(model: Model, input: Input): string | null {
 function knobProblem({ nodes, groups }: Model, { target, args }: Input): string | null {
   const knob = parseParamTarget(target);
   const members = knob ? groups.get(knob.node) : undefined;
-  if (!knob || !members) return `${target} is not a knob: there is no node called ${knob?.node ?? ''}.`;
+  if (!knob || !members) return `${target} is not a setting: there is no node called ${knob?.node ?? ''}.`;
   for (const index of members) {
     const specs = nodes[index].kind.params;
-    if (!Object.hasOwn(specs, knob.param)) return `${knob.node} has no knob called ${knob.param}.`;
+    if (!Object.hasOwn(specs, knob.param)) return `${knob.node} has no setting called ${knob.param}.`;
     const spec = specs[knob.param];
     const problem = paramProblem(target, spec, coerceValue(spec, args[0]));
     if (problem !== null) return problem;

@@ -94,14 +94,14 @@ export const ACTIONS = {
     target: 'link',
     lasts: true,
     closedBy: ['restore', ...HEAL],
-    arg: { unit: 'ratio', title: 'sent twice', default: 0.2 },
+    arg: { unit: 'ratio', title: 'duplicated', default: 0.2 },
     title: 'Duplicate messages',
   },
   reorder: {
     target: 'link',
     lasts: true,
     closedBy: ['restore', ...HEAL],
-    arg: { unit: 'ratio', title: 'overtaken', default: 0.3 },
+    arg: { unit: 'ratio', title: 'reordered', default: 0.3 },
     title: 'Reorder messages',
   },
   restore: { target: 'link', lasts: false, title: 'Restore' },
@@ -140,7 +140,7 @@ export function takesDown(action: string): boolean {
   return action === 'crash' || action === 'kill';
 }
 
-const UNIT_LABELS = { factor: 'a factor', duration: 'a duration', ratio: 'a share', bytes: 'bytes' } as const;
+const UNIT_LABELS = { factor: 'a factor', duration: 'a duration', ratio: 'a ratio', bytes: 'bytes' } as const;
 
 /** The problem with the argument of an action, in a sentence, or null. Values of knobs are checked by their specs. */
 export function argProblem(action: string, args: readonly ParamValue[]): string | null {

@@ -90,13 +90,13 @@ export interface NameList {
 const RESPONSE_TIME: MetricSpec = {
   type: 'histogram',
   unit: 'ms',
-  help: 'time from a request to its successful answer, as the client sees it',
+  help: 'latency of successful requests, as the client sees it',
   better: 'less',
 };
 const ANSWER_TIME: MetricSpec = {
   type: 'histogram',
   unit: 'ms',
-  help: 'time from a request to its end, including errors, refusals and timeouts',
+  help: 'latency of all requests, including errors, rejections and timeouts',
   better: 'less',
 };
 

@@ -8,6 +8,6 @@ export const MAX_SAME_TIME = 1_000_000;
 
 export function livelockError(node: string): TooMuch {
   return new TooMuch(
-    `Time stands still, because ${node} sends and is answered without any delay. Give its links a latency.`,
+    `Time stands still, because ${node} sends and gets responses without any delay. Give its links a latency.`,
   );
 }

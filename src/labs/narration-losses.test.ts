@@ -57,7 +57,7 @@ describe.each(ids)('the line of %s', { timeout: 60_000 }, (id) => {
     const lost = (): number => Math.round(runViewOf(session).count(metric, 0));
     for (const sec of [5, 7, 9, 11, 13, 16, 20, 24, 32]) {
       const line = lineAt(session, sec);
-      if (lost() > 0) expect(line).not.toMatch(/all is well|notice nothing|no request was lost/i);
+      if (lost() > 0) expect(line).not.toMatch(/the system has recovered|notice nothing|no request was lost/i);
       if (sec === 24)
         expect(line.split('. ')[1], line).toMatch(
           /^\d+ .*(lost|twice|half done|skipped|missed|overwritten|never arrived|logged out)/,
@@ -100,7 +100,7 @@ it('the line says why the traffic of a client does not rise behind a cut', async
     '17s crash c1',
     '18s spike c1 10x',
   ]);
-  expect(lineAt(session, 16)).toMatch(/^The traffic from c1 does not rise: a client waits for its answer/);
+  expect(lineAt(session, 16)).toMatch(/^The traffic from c1 does not rise: a client waits for each response/);
   expect(lineAt(session, 19)).toMatch(/^The traffic from c1 does not rise: it does not run/);
 });
 

@@ -81,7 +81,7 @@ function wrongBlame(session: Session, text: string, alone: ReturnType<typeof sin
   )
     return [`with the first fault alone only ${alone.failed} of ${failed} fail`];
   const addsNothing = failed >= 10 && failed === alone.failed && answered === alone.answered;
-  const tellsLosses = /\d requests (from .* )?(failed|got|were)/.test(text);
+  const tellsLosses = /\d requests (from .* )?(failed|timed out|got|were)/.test(text);
   return addsNothing && tellsLosses && !blamesFirst ? ['the second fault has caused none of it'] : [];
 }
 
@@ -123,7 +123,7 @@ describe('the line with two faults', { timeout: LONG ? 1_800_000 : 60_000 }, () 
       'zero-trust',
       'app',
       'audit',
-      /^audit crashed\. Nobody is served because app is still down: \d+ requests/,
+      /^audit crashed\. No request is served because app is still down: \d+ requests/,
     ],
     ['live-voting', 'intake', 'store', /^store crashed\. .* because intake is still down/],
     ['outbox', 'database', 'relay', /^relay crashed\. Nobody is served because database is still down: \d+/],

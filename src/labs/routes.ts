@@ -60,7 +60,7 @@ const LISTED: Routes = [
   },
   {
     id: 'truth',
-    title: 'Agree on one truth',
+    title: 'Keep replicas consistent',
     labs: [
       'consistency-models',
       'quorum-store',

@@ -27,7 +27,7 @@ function system(title: string, kind: string, params: Record<string, number>, lea
 
 export const sideBySide: SideBySide = {
   seeds: 20,
-  note: 'Five servers each, with the same clients and faults. All allow 1 s of silence. Raft and Multi-Paxos add up to 0.3 s at random, and Zab 0.2 s for late votes.',
+  note: 'Five servers each, with the same clients and faults. All time out after 1 s of silence. Raft and Multi-Paxos add up to 0.3 s at random, and Zab 0.2 s for late votes.',
   systems: [
     system(
       'Raft',
@@ -40,8 +40,8 @@ export const sideBySide: SideBySide = {
   ],
   rows: [
     {
-      title: 'Pause after a crash',
-      help: 'the leader crashes; time without answers',
+      title: 'Downtime after a crash',
+      help: 'the leader crashes; time without responses',
       leader: 's5',
       knobs: { 'clients.sessions': 2 },
       inputs: ['2s crash s5'],
@@ -51,7 +51,7 @@ export const sideBySide: SideBySide = {
       reads: { as: 'pause' },
     },
     {
-      title: 'A confirmed write is lost',
+      title: 'An acknowledged write is lost',
       help: 'the leader and one more server crash',
       leader: 's5',
       // The only writer swaps the value that it wrote last. That fails only when this write is gone.
@@ -63,7 +63,7 @@ export const sideBySide: SideBySide = {
       reads: { as: 'runs', isHarm: true },
     },
     {
-      title: 'An open write survives',
+      title: 'An uncommitted write survives',
       help: 'one follower has it; the leader crashes',
       leader: 's5',
       knobs: { 'clients.keys': 1, 'c1.to': 's5', 'c1.giveUpAfterMs': 1 },
@@ -81,7 +81,7 @@ export const sideBySide: SideBySide = {
     },
     {
       title: 'B is applied without A',
-      help: 'a cut-off leader of three logs A, then B',
+      help: 'an isolated leader of three logs A, then B',
       leader: 's3',
       knobs: B_WITHOUT_A.knobs,
       // The swap expects C, so it fails when B was applied after C.
@@ -92,7 +92,7 @@ export const sideBySide: SideBySide = {
       reads: { as: 'runs', isHarm: true },
     },
     {
-      title: 'Messages for a write',
+      title: 'Messages per write',
       help: 'between servers, without heartbeats',
       leader: 's5',
       knobs: { 'c1.to': 's5' },

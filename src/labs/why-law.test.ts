@@ -18,7 +18,7 @@ import { labEntries } from './index';
 import { openLab, testedLabs } from './testing/open-lab';
 import { part, runSystem, systemOf } from './testing/own-system';
 
-const ENGINE_WORDS = /\b(timer|hop|invariant|input|undefined|null|NaN|timedOut|serve done)\b|[a-z][A-Z]|->/;
+const ENGINE_WORDS = /\b(timer|hop|input|undefined|null|NaN|timedOut|serve done)\b|[a-z][A-Z]|->/;
 
 async function broken(id: string): Promise<Session> {
   const { lab } = await openLab(id);
@@ -59,7 +59,7 @@ function messagesOf(session: Session, { request, captions }: Replay): { kind: st
   return found;
 }
 
-const ACTIONS = { crashed: 'crash', killed: 'kill', paused: 'pause', split: 'partition', told: 'do' };
+const ACTIONS = { crashed: 'crash', killed: 'kill', paused: 'pause', partitioned: 'partition', ran: 'do' };
 
 /** How many captions each pattern has checked. */
 const matches = new Map<string, number>();
@@ -77,36 +77,36 @@ function checkClaims(session: Session, replay: Replay): void {
       ([a, b]) => has('send', ({ from, to }) => from === a && to === b),
     ],
     [
-      /^\{(\S+)\} (?:calls|passes it on to) \{(\S+)\}/,
+      /^\{(\S+)\} (?:calls|forwards it to) \{(\S+)\}/,
       ([a, b]) => has('send', ({ from, to }) => from === a && to === b),
     ],
     [/\{(\S+)\} is down/, ([id]) => !node(id).up],
-    [/\{(\S+)\} works \S+ times slower/, ([id]) => node(id).slow > 1],
-    [/\{(\S+)\} stands still/, ([id]) => node(id).pauses > 0],
+    [/\{(\S+)\} runs \S+ times slower/, ([id]) => node(id).slow > 1],
+    [/\{(\S+)\} is paused/, ([id]) => node(id).pauses > 0],
     [/never reaches \{(\S+)\}/, ([id]) => has('drop', ({ to }) => to === id)],
     [
       /\{(\S+)\}, behind ([\d,]+)/,
       ([id, n]) => gauge(`${id}.queueLength`) === Number(n.replace(',', '')) + 1,
     ],
     [
-      /(?:^|\. )\{(\S+)\} refuses it/,
+      /(?:^|\. )\{(\S+)\} rejects it/,
       ([id]) => has('send', ({ from, status }) => from === id && status === 'rejected'),
     ],
     [
-      /^\{(\S+)\} answers with an error/,
+      /^\{(\S+)\} responds with an error/,
       ([id]) => has('send', ({ from, status }) => from === id && status === 'failed'),
     ],
     [
-      /\{(\S+)\} gets its answer/,
+      /\{(\S+)\} gets its response/,
       ([id]) => has('deliver', ({ to, status }) => to === id && status === 'completed'),
     ],
     [
-      /\{(\S+)\} still has no answer/,
+      /\{(\S+)\} still has no response/,
       ([id]) => !has('deliver', ({ to, status }) => to === id && status === 'completed'),
     ],
     [/^The new (\w+) \{(\S+)\}/, ([mode, id]) => node(id).mode === mode],
     [
-      /After (\d+) tries/,
+      /After (\d+) attempts/,
       ([n], { node: id }) =>
         messages.filter(
           ({ kind, message }) => kind === 'send' && message.from === id && message.role === 'request',
@@ -119,7 +119,7 @@ function checkClaims(session: Session, replay: Replay): void {
         (unit === 's' ? 0.05 : 1),
     ],
     [
-      /[yY]ou (crashed|killed|paused|split|told)/,
+      /[yY]ou (crashed|killed|paused|partitioned|ran)/,
       ([verb], { atUs }) =>
         session.branch.inputs.some(
           (input) => input.action === ACTIONS[verb as keyof typeof ACTIONS] && input.atUs <= atUs,
@@ -176,7 +176,7 @@ it('Why? tells of a request that still waits', () => {
   const { session } = runSystem(systemOf(clients, part('api', 'service')), 12, ['6s pause api']);
   const replay = buildReplay(session, { about: null, untilUs: session.playheadUs });
   if (!replay) throw new Error('There is nothing to replay.');
-  expect(replay.captions.at(-1)?.says).toContain('still has no answer');
+  expect(replay.captions.at(-1)?.says).toContain('still has no response');
   checkClaims(session, replay);
 });
 

@@ -149,6 +149,6 @@ export function readSystem(of: string, system: unknown, invariantIds?: readonly 
   for (const [i, { params = {} }] of (system as Scenario).nodes.entries())
     fieldsOf(params, `nodes.${i}.params of the scenario`);
   const unknown = invariantIds?.find((id) => !wholeCatalogue.invariant(id));
-  if (unknown !== undefined) throw new UsageError(`There is no promise called ${unknown}.`);
+  if (unknown !== undefined) throw new UsageError(`There is no invariant called ${unknown}.`);
   return ownSubject(OWN_NAME, checked.value, [...new Set(invariantIds ?? invariantsOfCopy(checked.value))]);
 }

@@ -36,7 +36,7 @@ const SEEDS = '1..20';
 export function readSweep(host: Host, found: Subject, options: SweepWords): Sweep {
   const { vary = [] } = options;
   if (vary.length > 2)
-    throw new UsageError(`A sweep varies at most two knobs with --vary, not ${vary.length}.`);
+    throw new UsageError(`A sweep varies at most two settings with --vary, not ${vary.length}.`);
   const valueOf = valueIn(host, found.scenario);
   const axes = vary.map((one) => {
     const read = typeof one === 'string' ? parseAxis(one, valueOf) : axisOf(...one, valueOf);

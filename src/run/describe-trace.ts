@@ -24,10 +24,10 @@ export function messagePhrase(message: Message): string {
 }
 
 const STATUS_ADJECTIVES = {
-  completed: 'good',
+  completed: 'successful',
   degraded: 'fallback',
   failed: 'failed',
-  rejected: 'refusing',
+  rejected: 'rejecting',
   timedOut: 'timed-out',
   cancelled: 'cancelled',
   dropped: 'dropped',
@@ -36,7 +36,7 @@ const STATUS_ADJECTIVES = {
 
 export const LOSS_REASON_TEXT: Readonly<Record<LossReason, string>> = {
   cut: 'the link is cut',
-  down: 'nobody is there',
+  down: 'the receiver is down',
   loss: 'the link loses messages',
   input: 'dropped by hand',
 };
@@ -105,7 +105,7 @@ export function describeEntry(
       return { text: `${id} ${(entry.subject as LifecycleEntry).what}`, tone: 'warn', node };
     case 'invariant': {
       const { title, says } = entry.subject as { title: string; says: string };
-      return { text: reportsFindings(model) ? says : `${title}: broken. ${says}`, tone: 'bad', node: null };
+      return { text: reportsFindings(model) ? says : `${title}: violated. ${says}`, tone: 'bad', node: null };
     }
     case 'span':
       return null;
@@ -134,10 +134,10 @@ export function describeLocalEvent(model: Model, node: number, subject: Named | 
   if (!('purpose' in subject)) return steps?.timer?.(subject) ?? steps?.events?.[name] ?? general;
   const policy = subject.policy.replaceAll('-', ' ');
   return {
-    giveUp: '{me} gives a call up: no answer in time',
-    refused: `{me} makes no call: ${policy === '' ? 'it has nobody to ask' : `its ${policy} refuses`}`,
-    retry: '{me} tries a call again',
-    hedge: '{me} sends a second copy',
+    giveUp: '{me} times out on a call',
+    refused: `{me} makes no call: ${policy === '' ? 'it has no target' : `its ${policy} rejects it`}`,
+    retry: '{me} retries a call',
+    hedge: '{me} sends a hedged request',
     wait: '{me} asks to call again',
     policy: model.policies.get(subject.policy)?.events?.[name] ?? general,
   }[subject.purpose];
@@ -163,7 +163,7 @@ function describeTransition(
   if (change.from === change.to) {
     const refused = change.refused.map((one) => spell(one.guard)).join(', ');
     const text = `${who} stays ${spell(change.from, '-')} at ${spell(change.event)}`;
-    return { text: refused === '' ? text : `${text}: refused by ${refused}`, tone: 'muted', node };
+    return { text: refused === '' ? text : `${text}: blocked by ${refused}`, tone: 'muted', node };
   }
   const why = [change.event, change.guard].filter((name) => name !== '').map((name) => spell(name));
   return { text: `${who}: ${moveWords(change)} (${why.join(', ')})`, tone: 'warn', node };

@@ -109,7 +109,7 @@ function itemsOf({ question, task, goal, onCall }: Stop, index: number, rights: 
         return {
           outcome: isMet ? 'good' : 'bad',
           says,
-          knobs: knobWords(work.tries[index]) || 'no knob turned',
+          knobs: knobWords(work.tries[index]) || 'no setting changed',
         };
       },
     });
@@ -120,7 +120,7 @@ function actsItem({ acts }: OnCall, ending: readonly number[] = []): Item {
   return {
     kind: 'On call',
     says: 'End the outage.',
-    right: ending.map((i) => acts[i].title).join(' or ') || 'none of the acts',
+    right: ending.map((i) => acts[i].title).join(' or ') || 'none of the actions',
     cell: ({ work: { acts: tried = [] } }) => ({
       outcome: tried.length === 0 ? 'skipped' : tried.some((i) => ending.includes(i)) ? 'good' : 'bad',
       says: triedWords(acts, tried, ending) || 'not tried',
@@ -203,7 +203,7 @@ function refusedOf(rows: readonly Row[], columns: readonly Column[]): string[] {
   const names = rows
     .filter(({ cells }) => cells.some(isRefused))
     .map(({ name }) => name || 'somebody without a name');
-  return names.length > 0 ? [`Tries that broke a rule of the task get no point: ${names.join(', ')}.`] : [];
+  return names.length > 0 ? [`Attempts that broke a rule of the task get no point: ${names.join(', ')}.`] : [];
 }
 
 function remarksOf(rows: readonly Row[], copies: readonly string[]): string[] {
@@ -232,7 +232,7 @@ function csvLines({ title, columns, rows }: ClassTable): string[] {
   const head = columns.flatMap(({ kind, label, says }) => [
     `${label}: ${says}`,
     ...(kind === 'Task' ? [] : [`${label}, ${kind === 'Goal' ? 'verdict' : 'answer'}`]),
-    ...(kind === 'Goal' ? [`${label}, knobs`] : []),
+    ...(kind === 'Goal' ? [`${label}, settings`] : []),
   ]);
   const lines = rows.map(({ name, atSec, isReplaced, points, cells, place }) => {
     const marks = cells.flatMap((cell, i) => {

@@ -8,7 +8,7 @@ const MESSAGES: ChartSpec = {
   id: 'own-messages',
   title: 'Messages between nodes',
   unit: '/s',
-  help: 'What your nodes send each other, without their answers to clients.',
+  help: 'What your nodes send each other, without their responses to clients.',
   series: [{ label: 'messages', metric: 'messages', stat: 'rate', colour: 'calm' }],
 };
 

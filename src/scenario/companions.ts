@@ -31,7 +31,7 @@ const certificates: Rule = (node, own, wires) =>
       (wire) => wire.from === mesh.to[0] && wire.param === 'services' && wire.name === name,
     );
     if (isRouted && names(node, 'controlPlane', mesh.to[0])) return [];
-    return [`${name} refuses the calls of {me}, which show no certificate. Set isEdge on ${name}.`];
+    return [`${name} rejects the calls of {me}, which show no certificate. Set isEdge on ${name}.`];
   });
 
 const OWN_POLICIES = [
@@ -49,7 +49,7 @@ const policies: Rule = ({ kind, params }, own) => {
   if (kind.kind !== 'service') return [];
   const isSet = (name: string): boolean => params[name] !== kind.params[name].default;
   if (!own.some((wire) => isCall(wire) || wire.param === 'reportsTo'))
-    return FOR_CALLS.filter(isSet).map((name) => `{me}.${name} has no effect: {me} calls no other part.`);
+    return FOR_CALLS.filter(isSet).map((name) => `{me}.${name} has no effect: {me} calls no other component.`);
   return (params.controlPlane === '' ? [] : OWN_POLICIES.filter(isSet)).map(
     (name) => `{me}.${name} has no effect: its sidecar uses the policies of ${String(params.controlPlane)}.`,
   );
@@ -61,7 +61,7 @@ const idleBulkhead: Rule = ({ kind, params, tables = {} }, own) => {
   const isPlain = kind.kind === 'service' && calleesOf(tables).length === 0 && own.some(isCall);
   if (!isPlain || !bulkhead || Number(bulkheadPermits) < Number(workers)) return [];
   return [
-    `The bulkhead of {me} can never refuse: {me}.bulkheadPermits is ${String(bulkheadPermits)}, and {me}.workers only ${String(workers)}. Take fewer permits than workers.`,
+    `The bulkhead of {me} can never reject a call: {me}.bulkheadPermits is ${String(bulkheadPermits)}, and {me}.workers only ${String(workers)}. Take fewer permits than workers.`,
   ];
 };
 
@@ -110,7 +110,7 @@ const news: Rule = (node, own, wires) => {
     return ['{me}.onNews has no effect: {me} hears of no writes. Name a broker in {me}.tells.'];
   if (onNews === 'update' && hasBroker)
     return [
-      '{me} deletes its copies and does not update them: a broker passes on only the key. Use the kind topic.',
+      '{me} invalidates its entries and does not update them: a broker passes on only the key. Use the kind topic.',
     ];
   const isAlone = copiesToPeers === true && wireOf(own, 'peers')?.to.every((peer) => peer === node) === true;
   return isAlone ? ['{me}.copiesToPeers has no effect: {me}.peers has no other member.'] : [];
@@ -185,7 +185,7 @@ const laterRoutes: Rule = (_node, own, wires) => {
   return later
     .filter(({ name }) => sources.every(({ params }) => params.route !== name))
     .map(
-      ({ name }) => `{me} sends nothing to ${name}: no client asks for it. Name it in the route of a client.`,
+      ({ name }) => `{me} sends nothing to ${name}: no client requests it. Name it in the route of a client.`,
     );
 };
 

@@ -92,7 +92,7 @@ const goal = v.strictObject({
   fromSec: seconds,
   aims: v.pipe(listOf(aim, GUIDE_LIMITS.aims, 'aims'), v.minLength(1, 'must hold at least one aim')),
   knobs: v.optional(
-    v.pipe(listOf(said(120), MOMENT_LIMITS.knobs, 'knobs'), v.minLength(1, 'must hold at least one knob')),
+    v.pipe(listOf(said(120), MOMENT_LIMITS.knobs, 'settings'), v.minLength(1, 'must hold at least one setting')),
   ),
   most: v.optional(wholeBetween(1, MOMENT_LIMITS.knobs)),
 });
@@ -141,7 +141,7 @@ export const guideForm = v.strictObject({
   engine: wholeBetween(0, 1e9),
   revision: revisionText,
   title: said(GUIDE_LIMITS.title),
-  stops: v.pipe(listOf(stop, GUIDE_LIMITS.stops, 'stops'), v.minLength(1, 'must hold at least one stop')),
+  stops: v.pipe(listOf(stop, GUIDE_LIMITS.stops, 'stops'), v.minLength(1, 'must hold at least one slide')),
   scenario: v.optional(v.unknown()),
 });
 
@@ -175,7 +175,7 @@ export function checkGuide(content: unknown, whereabouts = NOWHERE): Checked<Own
     if (says !== null)
       return {
         ok: false,
-        problem: withPlace(`Stop ${index + 1} ${says}`, whereabouts(['stops', index])),
+        problem: withPlace(`Slide ${index + 1} ${says}`, whereabouts(['stops', index])),
       };
   }
   const own =
@@ -194,9 +194,9 @@ function stopProblem(one: Stop, next: Stop | undefined): string | null {
     if (!input.ok) return `cannot be read: ${input.problem}`;
   }
   if (one.goal && (task ?? question)) return `has a goal, so it cannot have a ${task ? 'task' : 'question'}`;
-  if (one.goal && one.goal.fromSec >= one.atSec) return 'has a goal whose fromSec is not before the stop';
+  if (one.goal && one.goal.fromSec >= one.atSec) return 'has a goal whose fromSec is not before the slide';
   const aheadUs = next && !next.run ? stopUs(next) - stopUs(one) : 0;
-  if (aheadUs < 0) return 'is later than the next stop of its run';
+  if (aheadUs < 0) return 'is later than the next slide of its run';
   if (aheadUs > 0 || !(task ?? question)) return null;
-  return `has a ${task ? 'task' : 'question'}, so a later stop of the same run must follow it`;
+  return `has a ${task ? 'task' : 'question'}, so a later slide of the same run must follow it`;
 }

@@ -74,7 +74,7 @@ function membersOf({ scenario }: GuideLab, target: string): [nodes: ScenarioNode
 /** Why a knob would change the task and not the system, as words behind its name; null for a fair knob. */
 export function fixedBecause({ lab, inputs, isSource }: Trouble, target: string): string | null {
   const [nodes, param] = membersOf(lab, target);
-  if (nodes.length === 0) return target.startsWith('links.') ? 'is part of the network' : 'is no knob here';
+  if (nodes.length === 0) return target.startsWith('links.') ? 'is part of the network' : 'is no setting here';
   const isSet = inputs.some((input) => {
     const [others, other] = input.action === 'set' ? membersOf(lab, input.target) : [[], ''];
     return other === param && others.some((node) => nodes.includes(node));
@@ -85,7 +85,7 @@ export function fixedBecause({ lab, inputs, isSource }: Trouble, target: string)
   const isIn = (names: ReadonlySet<string>): boolean => names.has(param) || names.has(`${kind}.${param}`);
   // That of a balancer is the share of failures at which it ejects a server.
   if (isIn(FAULTS) && kind !== 'balancer') return 'is a fault';
-  return isIn(WORK) ? 'is part of the work' : null;
+  return isIn(WORK) ? 'is part of the workload' : null;
 }
 
 /** The knobs of a lab, and retries for clients that have no knob for them: without those, few faults can be hidden. */
@@ -116,16 +116,16 @@ export function knobsProblem(trouble: Trouble, goal: Goal, turned: KnobValues): 
   const targets = Object.keys(turned);
   const other = targets.find((target) => !allowed.has(target));
   if (other !== undefined)
-    return `Turning ${other} is not allowed: it ${fixedBecause(trouble, other) ?? 'is no knob of this task'}.`;
+    return `Changing ${other} is not allowed: it ${fixedBecause(trouble, other) ?? 'is no setting of this task'}.`;
   const { most = Infinity } = goal;
-  return targets.length > most ? `${targets.length} knobs were turned, of at most ${most}.` : null;
+  return targets.length > most ? `${targets.length} settings were changed, of at most ${most}.` : null;
 }
 
 /** What the visitor may do: `Turn any knob.` */
 export function allowedWords({ knobs, most }: Goal): string {
   if (most !== undefined && most < (knobs?.length ?? Infinity))
-    return `Turn at most ${counted(most, 'knob')}.`;
-  return knobs ? `You have ${counted(knobs.length, 'knob')} to turn.` : 'Turn any knob.';
+    return `Change at most ${counted(most, 'setting')}.`;
+  return knobs ? `You have ${counted(knobs.length, 'setting')} to change.` : 'Change any setting.';
 }
 
 export function isWithin({ atLeast = -Infinity, atMost = Infinity }: Aim, figure: number | null): boolean {
@@ -135,7 +135,7 @@ export function isWithin({ atLeast = -Infinity, atMost = Infinity }: Aim, figure
 /** `12 requests failed` */
 export function figureWords({ says, stat }: Aim, figure: number | null): string {
   if (figure === null) return `unknown: ${says}`;
-  if (stat === 'broken') return `“${says}” ${figure > 0 ? 'broke' : 'held'}`;
+  if (stat === 'broken') return `“${says}” ${figure > 0 ? 'was violated' : 'held'}`;
   return counted(figure, says.replace(/^(\w*[^\Wsm])s\b/, '$1'), says);
 }
 
@@ -145,7 +145,7 @@ export function judgedWords({ aims }: Goal, { figures, hung, refusal, shortfall 
   const words = aims.map((aim, i) => {
     const figure = figures[i] ?? null;
     if (i !== waited || hung === 0 || figure === null) return figureWords(aim, figure);
-    const wait = `no answer ${PATIENCE_SEC}\u00a0s after the stop`;
+    const wait = `no response ${PATIENCE_SEC}\u00a0s after the slide`;
     return `${figureWords(aim, figure - hung)}, and ${hung} hung (${wait})`;
   });
   return refusal?.replace(/\.$/, '') ?? (shortfall ? `${words.join(', ')}; ${shortfall}` : words.join(', '));

@@ -107,7 +107,7 @@ const unmeasured: Why = ({ node, model }) =>
 const noLevelBehind: Why = ({ node, model }) =>
   model.nodes.every(({ kind, group }) => kind !== node.kind || group === node.group) &&
   node.params.next !== '' &&
-  `: the answers of ${String(node.params.next)} have no age`;
+  `: the responses of ${String(node.params.next)} have no age`;
 
 /** A call has one attempt, with a timeout, and waits for nothing else. */
 const singleAttempts: Why = (around) => {
@@ -265,13 +265,13 @@ export function idleTables(
       )
       .map(
         (name) =>
-          `{me} asks for the operation ${name}, which no service has. Add it to the operations of one.`,
+          `{me} requests the operation ${name}, which no service has. Add it to the operations of one.`,
       ),
     ...[...Object.keys(operations), ...new Set(routedBy(node))]
       .filter((name) => isOwnName(name) && !nodes.some((one) => askedBy(one).includes(name)))
       .map(
         (name) =>
-          `Nobody asks for the operation ${name} of {me}. Name it in operation of clients or of a call.`,
+          `Nothing calls the operation ${name} of {me}. Name it in operation of clients or of a call.`,
       ),
   ];
 }

@@ -76,12 +76,12 @@ function wrongWire(wire: Wire, own: readonly Wire[]): string | null {
     return `${begins}, of kind ${alien.kind.kind}. It works only with the kind ${kinds.join(' or ')}.`;
   const deaf = to.find(({ kind }) => isCall(wire) && TAKE_NO_REQUESTS.includes(kind.kind));
   if (deaf) {
-    const instead = deaf.kind.kind === 'topic' ? 'Use the kind broker' : 'Name another part';
-    return `${begins}, but the kind ${deaf.kind.kind} answers no requests. ${instead}.`;
+    const instead = deaf.kind.kind === 'topic' ? 'Use the kind broker' : 'Name another component';
+    return `${begins}, but the kind ${deaf.kind.kind} serves no requests. ${instead}.`;
   }
   const router = ROUTERS[to[0].kind.kind];
   if (isCall(wire) && to.length > 1 && router !== undefined)
-    return `${begins}, whose members each refuse some requests. Put a ${router} in front of them.`;
+    return `${begins}, whose members each reject some requests. Put a ${router} in front of them.`;
   if (one && to.length > 1 && to[0].params.standby !== true)
     return `${begins}, a group. It works only with one node: name one member.`;
   const offered = own.filter((other) => among?.includes(other.param)).flatMap((other) => other.to);
@@ -130,8 +130,8 @@ function unused(node: ModelNode, own: readonly Wire[], wires: readonly Wire[]): 
   const missing = NEEDS[node.kind.kind]?.namedIn?.find((way) => !ways.includes(way));
   if (missing === undefined) return [];
   if (missing === 'call')
-    return ['{me} gets no requests: no part calls it. Name it in a reference of its caller.'];
+    return ['{me} gets no requests: no component calls it. Name it in a reference of its caller.'];
   if (missing === 'takesFrom')
-    return ['Nobody takes the messages of {me}. Name it in takesFrom of a service.'];
-  return [`{me} is not used: no part names it in ${missing}.`];
+    return ['Nothing consumes the messages of {me}. Name it in takesFrom of a service.'];
+  return [`{me} is not used: no component names it in ${missing}.`];
 }

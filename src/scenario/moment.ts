@@ -140,13 +140,13 @@ const bookmark = v.strictObject({
 const KNOB = /^[A-Za-z][A-Za-z0-9_-]*\.[A-Za-z][A-Za-z0-9_-]*$/;
 export const knobs = v.pipe(
   v.record(
-    v.pipe(textOf(2 * LIMITS.idLength), v.regex(KNOB, 'must be a knob such as lb.strategy')),
+    v.pipe(textOf(2 * LIMITS.idLength), v.regex(KNOB, 'must be a setting such as lb.strategy')),
     paramValue,
-    'must be a table of knobs and values',
+    'must be a table of settings and values',
   ),
   v.check(
     (table) => Object.keys(table).length <= MOMENT_LIMITS.knobs,
-    `must hold at most ${MOMENT_LIMITS.knobs} knobs`,
+    `must hold at most ${MOMENT_LIMITS.knobs} settings`,
   ),
 );
 

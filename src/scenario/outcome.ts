@@ -82,7 +82,7 @@ export function outcomesOf(
     ...declared,
     ...invariants.map(({ id, title, explain }) => ({
       id: `invariant:${id}`,
-      title: `“${title}” breaks`,
+      title: `“${title}” is violated`,
       help: explain,
       when: { invariant: id },
     })),

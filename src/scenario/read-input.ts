@@ -83,7 +83,7 @@ type ArgUnit = NonNullable<ActionSpec['arg']>['unit'];
 const ARG_WORDS: Record<ArgUnit, string> = {
   factor: 'factor such as 5 or 10x',
   duration: 'duration such as +50ms',
-  ratio: 'share such as 20% or 0.2',
+  ratio: 'ratio such as 20% or 0.2',
   bytes: 'number of bytes',
   value: 'value',
   word: 'word',

@@ -1,12 +1,12 @@
 /** `docs/glossary.md` as a page. Each term of the field leads to the stories that use it. */
 import { Fragment } from 'react';
 import type { LabEntry } from '../../labs/index';
+import { entryOf } from '../../scenario/glossary';
 import type { StoryNode } from '../../scenario/story';
 import { GLOSSARY, rootFrom, storyPath, type Content } from './content';
 import { Frame } from './frame';
-import { Contents, Section } from './parts';
+import { anchorOf, Contents, Section } from './parts';
 import { prose } from './prose';
-import { entryOf } from './terms';
 
 /** The sections that readers of stories need, in the order of the page. The others are about the source code. */
 const SECTIONS = ['Terms of the field', 'On the page', 'Runs and time'];
@@ -52,12 +52,12 @@ function Part({ node, usersOf }: { node: StoryNode; usersOf: UsersOf }) {
   if (typeof node === 'string' || node.tag !== 'table') return prose([node], { root });
   return (
     <dl className="terms">
-      {node.rows.map(entryOf).map(({ id, names, meaning }) => (
-        <div key={id} id={id}>
+      {node.rows.map(entryOf).map(({ names, meaning }) => (
+        <div key={names[0]} id={anchorOf(names[0])}>
           <dt>{names.join(', ')}</dt>
           <dd>
             {prose(meaning, { root })}
-            <Users labs={usersOf(id)} />
+            <Users labs={usersOf(anchorOf(names[0]))} />
           </dd>
         </div>
       ))}

@@ -84,8 +84,7 @@ function Walk({ steps, root }: Pick<LabContent, 'steps'> & { root: string }) {
         ))}
       </Section>
       <p className="walk-end">
-        <b>The walk-through ends here.</b> The text below tells of other runs of this lab, so its settings and
-        numbers can differ from the pictures. A link with a triangle starts such a run in the playground.
+        <b>The walk-through ends here.</b> The text below describes other runs of this lab, so its settings and numbers can differ from the diagrams. A link with a triangle starts such a run in the playground.
       </p>
     </>
   );
@@ -96,7 +95,7 @@ function sectionBody({ name, body, questions }: StorySection, setting: Setting):
     <>
       {name === TRY_IT && (
         <p className="note">
-          The views, charts, knobs and keys of this section are not on this page.{' '}
+          The views, charts, settings and keys of this section are not on this page.{' '}
           <a href={`${setting.root}#/${setting.lab?.id ?? ''}`}>Open the lab</a> to use them. It needs
           JavaScript.
         </p>

@@ -8,7 +8,7 @@ import { Cards, Contents, Section } from './parts';
 
 export function ListPage({ content: { labs, outages, site } }: { content: Content }) {
   const root = rootFrom(LIST);
-  const description = `${labs.length} patterns of distributed systems and ${outages.length} real outages: what breaks, what cures it, and what the cure costs.`;
+  const description = `${labs.length} patterns of distributed systems and ${outages.length} real outages: what breaks, what fixes it, and the trade-off.`;
   const groups = [
     ...FAMILIES.map(({ id, title }) => ({
       title,
@@ -21,7 +21,7 @@ export function ListPage({ content: { labs, outages, site } }: { content: Conten
       <div className="broad">
         <header className="lead">
           <h1>Stories</h1>
-          <p>{description} Each picture is drawn from a run of the simulator.</p>
+          <p>{description} Each diagram is drawn from a run of the simulator.</p>
           <Contents titles={groups.map(({ title }) => title)} />
         </header>
         {groups.map(({ title, links }) => (

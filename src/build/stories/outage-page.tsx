@@ -26,7 +26,7 @@ export function OutagePage({ one, content }: { one: OutageContent; content: Cont
     return other && outageLink(root, other.outage);
   };
   const lists = {
-    'Learn the cure': labs(outage.cures),
+    'Learn the fix': labs(outage.cures),
     'See the pattern': labs(outage.patterns.filter((id) => !outage.cures.includes(id))),
   };
   return (

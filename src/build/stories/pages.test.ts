@@ -9,7 +9,7 @@ import type { Content } from './content';
 import { contentOf } from './load';
 import { storyFiles, type Files } from './pages';
 import type { Illustrated } from './steps';
-import { termFinder } from './terms';
+import { termFinder } from '../../scenario/glossary';
 
 const ROOT = join(import.meta.dirname, '../../..');
 const SITE = 'https://example.org/a&b/faultline/';
@@ -210,12 +210,12 @@ it('the page of an outage has all words of its guide, its report and what is lef
 describe('terms', () => {
   const found = (text: string, isBold = false): string[] =>
     termFinder(content.glossary)(text, isBold).flatMap((piece) =>
-      typeof piece === 'string' ? [] : `${piece.words} → ${piece.entry.id}`,
+      typeof piece === 'string' ? [] : `${piece.words} → ${piece.entry.names[0]}`,
     );
 
   it('are found whole, the longest first, and words with other meanings only in bold', () => {
     expect(found('Visibility timeouts are no timeout, and sharding is no shard.')).toEqual([
-      'Visibility timeouts → visibility-timeout',
+      'Visibility timeouts → visibility timeout',
       'timeout → deadline',
       'shard → shard',
     ]);

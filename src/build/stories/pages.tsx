@@ -8,7 +8,7 @@ import { labPage } from './lab-page';
 import { ListPage } from './list-page';
 import { OutagePage } from './outage-page';
 import type { Illustrated } from './steps';
-import { termFinder } from './terms';
+import { termFinder } from '../../scenario/glossary';
 
 /** By their paths from the root of the site. */
 export type Files = Map<string, string | Uint8Array>;

@@ -1,10 +1,10 @@
 /** The nodes of a story as plain HTML. */
 import { Fragment, type ReactNode } from 'react';
+import type { FindTerms } from '../../scenario/glossary';
 import { wordsOf, type StoryNode, type StoryTarget } from '../../scenario/story';
 import type { Experiment } from '../../scenario/types';
 import { GLOSSARY, storyPath } from './content';
 import { anchorOf } from './parts';
-import type { FindTerms } from './terms';
 
 /** The page on which nodes stand. */
 export interface Setting {
@@ -45,7 +45,8 @@ function text(words: string, { root, terms }: Setting, isBold: boolean): ReactNo
   if (!terms) return words;
   return terms.find(words, isBold).map((piece, index) => {
     if (typeof piece === 'string') return piece;
-    const { id, meaning } = piece.entry;
+    const { names, meaning } = piece.entry;
+    const id = anchorOf(names[0]);
     if (terms.linked.has(id)) return piece.words;
     terms.linked.add(id);
     return (

@@ -65,7 +65,7 @@ export async function* runsOfLesson(id: string, lab: Lab, lesson: Lesson | null)
   const baseline = pastWith(lesson?.opening ?? {});
   const invitation = lesson ? lesson.invitation : lab.invitation;
   yield {
-    title: 'Before the trouble',
+    title: 'Before the fault',
     setup: invitation?.is ?? labEntries.find((one) => one.id === id)?.summary,
     says: lesson
       ? 'This is the system before step 1. Every step starts from this time.'
@@ -115,7 +115,7 @@ export async function* runsOfStops(id: string, lab: Lab, guide: Guide): AsyncGen
     const { inputs, ...setup } = stopSetup(lab, guide, index);
     const session = runTo(setup, inputs, stopUs(stop));
     if (!(stop.shows ?? []).every((fact) => factHolds(session, fact)))
-      throw new Error(`The run does not bear out stop ${index + 1} of src/labs/${id}/guide.ts.`);
+      throw new Error(`The run does not bear out slide ${index + 1} of src/labs/${id}/guide.ts.`);
     const asked = index > 0 ? guide.stops[index - 1].question : undefined;
     yield {
       title: stop.clock ?? '',

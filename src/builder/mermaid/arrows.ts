@@ -44,7 +44,7 @@ export function linksOf(guesses: readonly Guess[], arrows: readonly Arrow[], cho
     else if (is) link.because = 'It was chosen.';
     const gone = [from, to].find(({ part }) => part === LEFT_OUT);
     if (gone) drop(link, `“${gone.label}” is left out.`, false);
-    else if (from === to) drop(link, 'Both ends are the same part.', false);
+    else if (from === to) drop(link, 'Both ends are the same component.', false);
     return link;
   });
 }
@@ -52,18 +52,18 @@ export function linksOf(guesses: readonly Guess[], arrows: readonly Arrow[], cho
 function whyTurned({ from, to, arrow }: Link, links: readonly Link[]): string | undefined {
   const isIdle = from.part === 'worker' && !links.some((one) => one.to === from);
   if (isAmong(BROKERS, to) && isAmong(SERVICES, from) && (isIdle || TAKES.test(arrow?.text ?? '')))
-    return `“${from.label}” takes its messages from there.`;
+    return `“${from.label}” consumes messages from there.`;
   if (isAmong(STORES, from) && isAmong(['service', 'worker', 'job', 'cdn'], to))
-    return `A store only answers, so “${to.label}” asks it.`;
+    return `A store only responds, so “${to.label}” queries it.`;
   const isSilent = to.part === 'clients' && !links.some((one) => one.from === to);
-  return isSilent && isAmong([...FORWARDERS, 'service'], from) ? 'Clients only ask.' : undefined;
+  return isSilent && isAmong([...FORWARDERS, 'service'], from) ? 'Clients only send requests.' : undefined;
 }
 
 function whyImpossible({ from, to }: Link): string | undefined {
-  if (isAmong([...SOURCES, 'autoscaler'], to)) return `“${to.label}” takes no requests.`;
+  if (isAmong([...SOURCES, 'autoscaler'], to)) return `“${to.label}” accepts no requests.`;
   if (from.part === 'autoscaler' && !isAmong(SERVICES, to)) return 'An autoscaler adds servers to a service.';
   const isReadThrough = from.part === 'cache' && isAmong(STORES, to) && to.part !== 'cache';
-  return isAmong(STORES, from) && !isReadThrough ? 'A store only answers, and calls nothing.' : undefined;
+  return isAmong(STORES, from) && !isReadThrough ? 'A store only responds, and calls nothing.' : undefined;
 }
 
 /** The number of links from a source, or from a part that nobody calls. */
@@ -92,16 +92,16 @@ function breakCircles(links: readonly Link[]): void {
     for (const part of behind) for (const one of next.get(part) ?? []) behind.add(one);
     if (!behind.has(from)) next.set(from, [...(next.get(from) ?? []), to]);
     else if (isAmong(BROKERS, from) || isAmong(BROKERS, to))
-      drop(link, 'It closes a circle, in which a message would go round for ever.');
-    else if (next.get(to)?.includes(from)) drop(link, 'It is the answer to the arrow the other way.', false);
-    else drop(link, 'It closes a circle of calls, which would answer nobody.');
+      drop(link, 'It closes a cycle, in which a message would loop for ever.');
+    else if (next.get(to)?.includes(from)) drop(link, 'It is the response to the arrow the other way.', false);
+    else drop(link, 'It closes a cycle of calls, which would never complete.');
   }
 }
 
 function whyAside({ from, to, arrow, is, isChosen }: Link): string | undefined {
   if (isChosen || !arrow || [from, to].some((one) => isAmong(BROKERS, one))) return undefined;
-  if (WATCHES.test(arrow.text) && is !== 'turned') return 'Monitoring is not on the way of a request.';
-  return arrow.isDotted ? 'A dotted arrow is not on the way of a request.' : undefined;
+  if (WATCHES.test(arrow.text) && is !== 'turned') return 'Monitoring is not on the request path.';
+  return arrow.isDotted ? 'A dotted arrow is not on the request path.' : undefined;
 }
 
 function setAside(links: readonly Link[]): void {
@@ -122,7 +122,7 @@ function dropSideStores(links: readonly Link[]): void {
     const hasServers = links.some((one) => one.from === from && !isAmong(STORES, one.to));
     const isSide = isAmong(FORWARDERS, from) && isAmong(STORES, to) && to.part !== 'object-store';
     if (isSide && hasServers && !link.isChosen)
-      drop(link, `“${from.label}” passes requests on, and keeps no data.`);
+      drop(link, `“${from.label}” forwards requests, and stores no data.`);
   }
 }
 
@@ -134,7 +134,7 @@ export function straighten(links: readonly Link[]): void {
   for (const link of drawn) {
     const because = whyImpossible(link);
     const isAnswer = drawn.some(({ from, to }) => from === link.to && to === link.from);
-    if (because) drop(link, isAnswer ? 'It is the answer to the arrow the other way.' : because, !isAnswer);
+    if (because) drop(link, isAnswer ? 'It is the response to the arrow the other way.' : because, !isAnswer);
   }
   for (const step of [breakCircles, setAside, dropSideStores]) step(links.filter(isKept));
 }

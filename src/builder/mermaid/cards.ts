@@ -50,7 +50,7 @@ function secondGroupOf(guess: Guess, links: readonly Link[], isExport: boolean):
   if (guess.part !== 'balancer' || own.length !== 2 || own[0].to === own[1].to) return undefined;
   const [first, last] = own.map(percentOf);
   if (!(Math.abs(first + last - 100) < 1)) return undefined;
-  guess.because.push(`It sends the shares on its arrows, ${first} % and ${last} %.`);
+  guess.because.push(`It splits traffic as its arrows say, ${first} % and ${last} %.`);
   return own[isExport || last <= first ? 1 : 0];
 }
 
@@ -62,10 +62,10 @@ function sharesOf(guess: Guess, links: readonly Link[]): Map<Guess, number> {
   if (shares.size < 2 || !(isAmong(FORWARDERS, guess) || (isWeighed && guess.part === 'service')))
     return new Map();
   const how = isWeighed
-    ? `the shares on its arrows, ${[...shares.values()].join(' % and ')} %`
+    ? `the percentages on its arrows, ${[...shares.values()].join(' % and ')} %`
     : 'an equal share to each';
   if (guess.part === 'service') guess.because.push(`It sends ${how}.`);
-  else doubt(guess, `It leads to different parts, so it is a service that sends ${how}.`);
+  else doubt(guess, `It leads to different components, so it is a service that sends ${how}.`);
   guess.part = 'service';
   return shares;
 }
@@ -104,11 +104,11 @@ function checked(kinds: Kinds, linked: Scenario, links: readonly Link[], names: 
     const drawn = drawnLinks(kinds, linked).find((one) => one.from === from.name && one.to === to.name);
     if (!drawn) {
       const problem = linkProblem(kinds, linked, from, portFor(kinds, linked, from, to), to);
-      drop(link, problem?.split(/(?<=\.) /)[0] ?? `${from.name} can be linked to only one part.`);
+      drop(link, problem?.split(/(?<=\.) /)[0] ?? `${from.name} can be linked to only one component.`);
     }
     if (!drawn || link.is !== 'not-needed') return now;
     const may = callFacts(kinds, linked, drawn)?.optional ?? 'never';
-    if (may === 'never') Object.assign(link, { is: 'needed', because: 'This link is always needed.' });
+    if (may === 'never') Object.assign(link, { is: 'needed', because: 'This link is always required.' });
     if (may === 'reads') link.because = `${link.because ?? ''} Writes still need the store.`;
     if (may === 'never' || may === 'always') return now;
     return or(setCall(kinds, now, drawn, { optional: true }), now);

@@ -29,9 +29,9 @@ export const BOX_CHOICES: ReadonlyMap<string, string> = new Map([
 ]);
 
 export const ARROW_CHOICES: ReadonlyMap<string, string> = new Map([
-  ['needed', 'Needed'],
-  ['not-needed', 'Not needed'],
-  ['turned', 'Turned round'],
+  ['needed', 'Required'],
+  ['not-needed', 'Optional'],
+  ['turned', 'Reversed'],
   [LEFT_OUT, 'Left out'],
 ]);
 

@@ -28,7 +28,7 @@ export interface Imported {
   hasGuesses: boolean;
 }
 
-const AS_WRITTEN = 'The settings are those in the comments. Links have the usual delays.';
+const AS_WRITTEN = 'The settings are those in the comments. Links have the default latencies.';
 
 const refused = (problem: string): Checked<never> => ({ ok: false, problem });
 
@@ -51,7 +51,7 @@ export function fromMermaid(kinds: Kinds, text: string, chosen: Choices = new Ma
   const hasNodes = guesses.some(({ card }) => card);
   if (guesses.every((one) => !one.isChosen && (!isDrawn(one) || isAmong(['', 'clients'], one))))
     return refused(
-      'These look like steps, not like parts. Name the boxes with words such as service, cache, queue or database.',
+      'These look like steps, not like components. Name the boxes with words such as service, cache, queue or database.',
     );
   // An export is a drawing already, so nothing of it is merged, turned or added.
   const isExport = hasNodes || (isTitled && chosen.size === 0);
@@ -63,7 +63,7 @@ export function fromMermaid(kinds: Kinds, text: string, chosen: Choices = new Ma
     straighten(links);
     fillGaps(guesses, links, chosen);
   }
-  if (!guesses.some(isDrawn)) return refused('All boxes are left out. Choose a part for one of them.');
+  if (!guesses.some(isDrawn)) return refused('All boxes are left out. Choose a component for one of them.');
   const drawn = drawCards(
     kinds,
     emptyScenario(title.slice(0, LIMITS.titleLength) || undefined),

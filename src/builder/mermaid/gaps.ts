@@ -35,10 +35,10 @@ export function fillGaps(guesses: Guess[], links: Link[], choices: Choices): voi
     if (isFirst && isAmong([...FORWARDERS, 'service', 'partner'], guess)) askedBy(guess);
     if (own.length === 0 && isAmong([...FORWARDERS, ...SOURCES], guess)) {
       if (guess.isChosen) link(guess, added(`behind ${key}`, 'api', 'service', `“${label}” leads nowhere.`));
-      else if (isAmong(SOURCES, guess)) retake(guess, LEFT_OUT, 'It asks no part.');
-      else retake(guess, 'partner', 'It leads nowhere, so it answers by itself.');
+      else if (isAmong(SOURCES, guess)) retake(guess, LEFT_OUT, 'It calls no component.');
+      else retake(guess, 'partner', 'It leads nowhere, so it responds by itself.');
     } else if (own.length === 0 && isAmong(BROKERS, guess))
-      link(guess, added(`behind ${key}`, 'worker', 'worker', `Nobody takes the messages of “${label}”.`));
+      link(guess, added(`behind ${key}`, 'worker', 'worker', `No consumer reads from “${label}”.`));
     for (const one of own) {
       const between = `between ${key} ${one.to.key}`;
       const isOther = one.to !== own[0].to;
@@ -51,7 +51,7 @@ export function fillGaps(guesses: Guess[], links: Link[], choices: Choices): voi
         );
         link(guess, worker);
         if (worker) one.from = worker;
-        else drop(one, 'Only a worker or a service takes messages.');
+        else drop(one, 'Only a worker or a service consumes messages.');
       } else if (isAmong(SOURCES, guess) && isOther) {
         const again = guesses.find((other) => other.key === between);
         const twin =
@@ -60,10 +60,10 @@ export function fillGaps(guesses: Guess[], links: Link[], choices: Choices): voi
             between,
             label,
             guess.part,
-            `“${label}” asks “${one.to.label}” too, and a source asks one part.`,
+            `“${label}” calls “${one.to.label}” too, and a source calls one component.`,
           );
         if (twin && isDrawn(twin)) one.from = twin;
-        else drop(one, 'A source asks one part.');
+        else drop(one, 'A source calls one component.');
       }
     }
   }

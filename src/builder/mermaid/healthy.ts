@@ -136,12 +136,12 @@ export function madeHealthy(
   const full = overloads(kinds, scenario).at(0)?.name;
   const why = full
     ? `Even that is too much for ${full}.`
-    : limit && `With more, requests would wait at ${limit}.`;
+    : limit && `With more, requests would queue at ${limit}.`;
   const says = [
-    rates.length > 0 ? `Requests a second: ${rates.join(', ')}. ${why}`.trim() : '',
-    open === drawn ? '' : `A rate limiter behind a queue or a topic lets ${MESSAGES} requests a second pass.`,
-    roomy === open ? '' : 'A service has more workers where it makes a call that is not needed.',
-    scenario === sized ? '' : 'Timeouts are longer than usual where a request passes many parts.',
+    rates.length > 0 ? `Load in req/s: ${rates.join(', ')}. ${why}`.trim() : '',
+    open === drawn ? '' : `A rate limiter behind a queue or a topic allows ${MESSAGES} req/s.`,
+    roomy === open ? '' : 'A service has more workers where it makes an optional call.',
+    scenario === sized ? '' : 'Timeouts are longer than usual where a request passes many components.',
   ];
   return { scenario, says: says.filter(Boolean) };
 }

@@ -55,17 +55,17 @@ export function merge(guesses: readonly Guess[], arrows: readonly Arrow[], count
       host.because.push('Another box is its replica.');
     }
     const hasCopies = isAmong(['replica', 'key-value'], host);
-    join(host, copy, `A word says that it is a copy of “${host.label}”.`, hasCopies);
-    if (!hasCopies) doubt(copy, 'That part is drawn without copies.');
+    join(host, copy, `A word says that it is a replica of “${host.label}”.`, hasCopies);
+    if (!hasCopies) doubt(copy, 'That component is drawn without replicas.');
   }
   for (const one of stores)
     if (isDrawn(one) && !one.isChosen && one.part === 'database' && COPY.test(wordsOf(one))) {
       one.part = 'replica';
-      doubt(one, 'A word says that it has copies.');
+      doubt(one, 'A word says that it has replicas.');
     }
   for (const [host, ...guests] of twinsIn(guesses, arrows)) {
     for (const guest of guests)
-      join(host, guest, `It is called like “${host.label}”, and has the same caller.`);
+      join(host, guest, `It is named like “${host.label}”, and has the same caller.`);
     if (guests.length > 0) host.label = stemOf(host);
   }
 }

@@ -5,9 +5,9 @@ import type { Box } from './flowchart';
 
 /** These are no parts. Each is left out, for this reason. */
 const ASIDE = new Map([
-  ['monitoring', 'monitoring is not on the way of a request'],
-  ['tooling', 'tools for building and deploying are not on the way of a request'],
-  ['discovery', 'discovery and configuration are not on the way of a request'],
+  ['monitoring', 'monitoring is not on the request path'],
+  ['tooling', 'tools for building and deploying are not on the request path'],
+  ['discovery', 'discovery and configuration are not on the request path'],
   ['dead-letters', 'a queue keeps its dead letters itself'],
 ]);
 

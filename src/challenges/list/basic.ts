@@ -6,21 +6,21 @@ export const BASIC: readonly Challenge[] = [
   {
     id: 'hundred',
     title: 'A hundred a second',
-    brief: 'A shop has 100 visitors a second, and one server does about 75.',
+    brief: 'A shop has 100 visitors a second, and one server handles about 75.',
     task: 'Put enough servers between the clients and the database.',
     given: { clients: { part: 'clients', params: { ratePerSec: 100 } }, db: { part: 'database' } },
     offers: COMMON,
     rules: ['stored', 'served'],
     trials: [{ title: 'An ordinary day', inputs: [] }],
     targets: [
-      { says: '95 % of answers within 300 ms', of: 'p95', atMost: 300 },
-      { says: '99.5 % answered', of: 'answered', atLeast: 99.5 },
+      { says: '95 % of responses within 300 ms', of: 'p95', atMost: 300 },
+      { says: '99.5 % succeed', of: 'answered', atLeast: 99.5 },
     ],
     budget: 320,
     untilSec: 25,
     hints: [
-      'The line below the picture says what is missing, or which part is full.',
-      'Clients ask one part. What could stand before several servers?',
+      'The status line below the diagram says what is missing, or names the bottleneck.',
+      'Clients call one component. What could go in front of several servers?',
       'Add a Load balancer and a Service. Link clients to the balancer, the balancer to the service, and the service to db. Raise the count of the service to 3.',
     ],
     reference: {
@@ -29,27 +29,27 @@ export const BASIC: readonly Challenge[] = [
       api: { part: 'service', count: 3, params: { data: 'db' } },
     },
     lesson:
-      'A server that gets more than it can do falls behind for good. A longer queue only adds waiting. Spread the load, and leave room.',
+      'A server loaded beyond its capacity falls behind for good. A longer queue only adds latency. Spread the load, and leave headroom.',
     next: 'What happens when one of the servers dies at noon?',
   },
   {
     id: 'sale',
     title: 'Sale day',
-    brief: 'At noon five times as many come for ten seconds. 95 % of their requests are reads.',
-    task: 'Build a shop that stays quick in the rush. The database does about 200 requests a second.',
+    brief: 'At noon traffic rises fivefold for ten seconds. 95 % of the requests are reads.',
+    task: 'Build a shop that stays fast at the peak. The database handles about 200 req/s.',
     given: { clients: { part: 'clients', params: { ratePerSec: 60, keys: 500 } }, db: { part: 'database' } },
     offers: COMMON,
     rules: ['stored', 'served'],
     trials: [{ title: 'Five times the load from 10 to 20 s', inputs: ['10s..20s spike clients 5'] }],
     targets: [
-      { says: '99 % answered', of: 'answered', atLeast: 99, between: [10, 22] },
-      { says: '95 % of answers within 400 ms', of: 'p95', atMost: 400, between: [10, 22] },
+      { says: '99 % succeed', of: 'answered', atLeast: 99, between: [10, 22] },
+      { says: '95 % of responses within 400 ms', of: 'p95', atMost: 400, between: [10, 22] },
     ],
     budget: 480,
     untilSec: 23,
     hints: [
-      'Two parts are full at noon, not one.',
-      'Most look at the same few things.',
+      'Two components saturate at noon, not one.',
+      'Most requests read the same few keys.',
       'Put 5 servers behind a balancer. Add a Cache, and link the service to both the cache and db.',
     ],
     reference: {
@@ -59,14 +59,14 @@ export const BASIC: readonly Challenge[] = [
       cache: { part: 'cache' },
     },
     lesson:
-      'When you widen one bottleneck, the next one shows. More servers help only when a cache spares the database.',
+      'When you widen one bottleneck, the next one shows. More servers help only when a cache offloads the database.',
     next: 'What if the cache is empty when noon begins?',
   },
   {
     id: 'one-down',
     title: 'Any one may die',
     brief: 'Each machine fails one day. Nobody should notice.',
-    task: 'Build a service and a store in which no machine stands alone, and nobody waits long for a dead one. Clients give up after 500 ms.',
+    task: 'Build a service and a store with no single point of failure, where no caller waits long for a dead machine. Clients time out after 500 ms.',
     given: {
       clients: { part: 'clients', params: { ratePerSec: 40, retry: true, retryAttempts: 3, timeoutMs: 500 } },
     },
@@ -74,17 +74,17 @@ export const BASIC: readonly Challenge[] = [
     rules: ['stored', 'served'],
     trials: [
       {
-        title: 'One machine dies at 5 s. This is tried once for each part',
+        title: 'One machine dies at 5 s. This is tried once for each component',
         inputs: ['5s crash @each'],
         jitterMs: 1000,
       },
     ],
-    targets: [{ says: '97 % answered', of: 'answered', atLeast: 97, between: [5, 15] }],
+    targets: [{ says: '97 % succeed', of: 'answered', atLeast: 97, between: [5, 15] }],
     budget: 670,
     untilSec: 15,
     hints: [
-      'What stands alone?',
-      'Clients try another balancer when one is silent.',
+      'Where is a single point of failure?',
+      'Clients fail over to another balancer when one does not respond.',
       'A Key-value store keeps its data on three machines. How long does the service wait for a dead one?',
       'Take 2 balancers, 3 servers and a Key-value store of 3. Set the call timeout of the service to 150 ms.',
     ],
@@ -95,14 +95,14 @@ export const BASIC: readonly Challenge[] = [
       db: { part: 'key-value', count: 3 },
     },
     lesson:
-      'A spare machine helps only when its callers turn to it in time. They must notice the dead one soon, and skip it.',
+      'Redundancy helps only when callers fail over in time. They must detect the dead one soon, and skip it.',
     next: 'And if it is not dead but slow?',
   },
   {
     id: 'slow-friend',
-    title: 'A slow friend',
-    brief: 'The shop asks a partner for ratings. Today the partner takes minutes.',
-    task: 'Build a service that calls the partner, and still answers quickly when it hangs.',
+    title: 'A slow dependency',
+    brief: 'The shop calls a partner for ratings. Today the partner takes minutes.',
+    task: 'Build a service that calls the partner, and still responds quickly when it hangs.',
     given: { clients: { part: 'clients', params: { ratePerSec: 60 } }, partner: { part: 'partner' } },
     offers: WITH_DATABASES,
     rules: [],
@@ -115,7 +115,7 @@ export const BASIC: readonly Challenge[] = [
       },
     ],
     targets: [
-      { says: '98 % with ratings before the trouble', of: 'answered', atLeast: 98, between: [3, 10] },
+      { says: '98 % with ratings before the fault', of: 'answered', atLeast: 98, between: [3, 10] },
       {
         says: 'Ratings come from the partner',
         of: 'count',
@@ -126,7 +126,7 @@ export const BASIC: readonly Challenge[] = [
         atLeast: 95,
       },
       { says: '98 % get a page while it hangs', of: 'any-answer', atLeast: 98, between: [16, 25] },
-      { says: '95 % of answers within 400 ms', of: 'p95', atMost: 400, between: [16, 25] },
+      { says: '95 % of responses within 400 ms', of: 'p95', atMost: 400, between: [16, 25] },
     ],
     budget: 150,
     untilSec: 25,
@@ -145,13 +145,13 @@ export const BASIC: readonly Challenge[] = [
       },
     },
     lesson:
-      'The timeout notices the trouble, the breaker stops the waiting, and the fallback still gives an answer.',
-    next: 'How does the breaker find out that the partner is well again?',
+      'The timeout detects the fault, the breaker fails fast, and the fallback still gives a response.',
+    next: 'How does the breaker find out that the partner has recovered?',
   },
   {
     id: 'storm',
     title: 'After the stall',
-    brief: 'The service stands still for five seconds, and impatient clients ask twice.',
+    brief: 'The service stalls for five seconds, and impatient clients retry once.',
     task: 'Change the settings of api, so that it recovers by itself.',
     given: {
       clients: {
@@ -174,24 +174,25 @@ export const BASIC: readonly Challenge[] = [
     offers: [],
     rules: [],
     trials: [{ title: 'api pauses from 4 to 9 s', inputs: ['4s..9s pause api'], jitterMs: 1000 }],
-    targets: [{ says: '95 % answered afterwards', of: 'answered', atLeast: 95, between: [15, 30] }],
+    targets: [{ says: '95 % succeed afterwards', of: 'answered', atLeast: 95, between: [15, 30] }],
     budget: 40,
     untilSec: 30,
     hints: [
       'How long is the queue, in seconds?',
-      'Who waits for what the service is working on?',
-      'Clients wait one second, and api does 50 requests in that time. Make its queue much shorter than that.',
+      'Is any client still waiting for the requests that the service is serving?',
+      'Clients time out after one second, and api serves 50 requests in that time. Make its queue much shorter than that.',
     ],
     reference: { api: { params: { queueCapacity: 20 } } },
     lesson:
-      'Behind a long queue, a server works only for clients who have left. Their retries keep it so. Refuse early.',
+      'Behind a long queue, a server serves only requests that have already timed out. Retries keep it ' +
+'overloaded. Reject early.',
     next: 'Would more servers have helped?',
   },
   {
     id: 'greedy',
-    title: 'One takes all',
-    brief: 'A robot asks two hundred times a second. The guests should not feel it.',
-    task: 'Serve the guests, though they come through the same door as the robot.',
+    title: 'Noisy neighbour',
+    brief: 'A robot sends 200 req/s. The guests should not feel it.',
+    task: 'Serve the guests, though they use the same entry point as the robot.',
     given: {
       guests: { part: 'clients', params: { ratePerSec: 40, clients: 20, firstClient: 10 } },
       robot: { part: 'clients', params: { ratePerSec: 200, clients: 1 } },
@@ -200,11 +201,11 @@ export const BASIC: readonly Challenge[] = [
     offers: SERVING,
     rules: ['stored', 'served', 'one-door'],
     trials: [{ title: 'An ordinary day', inputs: [] }],
-    targets: [{ says: '99 % of the guests answered', of: 'answered', atLeast: 99, at: 'guests' }],
+    targets: [{ says: '99 % of guest requests succeed', of: 'answered', atLeast: 99, at: 'guests' }],
     budget: 330,
     untilSec: 20,
     hints: [
-      'Who knows which client asks?',
+      'Which component can tell the clients apart?',
       'Link both to a Rate limiter with a limit for each client, in front of 2 servers.',
     ],
     reference: {
@@ -214,14 +215,14 @@ export const BASIC: readonly Challenge[] = [
       lb: { part: 'balancer', params: { servers: 'api' } },
       api: { part: 'service', count: 2, params: { data: 'db' } },
     },
-    lesson: 'Capacity goes to whoever asks most. Only a limit for each client is fair.',
+    lesson: 'Capacity goes to whoever sends most. Only a per-client rate limit is fair.',
     next: 'What if the robot comes from a thousand addresses?',
   },
   {
     id: 'mails',
     title: 'Mails can wait',
     brief: 'Every order sends a mail, and a mail takes half a second.',
-    task: 'Store each order in db, send its mail through post, and answer quickly.',
+    task: 'Store each order in db, send its mail through post, and respond quickly.',
     given: {
       clients: { part: 'clients', params: { ratePerSec: 60, writeRatio: 0.2 } },
       db: { part: 'database' },
@@ -231,8 +232,8 @@ export const BASIC: readonly Challenge[] = [
     rules: ['stored', 'served'],
     trials: [{ title: 'An ordinary day', inputs: [] }],
     targets: [
-      { says: '95 % of answers within 300 ms', of: 'p95', atMost: 300 },
-      { says: '99 % answered', of: 'answered', atLeast: 99 },
+      { says: '95 % of responses within 300 ms', of: 'p95', atMost: 300 },
+      { says: '99 % succeed', of: 'answered', atLeast: 99 },
       {
         says: 'A mail for 95 % of the orders',
         of: 'count',
@@ -252,7 +253,7 @@ export const BASIC: readonly Challenge[] = [
     untilSec: 35,
     hints: [
       'Does the buyer have to wait for the mail?',
-      'How many mails are on their way at one time?',
+      'How many mails are in flight at one time?',
       'Link the service to a Queue, the queue to 2 Workers, and these to post. Give them a call timeout of 4,500 ms.',
     ],
     reference: {
@@ -267,7 +268,8 @@ export const BASIC: readonly Challenge[] = [
       },
     },
     lesson:
-      'Work that nobody waits for belongs behind a queue. Rate times duration tells how many workers it needs.',
+      'Work that nobody waits for belongs behind a queue. Rate times duration tells how many workers it ' +
+'needs (Little’s law).',
     next: 'What if a mail is sent twice?',
   },
 ];

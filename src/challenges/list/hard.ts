@@ -7,8 +7,8 @@ export const HARD: readonly Challenge[] = [
     id: 'buyers-first',
     title: 'Buyers first',
     brief:
-      'Five times as many come to look, and there is no money for more servers. Those who buy must get through.',
-    task: 'Serve all buyers, and as many lookers as you can. Requests of buyers have a high priority.',
+      'Five times as many come to browse, and there is no money for more servers. Those who buy must get through.',
+    task: 'Serve all buyers, and as many browsing visitors as you can. Requests of buyers have a high priority.',
     given: {
       lookers: { part: 'clients', params: { ratePerSec: 50, writeRatio: 0, priority: 'low' } },
       buyers: { part: 'clients', params: { ratePerSec: 15, writeRatio: 1, priority: 'high' } },
@@ -16,18 +16,18 @@ export const HARD: readonly Challenge[] = [
     },
     offers: COMMON,
     rules: ['stored', 'served'],
-    trials: [{ title: 'Five times the lookers from 6 s on', inputs: ['6s..18s spike lookers 5'] }],
+    trials: [{ title: 'Five times the browsing traffic from 6 s on', inputs: ['6s..18s spike lookers 5'] }],
     targets: [
-      { says: '99 % of the buyers answered', of: 'answered', atLeast: 99, at: 'buyers', between: [6, 18] },
+      { says: '99 % of buyer requests succeed', of: 'answered', atLeast: 99, at: 'buyers', between: [6, 18] },
       {
-        says: '1,100 lookers answered in the crowd',
+        says: '1,100 browsing requests succeed at the peak',
         of: 'count',
         metric: 'lookers.requests.completed',
         between: [6, 18],
         atLeast: 1100,
       },
       {
-        says: '95 % of the buyers’ answers within 900 ms',
+        says: '95 % of responses to buyers within 900 ms',
         of: 'p95',
         at: 'buyers',
         between: [6, 18],
@@ -37,7 +37,7 @@ export const HARD: readonly Challenge[] = [
     budget: 270,
     untilSec: 18,
     hints: [
-      'Somebody will be refused. Who chooses?',
+      'Some requests will be rejected. Who chooses which?',
       'Put 2 servers behind one balancer, and let them shed load by priority.',
     ],
     reference: {
@@ -46,13 +46,13 @@ export const HARD: readonly Challenge[] = [
       lb: { part: 'balancer', params: { servers: 'api' } },
       api: { part: 'service', count: 2, params: { data: 'db', sheds: true } },
     },
-    lesson: 'In an overload somebody is refused. Shedding by priority chooses who, and wastes no capacity.',
+    lesson: 'In an overload some requests are rejected. Load shedding by priority chooses which, and wastes no capacity.',
     next: 'Who decides what is important, and can a client lie about it?',
   },
   {
     id: 'limping',
     title: 'Not dead, but slow',
-    brief: 'One server becomes twenty times slower, and still answers every health check.',
+    brief: 'One server becomes twenty times slower, and still passes every health check.',
     task: 'Build a shop that keeps requests away from a slow server.',
     given: { clients: { part: 'clients', params: { ratePerSec: 100 } }, db: { part: 'database' } },
     offers: COMMON,
@@ -65,13 +65,13 @@ export const HARD: readonly Challenge[] = [
       },
     ],
     targets: [
-      { says: '98 % answered', of: 'answered', atLeast: 98, between: [7, 20] },
-      { says: '95 % of answers within 400 ms', of: 'p95', atMost: 400, between: [7, 20] },
+      { says: '98 % succeed', of: 'answered', atLeast: 98, between: [7, 20] },
+      { says: '95 % of responses within 400 ms', of: 'p95', atMost: 400, between: [7, 20] },
     ],
     budget: 400,
     untilSec: 20,
     hints: [
-      'Does the balancer know how many requests each server still has?',
+      'Does the balancer know how many requests each server has in flight?',
       'Take 4 servers, and set the strategy of the balancer to least connections.',
     ],
     reference: {
@@ -81,11 +81,11 @@ export const HARD: readonly Challenge[] = [
     },
     lesson:
       'Health checks miss a server that is only slow. A balancer that looks at the real requests does not.',
-    next: 'What if the sick server fails fast instead?',
+    next: 'What if the faulty server fails fast instead?',
   },
   {
     id: 'flaky',
-    title: 'Ask again, but kindly',
+    title: 'Retry, but gently',
     brief: 'A partner fails one call in twenty. When it is down, you must not flood it with calls.',
     task: 'Build a service that calls the partner and hides its rare failures.',
     given: {
@@ -102,9 +102,9 @@ export const HARD: readonly Challenge[] = [
       },
     ],
     targets: [
-      { says: '99 % answered before the trouble', of: 'answered', atLeast: 99, between: [3, 15] },
+      { says: '99 % succeed before the outage', of: 'answered', atLeast: 99, between: [3, 15] },
       {
-        says: 'Answers come from the partner',
+        says: 'Responses come from the partner',
         of: 'count',
         metric: 'partner.requests.completed',
         over: 'requests.completed',
@@ -124,8 +124,8 @@ export const HARD: readonly Challenge[] = [
     budget: 190,
     untilSec: 35,
     hints: [
-      'A second attempt cures a rare failure. What does it do to a partner that is down?',
-      'Give 3 servers retries with a short delay, and a retry budget of 0.2.',
+      'A retry hides a rare failure. What does it do to a partner that is down?',
+      'Give 3 servers retries with a short backoff, and a retry budget of 0.2.',
     ],
     reference: {
       clients: { params: { to: 'lb' } },
@@ -137,14 +137,14 @@ export const HARD: readonly Challenge[] = [
       },
     },
     lesson:
-      'Retries cure rare failures, and multiply the load in an outage. A budget allows the first and stops the second.',
-    next: 'Three layers try three times each. How many calls reach the last one?',
+      'Retries hide rare failures, and multiply the load in an outage. A budget allows the first and stops the second.',
+    next: 'Three layers make three attempts each. How many calls reach the last one?',
   },
   {
     id: 'failover',
     title: 'The primary dies',
     brief: 'An order that was confirmed must never be lost, and the shop must be back within five seconds.',
-    task: 'Put a service in front of db, and choose when the primary confirms a write.',
+    task: 'Put a service in front of db, and choose when the primary acknowledges a write.',
     given: {
       clients: { part: 'clients', params: { ratePerSec: 40, writeRatio: 0.5, keys: 200 } },
       db: {
@@ -164,18 +164,18 @@ export const HARD: readonly Challenge[] = [
     rules: ['stored', 'served'],
     trials: [
       { title: 'The primary is down from 7 to 13 s', inputs: ['7s..13s crash copy1'], jitterMs: 1000 },
-      { title: 'A copy dies at 8 s', inputs: ['8s crash copy3'], jitterMs: 1000 },
+      { title: 'A replica dies at 8 s', inputs: ['8s crash copy3'], jitterMs: 1000 },
     ],
     targets: [
-      { says: 'No confirmed write is lost', of: 'count', metric: 'lostWrites', atMost: 0 },
-      { says: '90 % answered afterwards', of: 'answered', atLeast: 90, between: [13, 20] },
+      { says: 'No acknowledged write is lost', of: 'count', metric: 'lostWrites', atMost: 0 },
+      { says: '90 % succeed afterwards', of: 'answered', atLeast: 90, between: [13, 20] },
     ],
     budget: 700,
     untilSec: 20,
     hints: [
       'Who has the write when the buyer hears "done"?',
       'What if the one you wait for is the one that died?',
-      'Take 4 servers, and let the primary wait for one copy.',
+      'Take 4 servers, and let the primary wait for one replica.',
     ],
     reference: {
       clients: { params: { to: 'lb' } },
@@ -183,14 +183,14 @@ export const HARD: readonly Challenge[] = [
       lb: { part: 'balancer', params: { servers: 'api' } },
       api: { part: 'service', count: 4, params: { data: 'db' } },
     },
-    lesson: 'Waiting for no copy loses writes. Waiting for all stops when one dies. Wait for some.',
+    lesson: 'Waiting for no replica loses writes. Waiting for all blocks when one dies. Wait for some.',
     next: 'What does the buyer pay for this on every ordinary day?',
   },
   {
     id: 'writes',
     title: 'Too many writes',
     brief:
-      'Sensors write two hundred times a second, and one database writes 130. The low numbers are the busy ones.',
+      'Sensors send 200 writes/s, and one database handles 130. The low keys are the hot ones.',
     task: 'Build a service and a store that keep up.',
     given: {
       clients: { part: 'clients', params: { ratePerSec: 200, writeRatio: 0.95, keys: 4000, keySkew: 0.8 } },
@@ -199,13 +199,13 @@ export const HARD: readonly Challenge[] = [
     rules: ['stored', 'served'],
     trials: [{ title: 'An ordinary day', inputs: [] }],
     targets: [
-      { says: '99 % answered', of: 'answered', atLeast: 99 },
-      { says: '95 % of answers within 400 ms', of: 'p95', atMost: 400 },
+      { says: '99 % succeed', of: 'answered', atLeast: 99 },
+      { says: '95 % of responses within 400 ms', of: 'p95', atMost: 400 },
     ],
     budget: 770,
     untilSec: 15,
     hints: [
-      'Does a cache help a write? Does a copy?',
+      'Does a cache help a write? Does a replica?',
       'Which keys lie together?',
       'Take 6 servers, and a Sharded database with 3 shards by hash.',
     ],
@@ -217,7 +217,7 @@ export const HARD: readonly Challenge[] = [
       shard: { part: 'shard', count: 3, params: { planner: 'planner' } },
       planner: { part: 'shard-planner', params: { shards: 'shard' } },
     },
-    lesson: 'Caches and copies help reads. Only shards help writes, and only when the busy keys are spread.',
+    lesson: 'Caches and replicas help reads. Only shards help writes, and only when the hot keys are spread.',
     next: 'How do you add a fourth shard while it runs?',
   },
   {
@@ -247,7 +247,7 @@ export const HARD: readonly Challenge[] = [
       },
     ],
     targets: [
-      { says: '99 % accepted in the rush', of: 'answered', atLeast: 99, between: [5, 11] },
+      { says: '99 % accepted at the peak', of: 'answered', atLeast: 99, between: [5, 11] },
       {
         says: 'Every accepted vote is stored',
         of: 'count',
@@ -260,7 +260,7 @@ export const HARD: readonly Challenge[] = [
     budget: 470,
     untilSec: 40,
     hints: [
-      'Must a vote be counted before the voter gets an answer?',
+      'Must a vote be counted before the voter gets a response?',
       'Where are the votes while they wait?',
       'Link 5 servers to a Queue on disk, the queue to a Worker, and the worker to db.',
     ],
@@ -271,7 +271,7 @@ export const HARD: readonly Challenge[] = [
       votes: { part: 'queue' },
       counter: { part: 'worker', params: { takesFrom: 'votes', data: 'db' } },
     },
-    lesson: 'A queue turns a peak into a delay. It keeps its promise only when it is on disk.',
+    lesson: 'A queue turns a peak into a delay. It is durable only when it is on disk.',
     next: 'A vote comes twice. Is it counted twice?',
   },
 ];

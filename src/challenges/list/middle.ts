@@ -5,9 +5,9 @@ import { COMMON, SERVING, WITH_ALL_STORES } from './offers';
 export const MIDDLE: readonly Challenge[] = [
   {
     id: 'hot',
-    title: 'Everybody looks at one thing',
-    brief: 'Four of five look at the same product.',
-    task: 'Serve 260 requests a second with this one database.',
+    title: 'A hot key',
+    brief: 'Four in five requests are for the same product.',
+    task: 'Serve 260 req/s with this one database.',
     given: {
       clients: { part: 'clients', params: { ratePerSec: 260, hotRatio: 0.8, writeRatio: 0.01 } },
       db: { part: 'database' },
@@ -16,12 +16,12 @@ export const MIDDLE: readonly Challenge[] = [
     rules: ['stored', 'served'],
     trials: [{ title: 'An ordinary day', inputs: [] }],
     targets: [
-      { says: '99 % answered', of: 'answered', atLeast: 99 },
-      { says: '95 % of answers within 300 ms', of: 'p95', atMost: 300 },
+      { says: '99 % succeed', of: 'answered', atLeast: 99 },
+      { says: '95 % of responses within 300 ms', of: 'p95', atMost: 300 },
     ],
     budget: 480,
     untilSec: 15,
-    hints: ['The database does two hundred a second.', 'Link 5 servers to a Cache and to db.'],
+    hints: ['The database handles 200 req/s.', 'Link 5 servers to a Cache and to db.'],
     reference: {
       clients: { params: { to: 'lb' } },
       lb: { part: 'balancer', params: { servers: 'api' } },
@@ -33,9 +33,9 @@ export const MIDDLE: readonly Challenge[] = [
   },
   {
     id: 'tide',
-    title: 'Ebb and flood',
-    brief: 'For twenty seconds four times as many come, then few again. Servers are paid by the second.',
-    task: 'Have enough servers in the flood, and do not pay for them afterwards.',
+    title: 'Peak and trough',
+    brief: 'For twenty seconds traffic is four times as high, then low again. Servers are paid by the second.',
+    task: 'Have enough servers at the peak, and do not pay for them afterwards.',
     given: {
       clients: { part: 'clients', params: { ratePerSec: 40 } },
       db: { part: 'database', params: { workers: 8 } },
@@ -46,14 +46,14 @@ export const MIDDLE: readonly Challenge[] = [
       { title: 'Four times the load from 10 to 30 s', inputs: ['10s..30s spike clients 4'], jitterMs: 1000 },
     ],
     targets: [
-      { says: '85 % answered', of: 'answered', atLeast: 85 },
-      { says: '95 % of answers within 250 ms', of: 'p95', atMost: 250, between: [26, 30] },
-      { says: '99.5 % answered late in the flood', of: 'answered', atLeast: 99.5, between: [26, 30] },
+      { says: '85 % succeed', of: 'answered', atLeast: 85 },
+      { says: '95 % of responses within 250 ms', of: 'p95', atMost: 250, between: [26, 30] },
+      { says: '99.5 % succeed late in the peak', of: 'answered', atLeast: 99.5, between: [26, 30] },
     ],
     budget: 280,
     untilSec: 80,
     hints: [
-      'Who could look at how busy the servers are?',
+      'What could watch the utilisation of the servers?',
       'Link an Autoscaler to one server behind a balancer. Let it measure every 500 ms, with an average and a cool-down of 1,500 ms.',
     ],
     reference: {
@@ -75,15 +75,15 @@ export const MIDDLE: readonly Challenge[] = [
       },
     },
     lesson:
-      'An autoscaler saves money between the peaks. The price is the requests that fail until it has reacted.',
+      'An autoscaler saves money between the peaks. The trade-off is the requests that fail until it has reacted.',
     next: 'What if a server takes a minute to start?',
   },
   {
     id: 'fresh',
-    title: 'Old prices',
+    title: 'Stale prices',
     brief:
-      'Prices change all the time, the database is too small for all who look, and nobody may see an old price.',
-    task: 'Spare the database, and keep the prices fresh.',
+      'Prices change all the time, the database is too small for all the reads, and nobody may see a stale price.',
+    task: 'Offload the database, and keep the prices fresh.',
     given: {
       clients: { part: 'clients', params: { ratePerSec: 150, writeRatio: 0.05, keys: 50 } },
       db: { part: 'database', params: { workers: 2 } },
@@ -93,14 +93,14 @@ export const MIDDLE: readonly Challenge[] = [
     trials: [{ title: 'An ordinary day', inputs: [] }],
     targets: [
       { says: 'At most 2 % of reads are stale', of: 'stale', atMost: 2 },
-      { says: '99 % answered', of: 'answered', atLeast: 99 },
-      { says: '95 % of answers within 300 ms', of: 'p95', atMost: 300 },
+      { says: '99 % succeed', of: 'answered', atLeast: 99 },
+      { says: '95 % of responses within 300 ms', of: 'p95', atMost: 300 },
     ],
     budget: 400,
     untilSec: 20,
     hints: [
-      'How many copies of a price are there, and who tells them?',
-      'Link 3 servers to one Cache and to db. A service clears the cache after each write.',
+      'How many copies of a price are there, and what invalidates them?',
+      'Link 3 servers to one Cache and to db. A service invalidates the cache after each write.',
     ],
     reference: {
       clients: { params: { to: 'lb' } },
@@ -109,15 +109,15 @@ export const MIDDLE: readonly Challenge[] = [
       cache: { part: 'cache' },
     },
     lesson:
-      'A copy is fresh only when each write reaches it. One shared cache is easy to tell, and separate ones are not.',
+      'A copy is fresh only when each write reaches it. One shared cache is easy to invalidate, and separate ones are not.',
     next: 'What would you tell a shop in another country?',
   },
   {
     id: 'keep',
-    title: 'What was said stays said',
+    title: 'No stale reads',
     brief:
       'For six seconds two of five nodes cannot reach the other three. Nobody may read what was overwritten.',
-    task: 'Choose how many nodes of db must confirm a read and a write.',
+    task: 'Choose how many nodes of db must acknowledge a read and a write.',
     given: {
       clients: {
         part: 'clients',
@@ -142,30 +142,30 @@ export const MIDDLE: readonly Challenge[] = [
     rules: ['stored'],
     trials: [
       {
-        title: 'The network splits from 6 to 12 s',
+        title: 'The network is partitioned from 6 to 12 s',
         inputs: ['6s..12s partition db1,db2 | db3,db4,db5'],
         jitterMs: 1000,
       },
     ],
     targets: [
       { says: 'No read is stale', of: 'stale', atMost: 0 },
-      { says: '97 % answered', of: 'answered', atLeast: 97 },
+      { says: '97 % succeed', of: 'answered', atLeast: 97 },
     ],
     budget: 300,
     untilSec: 18,
     hints: [
-      'How many must have a write, and how many are asked, so that they always meet?',
+      'How many must have a write, and how many must a read query, so that the two sets always overlap?',
       'Two majorities always share a node. Use a quorum for both.',
     ],
     reference: { db: { params: { readLevel: 'quorum', writeLevel: 'quorum' } } },
-    lesson: 'When readers and writers each need a majority, they always meet. The larger side keeps working.',
+    lesson: 'When readers and writers each need a majority, their quorums always overlap. The majority side stays available.',
     next: 'And if three of five are gone?',
   },
   {
     id: 'region',
     title: 'A zone is gone',
     brief: 'A flash sale, and in the middle of it one of your three zones loses its power.',
-    task: 'Build a shop that can lose any zone. The servers of each part are spread over east, west and north, unless you place them.',
+    task: 'Build a shop that can lose any zone. The servers of each component are spread over east, west and north, unless you place them.',
     given: {
       clients: { part: 'clients', params: { ratePerSec: 80, retry: true, retryAttempts: 3, timeoutMs: 500 } },
     },
@@ -179,7 +179,7 @@ export const MIDDLE: readonly Challenge[] = [
         jitterMs: 1000,
       },
     ],
-    targets: [{ says: '95 % answered', of: 'answered', atLeast: 95, between: [10, 17] }],
+    targets: [{ says: '95 % succeed', of: 'answered', atLeast: 95, between: [10, 17] }],
     budget: 560,
     untilSec: 17,
     hints: [
@@ -214,12 +214,12 @@ export const MIDDLE: readonly Challenge[] = [
         jitterMs: 1000,
       },
     ],
-    targets: [{ says: '97 % answered', of: 'answered', atLeast: 97, between: [8, 18] }],
+    targets: [{ says: '97 % succeed', of: 'answered', atLeast: 97, between: [8, 18] }],
     budget: 600,
     untilSec: 18,
     hints: [
       'How long does a worker wait for a cache that is dead?',
-      'What share of the keys should one death take away?',
+      'What share of the keys should be lost with one server?',
       'Take 3 cache servers, and 6 servers with a call timeout of 200 ms.',
     ],
     reference: {
@@ -229,14 +229,14 @@ export const MIDDLE: readonly Challenge[] = [
       cache: { part: 'cache', count: 3 },
     },
     lesson:
-      'A cache that the database cannot do without is a critical part. Split it, and do not wait long for it.',
-    next: 'How would you fill a new cache before it gets requests?',
+      'A cache that the database cannot do without is a hard dependency. Shard it, and do not wait long for it.',
+    next: 'How would you warm a new cache before it gets requests?',
   },
   {
     id: 'sick-bank',
-    title: 'The bank is sick',
+    title: 'The bank hangs',
     brief:
-      'Buyers need the bank, which may take a second on a good day. When it hangs, those who only look should not notice.',
+      'Buyers need the bank, which may take a second on a good day. When it hangs, those who only browse should not notice.',
     task: 'Serve both from db, and call the bank for each order.',
     given: {
       lookers: { part: 'clients', params: { ratePerSec: 60, writeRatio: 0 } },
@@ -249,14 +249,14 @@ export const MIDDLE: readonly Challenge[] = [
     trials: [{ title: 'The bank hangs from 15 s on', inputs: ['15s..25s slow bank 1000'], jitterMs: 1000 }],
     targets: [
       {
-        says: '90 % of the buyers answered before the trouble',
+        says: '90 % of buyer requests succeed before the fault',
         of: 'answered',
         atLeast: 90,
         at: 'buyers',
         between: [3, 15],
       },
       {
-        says: 'The bank is asked for every order',
+        says: 'The bank is called for every order',
         of: 'count',
         metric: 'bank.requests.completed',
         over: 'buyers.requests.completed',
@@ -265,7 +265,7 @@ export const MIDDLE: readonly Challenge[] = [
         atLeast: 95,
       },
       {
-        says: '99 % of the lookers answered while it hangs',
+        says: '99 % of browsing requests succeed while it hangs',
         of: 'answered',
         atLeast: 99,
         at: 'lookers',
@@ -276,7 +276,7 @@ export const MIDDLE: readonly Challenge[] = [
     untilSec: 25,
     hints: [
       'Whose workers wait for the bank?',
-      'A ship has walls inside.',
+      'A ship has bulkheads.',
       'Give the buyers a service of their own, with 2 servers. Only that one calls the bank.',
     ],
     reference: {

@@ -60,7 +60,7 @@ function wrongCounts(session: Session, { parts, aboutInput }: Narration): string
     if (failedSince(session, fromUs) > own) return ['other clients are hit too'];
     // *So far* and *in all* say that this is the number of the lesson chart.
     const onChart = Math.max(...charted);
-    const isSoFar = /(failed|answer|error|refused( by \S+)?|dropped|lost) (so far|in all)/.test(
+    const isSoFar = /(failed|timed out|error|rejected( by \S+)?|dropped|lost) (so far|in all)/.test(
       text.split(words)[1],
     );
     return isSoFar && count !== onChart ? [`the chart shows ${onChart} failed requests`] : [];
@@ -80,14 +80,14 @@ function wrongStates(session: Session, { parts, rule }: Narration): string[] {
     );
   const failed = failedSince(session, nowUs - US_PER_S / 2);
   const saysWell =
-    /(requests|counting|chat) go(es)? on|are answered|notice nothing|no request fails|all is well/i;
+    /(requests|counting|chat) go(es)? on|(all|requests) succeed|notice nothing|no request fails|the system has recovered/i;
   const summaries = nodes.filter(({ present }) => present).map((node) => viewOfSummary(sim, node, nowUs));
   const isShort = ({ headline: { value, unit } }: (typeof summaries)[number]): boolean =>
     /^(ready|healthy)$/.test(unit) && !/^(\d+) of \1$/.test(String(value));
   const problems: [boolean, string][] = [
     [saysWell.test(text) && answers(4) === 0, 'no answer has come for 4 s'],
     [saysWell.test(text) && failed > 0, 'requests fail'],
-    [/(nobody|no request from .*) is served/i.test(text) && answers(0.4) > 0, 'answers come'],
+    [/no request( from .*)? is served/i.test(text) && answers(0.4) > 0, 'answers come'],
     [
       rule === 'well' && summaries.some(({ life, paused }) => life === 'down' || paused),
       'a node does not run',

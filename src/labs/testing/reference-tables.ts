@@ -44,7 +44,7 @@ const results = (): string[] => [
 
 const palette = (): string[] =>
   table(
-    ['Part', 'Id', 'Kind', '€ a month', 'Does', 'Starts with', 'Free in a challenge'],
+    ['Component', 'Id', 'Kind', '€ a month', 'Does', 'Starts with', 'Free in a challenge'],
     PALETTE.map(({ title, id, kind, price, help, params, free }) => [
       title,
       code(id),
@@ -60,7 +60,7 @@ const palette = (): string[] =>
 
 function limitsOf({ limits: { messages, answered, median, longest } }: Exercise): string {
   const words = [
-    messages !== undefined && `${messages} messages for one operation`,
+    messages !== undefined && `${messages} messages per operation`,
     answered !== undefined && `${answered} % answered`,
     median !== undefined && `seen by all in ${median} s at the median`,
     longest !== undefined && `seen by all in ${longest} s at most`,
@@ -89,6 +89,6 @@ const course = (): string[] => [
 export const tablePages = (): Page[] => [
   { name: 'fields.md', title: 'Fields of files', blocks: fields() },
   { name: 'results.md', title: 'Options and results', blocks: results() },
-  { name: 'palette.md', title: 'Parts of the builder', blocks: palette() },
+  { name: 'palette.md', title: 'Components of the builder', blocks: palette() },
   { name: 'course.md', title: 'The exercises', blocks: course() },
 ];

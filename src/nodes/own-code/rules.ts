@@ -21,13 +21,13 @@ export const FAULT_SETS = {
   none: { title: 'no faults', actions: [] },
   partitions: { title: 'partitions', actions: ['partition'] },
   crashes: {
-    title: 'crashes, pauses, partitions and wrong clocks',
+    title: 'crashes, pauses, partitions and clock skew',
     actions: ['crash', 'pause', 'partition', ...CLOCKS],
   },
   delays: { title: 'pauses and delays', actions: ['pause', 'latency'] },
   network: { title: 'partitions, loss, duplicates and delays', actions: NETWORK },
   all: {
-    title: 'crashes, pauses, partitions, loss, duplicates, delays and wrong clocks',
+    title: 'crashes, pauses, partitions, loss, duplicates, delays and clock skew',
     actions: [...NETWORK, 'crash', 'pause', ...CLOCKS],
   },
 } as const;

@@ -73,7 +73,7 @@ export async function findFixes(
     }
     onProgress?.(
       Math.min(0.99, Math.max(index / targets.length, runner.events / budgetEvents)),
-      `Mending ${target.part}`,
+      `Fixing ${target.part}`,
     );
     const fixed = await fixOne(context, target, found.mends);
     if (typeof fixed === 'string') found.unmended.push(fixed);
@@ -127,10 +127,10 @@ async function fixOne(
   const allowed = (
     card ? candidatesFor({ kinds, scenario, card, isLost, needs, p99Ms: report.calm.p99Ms }) : []
   ).filter((one) => !limits || breachOf(kinds, limits, scenario, one.scenario) === null);
-  if (allowed.length === 0) return `The report knows no edit for when ${title}.`;
+  if (allowed.length === 0) return `The report knows no fix for when ${title}.`;
   const budget = Math.max(limits?.budget ?? Infinity, costOf(scenario));
   const candidates = allowed.filter((one) => costOf(one.scenario) <= budget);
-  if (candidates.length === 0) return `The budget allows no edit for when ${title}.`;
+  if (candidates.length === 0) return `The budget allows no fix for when ${title}.`;
   const before = row?.harmed ?? rangeOf((await runner.runAllSeeds(null, fault)).map(impactOf));
   const index = row ? report.seeds.indexOf(row.run.seed) : 0;
   const tried = await Promise.all(

@@ -35,9 +35,9 @@ export function describeBaselineTradeOffs(baselines: readonly TrialComparison[])
   const also = baselines.map((one) => describeSideEffect(one)).find((words) => words !== null);
   return [
     impactedNow > impacted + NOISE.harmed &&
-      `Without a failure, ${formatPercent(impactedNow)} of requests are harmed, not ${formatPercent(impacted)}.`,
+      `Without a failure, ${formatPercent(impactedNow)} of requests are failed or slow, not ${formatPercent(impacted)}.`,
     msNow > ms * (1 + NOISE.longer) &&
-      `Answers take ${formatAmountRange([msNow, msNow])} ms, not ${formatAmountRange([ms, ms])}.`,
+      `Latency is ${formatAmountRange([msNow, msNow])} ms, not ${formatAmountRange([ms, ms])}.`,
     also !== undefined && `Without a failure, ${also}.`,
   ].filter((words) => words !== false);
 }
@@ -69,7 +69,7 @@ export async function findRegressions(
       const fault: Fault = { action: 'crash', part: name };
       const impacted = rangeOf((await runner.runAllSeeds(after, fault)).map(({ run }) => run.share));
       return impacted[0] > baseline.harmed[1] + REGRESSION_MARGIN
-        ? `A crash of the new part ${name} harms ${formatPercentRange(impacted)}.`
+        ? `A crash of the new component ${name} affects ${formatPercentRange(impacted)}.`
         : [];
     });
   return (await Promise.all([...rows, ...added])).flat();

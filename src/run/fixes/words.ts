@@ -2,8 +2,8 @@
 import { formatPercentRange } from '../resilience/report-words';
 import type { Fix, FixSearch } from './types';
 
-export const FIXES_HEADING = 'Mend it for me';
-const NO_FIX_NEEDED = 'No single failure harms enough requests to need a mend.';
+export const FIXES_HEADING = 'Fix it for me';
+const NO_FIX_NEEDED = 'No single failure affects enough requests to need a fix.';
 
 export const formatGain = ({ before, after }: Fix): string =>
   `${formatPercentRange(before)} → ${formatPercentRange(after)}`;
@@ -17,7 +17,7 @@ export function fixesText(fixSearch: FixSearch): string {
     (one) => `- ${one.says}. When ${one.cures}: ${formatGain(one)}. ${one.why} ${one.costs}`,
   );
   return [
-    `${FIXES_HEADING}: each edit was run against its failure, and without one`,
+    `${FIXES_HEADING}: each fix was run against its failure, and without one`,
     ...rows,
     ...unfixedNotes(fixSearch),
   ].join('\n');

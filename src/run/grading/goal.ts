@@ -52,7 +52,7 @@ export class GoalJudge {
   /** @throws Error when the stop has no goal */
   constructor(catalogue: Catalogue, lab: GuideLab, guide: Guide, index: number) {
     const stop = guide.stops.at(index);
-    if (!stop?.goal) throw new Error(`Stop ${index + 1} has no goal.`);
+    if (!stop?.goal) throw new Error(`Slide ${index + 1} has no goal.`);
     this.begin = (knobs) => createSessionFor(catalogue, lab, guide, index, knobs);
     this.lab = lab;
     this.goal = stop.goal;
@@ -71,12 +71,12 @@ export class GoalJudge {
         Object.keys(knobs).length === 0
           ? baseline.measured
           : yield* this.measure(this.begin(knobs), maxEvents);
-      if (!attempt) return refused('With these knobs the run takes too long to compute.');
+      if (!attempt) return refused('With these settings the run takes too long to compute.');
       const { figures, hung } = attempt;
       const refusal = findDodgedFault(baseline.measured, attempt, baseline.inputs);
       const { answers } = baseline.measured;
       if (refusal === null && attempt.answers < MIN_SUCCESS_SHARE * answers) {
-        const shortfall = `good answers fell from ${answers} to ${attempt.answers}, and at least half must stay`;
+        const shortfall = `successful requests fell from ${answers} to ${attempt.answers}, and at least half must stay`;
         return { isMet: false, figures, hung, refusal, shortfall };
       }
       const isMet = refusal === null && this.goal.aims.every((aim, i) => isWithin(aim, figures[i]));
@@ -191,9 +191,9 @@ function findDodgedFault(
     const [words, was, is] = [inputWords(input), baseline.hit[i].split(','), attempt.hit[i].split(',')];
     const isNewlyRejected = attempt.refused.includes(input.id) && !baseline.refused.includes(input.id);
     if (isNewlyRejected || was.some((one, k) => (one === 'absent') !== (is[k] === 'absent')))
-      return `With these knobs, “${words}” does not happen as in the task.`;
+      return `With these settings, “${words}” does not happen as in the task.`;
     if (was.some((one, k) => one === 'leads' && is[k] !== one))
-      return `With these knobs another node leads, so “${words}” misses the leader.`;
+      return `With these settings another node is leader, so “${words}” misses the leader.`;
   }
   return null;
 }

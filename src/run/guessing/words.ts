@@ -8,7 +8,7 @@ import { formatAmountRange } from '../resilience/report-words';
 import { joinWithConjunction } from '../resilience/verdict';
 import type { Guess, Guesswork, TriedGuess, Variation } from './types';
 
-export const GUESSES_HEADING = 'What rests on guesses';
+export const GUESSES_HEADING = 'Sensitivity to guessed values';
 /** A system whose capacity is below this multiple of its load is near its limit. */
 export const NEAR_LIMIT = 1.15;
 /** A smaller ratio between the two capacities of a guess may be due to the coarse search. */
@@ -48,8 +48,8 @@ function changesOf({ tried }: SensitivityFindings): Change[] {
 }
 
 function describeWeakest(parts: readonly string[]): string {
-  if (parts.length === 0) return 'no single failure adds much harm';
-  return `the weakest ${parts.length > 1 ? 'parts are' : 'part is'} ${joinWithConjunction(parts, 'and')}`;
+  if (parts.length === 0) return 'no single failure has much impact';
+  return `the weakest ${parts.length > 1 ? 'components are' : 'component is'} ${joinWithConjunction(parts, 'and')}`;
 }
 
 function describeWhatHolds({ weakest, tried, untried }: SensitivityFindings): string {
@@ -59,11 +59,11 @@ function describeWhatHolds({ weakest, tried, untried }: SensitivityFindings): st
   if (tried.length === 0) return 'No guess could be tried.';
   const stays =
     weakest.length === 0
-      ? 'No single failure adds much harm'
-      : `${joinWithConjunction(weakest, 'and')} ${weakest.length > 1 ? 'stay the weakest parts' : 'stays the weakest part'}`;
+      ? 'No single failure has much impact'
+      : `${joinWithConjunction(weakest, 'and')} ${weakest.length > 1 ? 'stay the weakest components' : 'stays the weakest component'}`;
   if (count === 0) {
     const each = others > 1 ? `Each of the ${others} guesses that were tried` : 'The guess that was tried';
-    return `${each} changes which part is the weakest${left && `; ${left}`}.`;
+    return `${each} changes which component is the weakest${left && `; ${left}`}.`;
   }
   const which =
     count === 1
@@ -116,7 +116,7 @@ function capacitySensitivity({ load, slowRise }: Report, { tried, untried }: Sen
   const near = Math.max(CLEAR_SWING, Math.sqrt(most * Math.sqrt(most)));
   const guesses = swings.filter(({ swing }) => swing >= near).map(({ guess }) => guess);
   if (guesses.length === 0) return { guesses, says: [] };
-  const what = slowRise ? 'tipping load after a sudden step' : 'tipping load';
+  const what = slowRise ? 'capacity after a sudden step' : 'capacity';
   if (swings.length === 1) return { guesses, says: [`The ${what} depends on ${guesses[0].title}.`] };
   const among = tried.some((guess) => !hasBothCapacities(guess) && !guesses.includes(guess))
     ? 'As far as it was found, the'
@@ -149,7 +149,7 @@ export function concludeSensitivity(
     describeWhatHolds(findings),
     ...describeChanges(findings),
     words.length > 0
-      ? `With ${listFirstFew(words, 'or')}, the system is near or over its limit without any failure.`
+      ? `With ${listFirstFew(words, 'or')}, the system is near or over capacity without any failure.`
       : [],
     capacity.says,
   ].flat();
@@ -165,10 +165,10 @@ export function describeVariation({ weakest }: Guesswork, guess: TriedGuess, var
   const { tipsPerSec } = variation;
   const effects = [
     variation.weakest.join() === weakest.join() ? [] : describeWeakest(variation.weakest),
-    tipsPerSec === null ? [] : `tips over near ${formatAmountRange([tipsPerSec, tipsPerSec])} /s`,
-    variation.isOverloaded ? 'near or over its limit' : [],
+    tipsPerSec === null ? [] : `saturates near ${formatAmountRange([tipsPerSec, tipsPerSec])} req/s`,
+    variation.isOverloaded ? 'near or over capacity' : [],
   ].flat();
-  return `At ${formatGuessValue(variation.value, guess)}: ${effects.join('; ') || 'the weakest stays, and no tipping load was found'}.`;
+  return `At ${formatGuessValue(variation.value, guess)}: ${effects.join('; ') || 'the weakest stays, and no capacity was found'}.`;
 }
 
 /** The tested guesses, starting with those that are worth measuring first. */

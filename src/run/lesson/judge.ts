@@ -36,7 +36,7 @@ type Claim = (now: Result, before: Result, minImpact: number) => boolean;
 const CLAIMS: Readonly<Record<LessonStep['claim'], readonly [holds: Claim, before: string, now: string]>> = {
   harms: [
     (now, baseline, minImpact) => now.value >= Math.max(minImpact, MIN_IMPACT_FACTOR * baseline.value),
-    'when calm',
+    'at baseline',
     'now',
   ],
   cures: [
@@ -49,8 +49,8 @@ const CLAIMS: Readonly<Record<LessonStep['claim'], readonly [holds: Claim, befor
     'before',
     'now',
   ],
-  remains: [(now) => now.value > 0, 'without the cure', 'with it'],
-  goesOn: [(now) => now.value > 0 && isSafe(now), 'when calm', 'now'],
+  remains: [(now) => now.value > 0, 'without the fix', 'with it'],
+  goesOn: [(now) => now.value > 0 && isSafe(now), 'at baseline', 'now'],
   stops: [(now) => now.value === 0 && isSafe(now), 'before', 'now'],
   isUnsafe: [
     (now, before) => now.value > 0 && before.value === 0 && isSafe(before),
@@ -107,7 +107,7 @@ export function judgeLesson(
       ...now.refusals,
       ...before.refusals,
       ...(lessonStep.id === 'break' ? now.brokenBefore : []).map(
-        (id) => `The promise ${id} breaks before the press.`,
+        (id) => `The invariant ${id} is violated before the press.`,
       ),
     ];
     const atSec = lessonStep.words?.atSec;

@@ -129,7 +129,7 @@ function resolveRoles(session: Session, text: string): string {
   if (!text.includes('$')) return text;
   const running = sim.world.nodes.filter(({ up }) => up);
   const leader = leaderOf(session);
-  if (!leader) throw new EditProblem('Nobody leads at the press.');
+  if (!leader) throw new EditProblem('There is no leader at the press.');
   const { group } = model.nodes[leader.index];
   const others = running.filter((node) => node !== leader && model.nodes[node.index].group === group);
   return text.replaceAll('$leader', leader.id).replace(/\$(\d)/g, (_, n: string) => others[Number(n) - 1].id);

@@ -19,7 +19,7 @@ export const DERIVED_METRICS: Readonly<Record<string, DerivedMetric>> = {
   throughputPerSec: {
     plus: ['requests.completed'],
     minus: [],
-    spec: { type: 'counter', unit: '/s', help: 'good answers a second', better: 'more' },
+    spec: { type: 'counter', unit: '/s', help: 'throughput: successful requests per second', better: 'more' },
   },
   goodputPerSec: {
     plus: ['requests.completed'],
@@ -27,14 +27,14 @@ export const DERIVED_METRICS: Readonly<Record<string, DerivedMetric>> = {
     spec: {
       type: 'counter',
       unit: '/s',
-      help: 'full answers in time a second, fallbacks left out',
+      help: 'goodput: successful requests per second that are in time, without fallbacks',
       better: 'more',
     },
   },
   errorsPerSec: {
     plus: ['requests.failed', 'requests.rejected', 'requests.timedOut', 'requests.dropped'],
     minus: [],
-    spec: { type: 'counter', unit: '/s', help: 'requests a second without a good answer', better: 'less' },
+    spec: { type: 'counter', unit: '/s', help: 'failed requests per second', better: 'less' },
   },
 };
 

@@ -62,7 +62,7 @@ export function runViewOf(session: Pick<Session, 'model' | 'sim' | 'playheadUs'>
       const index = model.invariants.findIndex(({ picture }) => picture?.name === name);
       const shown =
         index < 0 ? undefined : viewOfInvariant(model.invariants[index], sim.world.invariants[index].memo);
-      if (shown === undefined) throw new Error(`No promise of the run gives the picture ${name}.`);
+      if (shown === undefined) throw new Error(`No invariant of the run gives the picture ${name}.`);
       return shown.picture;
     },
   };

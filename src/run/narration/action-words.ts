@@ -42,9 +42,9 @@ export function describeInput(model: Model, input: Input): NarrationPart[] {
     case 'memory':
       return say`The memory of ${node(target)} was limited`;
     case 'isolate':
-      return say`All links of ${node(target)} were cut`;
+      return say`${node(target)} was isolated`;
     case 'partition':
-      return say`The network was split in two`;
+      return say`The network was partitioned`;
     case 'spike':
       if (value === 0) return say`${node(target)}: no more requests`;
       return say`${value < 1 ? 'Less' : `${capitalize(numberWord(value))} times the`} traffic from ${node(target)}`;
@@ -89,9 +89,9 @@ function describeLinkFault({ action, target, args }: Input): NarrationPart[] {
         ? say`All messages ${way} are lost`
         : say`The link ${way} loses ${formatMessageShare(value)}`;
     case 'duplicate':
-      return say`The link ${way} delivers ${formatMessageShare(value)} twice`;
+      return say`The link ${way} duplicates ${formatMessageShare(value)}`;
     default:
-      return say`The link ${way} mixes up the order of ${formatMessageShare(value)}`;
+      return say`The link ${way} reorders ${formatMessageShare(value)}`;
   }
 }
 
@@ -106,7 +106,7 @@ const MESSAGE_WORDS: Readonly<Record<string, string>> = {
   drop: 'was dropped',
   delay: 'was delayed',
   deliver: 'was delivered at once',
-  copy: 'was sent twice',
+  copy: 'was duplicated',
 };
 
 function describeMessageFault({ action, target }: Input): NarrationPart[] {
@@ -142,7 +142,7 @@ function describeCustomAction(model: Model, { target, args }: Input): NarrationP
   const name = String(args[0]);
   const action = kind?.actions && Object.hasOwn(kind.actions, name) ? kind.actions[name] : undefined;
   if (action?.done !== undefined) return fillTemplate(action.done, { me: target });
-  return say`You told ${node(target)}: “${action?.title ?? name}”`;
+  return say`You ran “${action?.title ?? name}” on ${node(target)}`;
 }
 
 /** Says which other faults are still active, since they may contribute to the impact. */
@@ -151,7 +151,7 @@ export function describeOpenFaults(open: readonly Input[]): NarrationPart[] {
   if (rest.length === 0) return first;
   return rest.length === 1
     ? say`${first}, and ${rest[0]}`
-    : say`${first}, and ${numberWord(rest.length)} more faults are open`;
+    : say`${first}, and ${numberWord(rest.length)} more faults are active`;
 }
 
 function describeOpenFault({ action, target }: Input): NarrationPart[] {
@@ -167,13 +167,13 @@ function describeOpenFault({ action, target }: Input): NarrationPart[] {
     case 'slow':
       return say`${node(target)} is still slow`;
     case 'isolate':
-      return say`all links of ${node(target)} are still cut`;
+      return say`${node(target)} is still isolated`;
     case 'partition':
-      return say`the network is still split`;
+      return say`the network is still partitioned`;
     case 'spike':
-      return say`the traffic from ${node(target)} is still unusual`;
+      return say`the traffic from ${node(target)} is not back to baseline`;
     default:
-      return say`${node(target)} is still disturbed`;
+      return say`${node(target)} still has a fault`;
   }
 }
 
@@ -184,20 +184,20 @@ export function describeHealing(input: Input): NarrationPart[] {
     case 'kill':
       return say`${node(target)} restarted`;
     case 'pause':
-      return say`${node(target)} went on`;
+      return say`${node(target)} resumed`;
     case 'slow':
-      return say`${node(target)} got its old speed back`;
+      return say`${node(target)} is back to normal speed`;
     case 'skew':
     case 'drift':
       return say`The clock of ${node(target)} is right again`;
     case 'memory':
       return say`${node(target)} got its memory back`;
     case 'isolate':
-      return say`${node(target)} can be reached again`;
+      return say`${node(target)} is reachable again`;
     case 'partition':
-      return say`The network is whole again`;
+      return say`The partition healed`;
     case 'spike':
-      return say`Traffic from ${node(target)} is as before`;
+      return say`Traffic from ${node(target)} is back to baseline`;
     case 'set':
       return say`The setting of ${parseParamTarget(target)?.node ?? target} is as it was`;
     default: {

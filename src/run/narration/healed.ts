@@ -79,7 +79,7 @@ function describeUnprovenRecovery({
   context,
   outcomes: { since, isSilent, wasHealthy },
 }: Facts): NarrationPart[] | null {
-  if (isSilent && context.baselineCount('requests.completed', US_PER_S) > 0) return say`no answer comes`;
+  if (isSilent && context.baselineCount('requests.completed', US_PER_S) > 0) return say`no request succeeds`;
   const isFailing =
     wasHealthy && since.lastUs > Math.max(context.action.healedUs ?? 0, context.dueUs - STILL_FAILING_US);
   return isFailing ? say`some requests failed a moment ago` : null;
@@ -133,7 +133,7 @@ export function narrateAfterHealing(facts: Facts): Sentence | null {
 function narrateRecovery(facts: Facts, loss: NarrationPart[] | null): Sentence {
   const { context, outcomes } = facts;
   const lost = outcomes.since.givenUp > 0 ? describeFailures(facts) : null;
-  const answered = say`requests are answered as before`;
+  const answered = say`requests succeed as before`;
   if (loss) {
     const parts = lost ? say`${loss}, and ${lost}` : loss;
     return { rule: 'well', tone: 'warn', parts, addition: say`now ${answered}` };
@@ -146,7 +146,7 @@ function narrateRecovery(facts: Facts, loss: NarrationPart[] | null): Sentence {
   return {
     rule: 'well',
     tone: 'good',
-    parts: wasBroken || hasPermanentLoss(context) ? answered : say`all is well again`,
+    parts: wasBroken || hasPermanentLoss(context) ? answered : say`the system has recovered`,
     addition: describeAbsence(context, 'whenBack') ?? (both && say`before that, ${both}`),
   };
 }

@@ -29,9 +29,9 @@ const STILL_FAILING = 0.015;
 const DOMINANT_SHARE = 0.97;
 
 const WORDS_BY_STATUS = {
-  timedOut: ['got no answer', 'got no answer'],
+  timedOut: ['timed out', 'timed out'],
   failed: ['got an error', 'got an error'],
-  rejected: ['was refused', 'were refused'],
+  rejected: ['was rejected', 'were rejected'],
   dropped: ['was dropped', 'were dropped'],
   lost: ['was lost', 'were lost'],
 } as const;
@@ -125,7 +125,7 @@ function describeBlastRadius({
     Math.min(share, currentSignals(context, from).errorRate) > targetShare + 0.3
   )
     return say`${errorRate}, though only ${shareWords(targetShare)} requests needed ${it} before`;
-  if (targetShare !== null && context.action.input.action === 'slow') return say`${it} answers too late`;
+  if (targetShare !== null && context.action.input.action === 'slow') return say`${it} responds too late`;
   if (targetShare !== null && share > targetShare / 2 && !findRejectingNode(context))
     return say`they are those that need ${it}: about ${shareWords(targetShare)}`;
   return errorRate;
@@ -135,7 +135,7 @@ function describeBlastRadius({
 function describeRejections(facts: Facts): NarrationPart[] | null {
   const share = describeBlastRadius(facts);
   if (facts.context.action.input.action !== 'kill' || !facts.context.target) return share;
-  return share ? say`${share}. Its machine refuses calls at once` : say`its machine refuses calls at once`;
+  return share ? say`${share}. Its machine refuses connections at once` : say`its machine refuses connections at once`;
 }
 
 /** The rule for a total outage. @param because names the cause, when that is not the latest action */
@@ -146,7 +146,7 @@ export function outageRule(facts: Facts, because: NarrationPart[] = []): Sentenc
     return null;
   // A leader that has just taken over has had no time to respond.
   if (findNewLeader(context, Math.max(context.atUs, context.nowUs - TAKING_OVER_US))) return null;
-  const who = from.length === 0 ? say`nobody is` : say`no request${fromClients(from)} is`;
+  const who = from.length === 0 ? say`no request is` : say`no request${fromClients(from)} is`;
   const parts = say`${who} served${because.length > 0 ? because : ' any more'}: ${linkedRequestCount(outcomes, since.givenUp)} failed ${attributionWords(facts)}`;
   return {
     rule: 'outage',
@@ -196,13 +196,13 @@ export function failuresStoppedRule(facts: Facts): Sentence | null {
     by && context.target && context.isTargetUnavailable
       ? context.kindOf(context.target).narration?.spare
       : undefined;
-  const why = spare === undefined ? describeSlowdown(context) : say`since then all are answered: ${spare}`;
+  const why = spare === undefined ? describeSlowdown(context) : say`since then all succeed: ${spare}`;
   const addition =
     latestViolation(context)?.parts ??
     describeHeldInvariant(context) ??
     describeWorstImpact(context) ??
     why ??
-    say`since then all are answered`;
+    say`since then all succeed`;
   return by
     ? { rule: 'until', tone: 'warn', parts: say`${lost} until ${by.parts}`, addition }
     : {

@@ -91,7 +91,7 @@ export function describeLeaderless(context: NarrationContext): NarrationPart[] |
     const isLed = context.world.nodes.some(
       (node) => node.up && node.kind === one.kind && node.mode === leads.mode,
     );
-    if (transition && !isLed) return say`nobody ${leads.says}`;
+    if (transition && !isLed) return say`no node ${leads.says}`;
   }
   return null;
 }

@@ -56,5 +56,5 @@ export function describeRetryLoad(context: NarrationContext): NarrationPart[] | 
   const most = loads.sort((a, b) => b.now / b.usual - a.now / a.usual).at(0);
   if (!most) return null;
   const [now, usual] = [most.now, most.usual].map((rate) => grouped(Math.round(rate)));
-  return say`retries keep the load high: ${most.who} ${now} requests a second instead of ${usual}`;
+  return say`retries keep the load high: ${most.who} ${now} req/s instead of ${usual}`;
 }

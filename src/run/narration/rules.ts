@@ -117,8 +117,8 @@ function crashedClientRule(facts: Facts): Sentence | null {
   // The other clients may be in neither the diagram nor the charts.
   const charted = chartedClients(context);
   const isLastCharted = charted.includes(target) && charted.every(({ up }) => !up);
-  const others = isLastCharted ? say`it sends no more requests` : say`only the other clients still ask`;
-  const parts = areOthers ? others : say`nobody asks any more`;
+  const others = isLastCharted ? say`it sends no more requests` : say`only the other clients still send requests`;
+  const parts = areOthers ? others : say`no client sends requests any more`;
   return { rule: 'source', tone: 'calm', parts };
 }
 
@@ -266,7 +266,7 @@ function noTrafficRule({ context, outcomes }: Facts): Sentence | null {
   return {
     rule: isWaiting ? 'waits' : 'source',
     tone: isWaiting ? 'warn' : 'calm',
-    parts: isWaiting ? say`no answer comes now` : say`nobody asks now`,
+    parts: isWaiting ? say`no request succeeds now` : say`no client sends requests now`,
     addition: alsoOpen.length > 0 ? describeOpenFaults(alsoOpen) : null,
   };
 }
@@ -277,7 +277,7 @@ function tooEarlyRule({ context }: Facts): Sentence | null {
   if (sinceUs >= Math.max(2 * US_PER_S, 2 * latencyBoundUs)) return null;
   const base = { rule: 'early', tone: 'calm' } as const;
   if (sinceUs > 2 * US_PER_S)
-    return { ...base, parts: say`no client has noticed yet: answers may take ${timeWords(latencyBoundUs)}` };
+    return { ...base, parts: say`no client has noticed yet: responses may take ${timeWords(latencyBoundUs)}` };
   const lost =
     target && takesDown(action.input.action) ? context.count(`${target.id}.requests.lost`, atUs) : 0;
   // The metric window that contains the action counts in part, so the count can be fractional.
@@ -306,8 +306,8 @@ function noImpactRule({ context }: Facts): Sentence {
   const [slowest, slowestBefore] = [quantile(now, 0.99), quantile(usual, 0.99)];
   const isAsBefore = Math.abs(took - before) < 0.1 * before;
   if (isAsBefore && slowest > 1.3 * slowestBefore)
-    return { ...base, parts: say`no request fails, and most answers are as fast as before` };
-  if (isAsBefore) return { ...base, parts: say`no request fails, and answers are as fast as before` };
+    return { ...base, parts: say`no request fails, and most responses are as fast as before` };
+  if (isAsBefore) return { ...base, parts: say`no request fails, and latency is unchanged` };
   // A few responses may be fast or slow at random.
   const higher =
     took > before && Math.min(now.count, usual.count) >= MIN_RESPONSES && describeHigherLatency(context);

@@ -123,12 +123,12 @@ function explainEarlySaturation(
   const most = Math.max(...used.map((one) => one.busy));
   // A primary and its replicas do different work, so their mean utilisation means nothing.
   if ((hasPrimary ? most : busy) >= HIGH_UTILISATION) return null;
-  if (most >= HIGH_UTILISATION) return `The members of ${name} do not share the load evenly.`;
+  if (most >= HIGH_UTILISATION) return `The instances of ${name} do not share the load evenly.`;
   const first = used.filter(({ busyAtFirst }) => busyAtFirst > 0);
   if (
     first.length > 0 &&
     first.every(({ busyAtFirst }) => busyAtFirst >= Math.max(HIGH_UTILISATION, busy + INITIAL_EXCESS))
   )
-    return 'It is full only at first, until caches have filled or more servers have started.';
-  return `On average ${name} is only ${formatPercentRange(hasPrimary ? most : busy)} busy then: requests come unevenly, and some wait too long.`;
+    return 'It is saturated only at first, until caches are warm or more servers have started.';
+  return `On average ${name} is only ${formatPercentRange(hasPrimary ? most : busy)} utilised then: requests arrive in bursts, and some queue too long.`;
 }

@@ -99,7 +99,7 @@ const noiseCeiling = (count: number): number => Math.min(3 * (count + 1), 1.25 *
  */
 export function describeSideEffect({ tried, baseline }: TrialComparison, loadFactor = 1): string | null {
   const violatedTitle = tried.broken.find((title) => !baseline.broken.includes(title));
-  if (violatedTitle !== undefined) return `The promise “${violatedTitle}” breaks`;
+  if (violatedTitle !== undefined) return `The invariant “${violatedTitle}” is violated`;
   for (const [words, count] of tried.sideEffects)
     if (count > loadFactor * noiseCeiling(baseline.sideEffects.get(words) ?? 0))
       return counted(Math.round(count), words, words);

@@ -67,7 +67,7 @@ function* findViolation(
   const sim = factory.start(true);
   yield* runTo(sim, nowUs);
   const toUs = sim.world.invariants[index].brokenAtUs;
-  if (toUs < 0) return 'The promise holds so far, so there is nothing to save.';
+  if (toUs < 0) return 'The invariant holds so far, so there is nothing to save.';
   const fromUs = analysisStartUs(factory, toUs);
   return {
     fromUs,
@@ -95,7 +95,7 @@ function* findOutage(factory: SimulationFactory, nowUs: number): Sliced<Incident
   const withoutFaults = yield* measureRequests(baselineSim, fromUs, toUs);
   const baseline = yield* measureRequests(baselineSim, endUs - JUDGED_US, endUs);
   if (baseline.answered === 0)
-    return 'No request is answered even without a fault, so there is nothing to save.';
+    return 'No request succeeds even without a fault, so there is nothing to save.';
   if (duringOutage.failing <= withoutFaults.failing && duringOutage.answered >= 0.9 * withoutFaults.answered)
     return 'No more requests fail than without a fault, so there is nothing to save.';
   // The tolerance shrinks with the outage, or a small outage would count as over from the start. It grows with the

@@ -26,7 +26,7 @@ export interface Part {
   /** All its nodes, including a router or helper. */
   nodes: string[];
   members: number;
-  /** What its members are called: `servers`, `copies`. */
+  /** What its members are called: `servers`, `replicas`. */
   unit: string;
   /** Its primary and its replicas do different work, so faults are injected into both. */
   hasPrimary: boolean;

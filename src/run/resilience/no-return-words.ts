@@ -60,7 +60,7 @@ export function describeNoReturn(result: NoReturnAnalysis): { says: string; adds
     ...describeCurves(open, 'ends the outage'),
   ];
   const none =
-    curves.length > 0 ? 'No repair that was tried would have saved it.' : 'There was no fault to heal.';
+    curves.length > 0 ? 'No mitigation that was tried would have saved it.' : 'There was no fault to heal.';
   if (sentences.length === 0) return { says: describeRandomness(result), adds: none };
   return {
     says: sentences.join(' '),
@@ -72,9 +72,9 @@ function describeRandomness({ luck, futures }: NoReturnAnalysis): string {
   // Takes the first estimate above the threshold, because the maximum of many noisy estimates is biased upwards.
   const first = luck.find(({ well }) => well > NEGLIGIBLE_SHARE);
   if (!first)
-    return 'It was bound to happen: without a repair, it also goes wrong with other random traffic.';
+    return 'It was bound to happen: without a mitigation, it also goes wrong with other random traffic.';
   const lost = luck.at(luck.findLastIndex(({ well }) => well > 0) + 1);
-  const then = `at ${formatMoment(first.atUs)}, ${Math.round(first.well * futures)} of ${futures} futures end well without help`;
+  const then = `at ${formatMoment(first.atUs)}, ${Math.round(first.well * futures)} of ${futures} continuations end well without help`;
   return `${mostlyEndsWell(first) ? 'It was bad luck' : 'Luck played a part'}: ${then}.${lost ? ` From ${formatMoment(lost.atUs)} on, none does.` : ''}`;
 }
 
@@ -109,7 +109,7 @@ function describeSelfRecovery({ luck, curves }: NoReturnAnalysis): { says: strin
 }
 
 export function describePoint(title: string, { atUs, well }: Futures, futures: number): string {
-  return `${sentenceCase(title)} at ${formatMoment(atUs)}: ${Math.round(well * futures)} of ${futures} futures end well`;
+  return `${sentenceCase(title)} at ${formatMoment(atUs)}: ${Math.round(well * futures)} of ${futures} continuations end well`;
 }
 
 export function describeFuturesMethod({
@@ -117,11 +117,11 @@ export function describeFuturesMethod({
   futures,
   untried,
 }: NoReturnAnalysis): string {
-  const well = 'promise' in goal ? `“${goal.title}” still holds` : 'requests are answered as usual';
+  const well = 'promise' in goal ? `“${goal.title}” still holds` : 'requests succeed as usual';
   return [
     `From each moment, the run was continued ${futures} times with other random traffic and delays.`,
-    `Such a future ends well if ${well} at ${formatMoment(endUs)}.`,
-    `A repair counts as working if at least ${Math.ceil(MIN_SUCCESS_SHARE * futures)} of the ${futures} end well.`,
+    `Such a continuation ends well if ${well} at ${formatMoment(endUs)}.`,
+    `A mitigation counts as working if at least ${Math.ceil(MIN_SUCCESS_SHARE * futures)} of the ${futures} end well.`,
     ...(untried.length > 0 ? [`Not tried: ${untried.join(', ')}.`] : []),
   ].join(' ');
 }

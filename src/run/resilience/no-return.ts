@@ -69,7 +69,7 @@ export async function findNoReturn(
       changed && (await runJob({ does: 'futures', trouble: incident, atUs, inputs: changed, count }));
     onProgress?.(
       Math.min(0.99, ++done / jobs),
-      rescue ? `Trying ${rescue.title}` : 'Trying without any repair',
+      rescue ? `Trying ${rescue.title}` : 'Trying without any mitigation',
     );
     return futures;
   };

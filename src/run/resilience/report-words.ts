@@ -8,10 +8,10 @@ import type { Failure, Load, Range, Report, Sample } from './findings';
 import type { Fault, Part } from './jobs';
 
 export const NO_REPORT = {
-  noClients: 'This system has no clients, so there are no requests that a failure could harm.',
-  noRequests: 'The clients of this system send no steady requests, so there is no harm to count.',
-  noParts: 'There are only clients, so add a part that answers them.',
-  noAnswers: 'No request gets a good answer even without a failure, so run the system and repair that first.',
+  noClients: 'This system has no clients, so there are no requests that a failure could affect.',
+  noRequests: 'The clients of this system send no steady requests, so there is no impact to measure.',
+  noParts: 'There are only clients, so add a component that serves them.',
+  noAnswers: 'No request succeeds even without a failure, so run the system and fix that first.',
   tooHeavy:
     'This system has too much traffic for so many runs, so lower its rates and its workers by the same factor.',
 };
@@ -52,18 +52,18 @@ export function faultTitle(part: Part, fault: Fault, isLeader: boolean, factors?
 /** A warning for a system whose requests fail or are slow even without a fault; else null. */
 export function baselineWarning({ calm: baseline }: Report): string | null {
   if (baseline.harmed[1] < IMPACT_THRESHOLD / 2) return null;
-  return `Even without a failure, ${formatPercentRange(baseline.harmed)} of requests are harmed. The numbers include them.`;
+  return `Even without a failure, ${formatPercentRange(baseline.harmed)} of requests are failed or slow. The numbers include them.`;
 }
 
 export function impactDefinition({ limitMs, failures: [{ run }] }: Report): string {
   const sec = Math.round((run.toUs - run.fromUs) / US_PER_S);
-  return `Harmed: failed, or slower than ${limitMs} ms, in the ${sec} s after the failure. After a silent crash, the workers of each caller wait for their timeout.`;
+  return `Failed or slow: failed, or slower than ${limitMs} ms, in the ${sec} s after the failure. After a silent crash, the workers of each caller wait for their timeout.`;
 }
 
 /** Describes the blast radius and the side effect of a failure; may be empty. */
 export function failureNote({ spreads, also }: Failure): string {
   const spread =
-    spreads && `Harms ${formatPercentRange(spreads.harmed)} of ${spreads.to}, which do not need it`;
+    spreads && `Affects ${formatPercentRange(spreads.harmed)} of ${spreads.to}, which do not depend on it`;
   return [spread, also].flatMap((one) => (one === null ? [] : `${one}.`)).join(' ');
 }
 
@@ -74,24 +74,24 @@ export function loadRows(report: Report): { title: string; note: string; run: Sa
   if (!slowRise) return [loadRow(load, report, '')];
   return [
     loadRow(load, report, ' after a sudden step'),
-    loadRow(slowRise, report, ' after a slow rise, with all servers started'),
+    loadRow(slowRise, report, ' after a slow ramp-up, with all servers started'),
   ];
 }
 
 function loadRow(load: Load, { seeds }: Report, when: string) {
   const { tips, perSec, times, full, fallsBehind, why, heldSec, isClosedLoop, also, run } = load;
   const notes = [
-    `That is ${formatAmountRange(times)} times the usual load${tips && times[1] < 1 ? ', so it is over its limit now' : ''}.`,
-    full.length > 0 && `The part that is full: ${full.join(' or ')}.`,
-    fallsBehind && 'Clients notice nothing, but messages pile up.',
+    `That is ${formatAmountRange(times)} times the baseline load${tips && times[1] < 1 ? ', so it is over capacity now' : ''}.`,
+    full.length > 0 && `Bottleneck: ${full.join(' or ')}.`,
+    fallsBehind && 'Clients notice nothing, but the backlog grows.',
     why ?? false,
-    tips && load.seeds < seeds.length && `It tips over in only ${load.seeds} of ${seeds.length} tries.`,
-    isClosedLoop && 'Users wait for their answers, which limits the load.',
+    tips && load.seeds < seeds.length && `It saturates in only ${load.seeds} of ${seeds.length} runs.`,
+    isClosedLoop && 'Users wait for their responses, which limits the load.',
     also !== null && !fallsBehind && `${also}.`,
     !fallsBehind && `Each load was held for only ${heldSec} s, so a safe load is lower.`,
   ];
   return {
-    title: `${tips ? 'Tips over at' : 'Does not tip over up to'} ${formatAmountRange(perSec)} requests a second${when}`,
+    title: `Capacity: ${tips ? '' : 'at least '}${formatAmountRange(perSec)} req/s${when}`,
     run,
     note: notes.filter((note) => note !== false).join(' '),
   };
@@ -109,7 +109,7 @@ export function describeSkippedHelpers(scenario: Scenario): string[] {
 
 export function formatRequestRate({ asked, fromUs, toUs }: Sample): string {
   const perSec = (asked * US_PER_S) / (toUs - fromUs);
-  return `${formatAmountRange([perSec, perSec])} requests a second`;
+  return `${formatAmountRange([perSec, perSec])} req/s`;
 }
 
 /** Explains how the figure of a row follows from its run. */
@@ -120,14 +120,14 @@ export function describeSample(
   const when = `From ${fromUs / US_PER_S} to ${toUs / US_PER_S} s`;
   const count = `${impacted.toLocaleString('en')} of ${counted(asked, 'request')}`;
   const more = unsent > 0 ? `, and waiting users send ${unsent.toLocaleString('en')} fewer` : '';
-  return `${formatPercentRange(share)} harmed in this run. ${when}, ${count} fail or take over ${limitMs} ms${more}.`;
+  return `${formatPercentRange(share)} failed or slow in this run. ${when}, ${count} fail or take over ${limitMs} ms${more}.`;
 }
 
-export const SLOWNESS_HEADING = 'How slow a part must get to do harm';
+export const SLOWNESS_HEADING = 'How slow a component must get to affect requests';
 
 export function describeReportMethod({ runs, seeds, cuts, calm: { p99Ms } }: Report): string {
   return [
-    `Without a failure, 99 % of answers come within ${formatAmountRange([p99Ms, p99Ms])} ms.`,
+    `Without a failure, the p99 latency is ${formatAmountRange([p99Ms, p99Ms])} ms.`,
     `The default limit is ${2 * p99Ms < MIN_DEFAULT_LIMIT_MS ? `${MIN_DEFAULT_LIMIT_MS} ms` : 'about twice that'}.`,
     `Each failure was tried ${seeds.length} times with different random traffic and at different moments, which gives the ranges.`,
     `${counted(runs, 'run')} in all.`,

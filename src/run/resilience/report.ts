@@ -95,7 +95,7 @@ export async function makeReport(
   ]);
   if (progress.short > 0)
     cuts.push(
-      `${counted(progress.short, 'run')} under high load ended early, so the system may tip over sooner.`,
+      `${counted(progress.short, 'run')} under high load ended early, so the system may saturate sooner.`,
     );
   if (isCut) cuts.push('A higher load would take too long to run.');
   cuts.push(...describeSkippedHelpers(plan.scenario));

@@ -49,9 +49,9 @@ export function sizeReport(
   const cuts = [
     sec < FAULT_SEC && `To save time, each failure ran for ${sec} s instead of ${FAULT_SEC} s.`,
     fromSec < warmSec && `The system warmed up for ${fromSec} s instead of ${warmSec} s.`,
-    isLight && 'Two tries were made instead of three, and only one slowness was tried.',
+    isLight && 'Two runs were made instead of three, and only one slowdown was tried.',
     omitted.length > 0 &&
-      `Left out: the ${counted(omitted.length, 'part')} with the least traffic (${omitted.join(', ')}).`,
+      `Left out: the ${counted(omitted.length, 'component')} with the least traffic (${omitted.join(', ')}).`,
   ];
   return {
     parts: parts.slice(0, maxParts),

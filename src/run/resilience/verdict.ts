@@ -30,13 +30,13 @@ export function concludeReport(findings: ReportFindings, parts: readonly Part[])
   const singlePoints = fatal.flatMap(({ part }) => parts.filter(({ name }) => name === part));
   if (lagsAtBaseline(load))
     return {
-      says: `The weakest part is ${load.full[0]}: it falls behind without any failure. It keeps up with ${formatAmountRange(load.perSec)} requests a second, and clients send ${formatAmountRange(baseline.perSec)}.`,
+      says: `The weakest component is ${load.full[0]}: it falls behind without any failure. It keeps up with ${formatAmountRange(load.perSec)} req/s, and clients send ${formatAmountRange(baseline.perSec)}.`,
       weakest: load.full[0],
       adds: describeSinglePoints(singlePoints, fatal),
     };
   if (!first.spreads && singlePoints.length > 1 && singlePoints[0].name === first.part)
     return {
-      says: `The weakest parts are ${joinWithConjunction(singlePoints.map(nameOf), 'and')}: losing any one of them harms ${formatCombinedShare(fatal)} requests.`,
+      says: `The weakest components are ${joinWithConjunction(singlePoints.map(nameOf), 'and')}: losing any one of them affects ${formatCombinedShare(fatal)} requests.`,
       weakest: first.part,
       adds: [],
     };
@@ -45,7 +45,7 @@ export function concludeReport(findings: ReportFindings, parts: readonly Part[])
   const isOutdone =
     first.spreads !== null && failures.some(({ harmed: impacted }) => impacted[0] > first.harmed[0]);
   const adds = [
-    ...(isOutdone ? ['Harm that spreads like this is listed first, even above larger numbers.'] : []),
+    ...(isOutdone ? ['A cascading failure like this is listed first, even above larger numbers.'] : []),
     ...describeSinglePoints(others, rows),
   ];
   return { ...headline(findings), adds };
@@ -53,12 +53,12 @@ export function concludeReport(findings: ReportFindings, parts: readonly Part[])
 
 function describeSinglePoints(parts: readonly Part[], rows: readonly Failure[]): string[] {
   return parts.length > 0
-    ? [`Losing ${joinWithConjunction(parts.map(nameOf), 'or')} harms ${formatCombinedShare(rows)} requests.`]
+    ? [`Losing ${joinWithConjunction(parts.map(nameOf), 'or')} affects ${formatCombinedShare(rows)} requests.`]
     : [];
 }
 
 function nameOf({ name, isZone, members }: Part): string {
-  return isZone ? `zone ${name}` : members > 1 ? `one member of ${name}` : name;
+  return isZone ? `zone ${name}` : members > 1 ? `one instance of ${name}` : name;
 }
 
 function formatCombinedShare(rows: readonly Failure[]): string {
@@ -72,25 +72,25 @@ function headline(findings: ReportFindings): Pick<Report, 'says' | 'weakest'> {
     const what = when.startsWith(`${weakest} `)
       ? `it${when.slice(weakest.length)}`
       : when.replace(/^the (leader|primary) of \S+/, 'its $1');
-    return { says: `The weakest part is ${weakest}: when ${what}, ${consequence}.`, weakest };
+    return { says: `The weakest component is ${weakest}: when ${what}, ${consequence}.`, weakest };
   };
   if (spreads)
     return blame(
       part,
       title,
-      `${formatPercentRange(spreads.harmed)} of ${spreads.to} are harmed, though they do not need it`,
+      `${formatPercentRange(spreads.harmed)} of ${spreads.to} are failed or slow, though they do not depend on it`,
     );
-  if (impacts) return blame(part, title, `${formatShareOf(impacted)} requests are harmed`);
+  if (impacts) return blame(part, title, `${formatShareOf(impacted)} requests are failed or slow`);
   if (baseline.harmed[1] >= 1 - IMPACT_THRESHOLD)
     return {
-      says: 'Nearly all requests are harmed without any failure, so no part stands out.',
+      says: 'Nearly all requests are failed or slow without any failure, so no component stands out.',
       weakest: null,
     };
   if (also !== null) return blame(part, title, also.replace(/^The /, 'the '));
-  const holds = 'No single failure does much harm';
+  const holds = 'No single failure has much impact';
   const [bottleneck, slow] = [load?.full.at(0), slowness.at(0)];
   if (bottleneck !== undefined)
-    return { says: `${holds}, and under load the weakest part is ${bottleneck}.`, weakest: bottleneck };
+    return { says: `${holds}, and under load the weakest component is ${bottleneck}.`, weakest: bottleneck };
   return slow
     ? { says: `${holds}, until ${slow.title}.`, weakest: slow.part }
     : { says: `${holds}.`, weakest: null };

@@ -53,7 +53,7 @@ export function outcomeProblem(
   if ('invariant' in when) {
     return invariantIds.includes(when.invariant)
       ? null
-      : errorMessage(`watches no promise of the lab: ${when.invariant}`);
+      : errorMessage(`watches no invariant of the lab: ${when.invariant}`);
   }
   if ('mode' in when) {
     const size = model.groups.get(when.of)?.length ?? 0;

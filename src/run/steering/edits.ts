@@ -80,7 +80,7 @@ function changeInputs(
 ): InputLog {
   const branch = currentBranch(log);
   if (!branch.inputs.some((input) => input.id === id)) {
-    throw new EditProblem('That clip is not on this branch any more.');
+    throw new EditProblem('That fault or change is not on this branch any more.');
   }
   const inputs = change(branch.inputs);
   const sharedUs = Math.max(0, firstDifferenceUs(branch.inputs, inputs) - 1);
@@ -104,7 +104,7 @@ function withTimes(input: Input, { atUs, untilUs }: { atUs: number; untilUs: num
     );
   }
   const until = validTimeUs(untilUs);
-  if (until <= from) throw new EditProblem('A clip must end after it begins.');
+  if (until <= from) throw new EditProblem('A fault or change must end after it begins.');
   return { ...input, atUs: from, untilUs: until };
 }
 

@@ -15,14 +15,14 @@ const MAX_TITLE_LENGTH = 20;
 
 /** For each reply status: its title, the verb for its sender, and the noun for what its receiver gets. */
 const REPLIES: Readonly<Record<Status, { title: string; does: string; arrives: string }>> = {
-  completed: { title: 'Answer', does: 'answers', arrives: 'the answer' },
+  completed: { title: 'Response', does: 'responds to', arrives: 'the response' },
   degraded: { title: 'Fallback', does: 'gives a fallback for', arrives: 'a fallback' },
   failed: { title: 'Error', does: 'reports an error for', arrives: 'an error' },
-  rejected: { title: 'Refusal', does: 'refuses', arrives: 'a refusal' },
-  timedOut: { title: 'Timeout', does: 'reports a timeout for', arrives: 'word of a timeout' },
+  rejected: { title: 'Rejection', does: 'rejects', arrives: 'a rejection' },
+  timedOut: { title: 'Timeout', does: 'reports a timeout for', arrives: 'notice of a timeout' },
   cancelled: { title: 'Cancelled', does: 'cancels', arrives: 'a cancellation' },
-  dropped: { title: 'Dropped', does: 'drops', arrives: 'word of a dropped request' },
-  lost: { title: 'Lost', does: 'has lost', arrives: 'word of a lost request' },
+  dropped: { title: 'Dropped', does: 'drops', arrives: 'notice of a dropped request' },
+  lost: { title: 'Lost', does: 'has lost', arrives: 'notice of a lost request' },
 };
 
 /** The step wording of the sender's kind, then that of the receiver's. */
@@ -68,7 +68,7 @@ function genericDescription(message: Message, name: string): Omit<MessageDescrip
   }
   const short = name.length > MAX_TITLE_LENGTH ? spell(message.type) : name;
   const title = short.charAt(0).toUpperCase() + short.slice(1);
-  if (message.type === CANCEL) return { title, says: `${from} tells ${to} that it no longer waits` };
+  if (message.type === CANCEL) return { title, says: `${from} tells ${to} to cancel the request` };
   return { title, says: `${from} sends ${to} ${withArticle(name)}` };
 }
 

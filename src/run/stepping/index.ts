@@ -139,7 +139,7 @@ function operationOf(stop: StepStop | null): string | undefined {
 function describeOperationSwitch(follows: string | null, next: string | undefined): string {
   return follows === null || next === undefined || next === follows
     ? ''
-    : `${follows} stands still. Meanwhile `;
+    : `${follows} is stalled. Meanwhile `;
 }
 
 function seekToPosition(session: Session, { events, narration }: StepPosition): NarratedStep {

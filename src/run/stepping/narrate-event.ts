@@ -89,7 +89,7 @@ function narrateEntry(model: Model, entry: TraceEntry): string {
   if (entry.kind === 'invariant') {
     const { title, says } = entry.subject as { title: string; says: string };
     if (reportsFindings(model)) return escapeBraces(says);
-    return escapeBraces(`“${title}” no longer holds. ${says}`);
+    return escapeBraces(`“${title}” is violated. ${says}`);
   }
   return escapeBraces(describeEntry(model, entry)?.text ?? '');
 }
@@ -107,7 +107,7 @@ function describeTransition(
     (mode) => modes.find(({ id }) => id === mode)?.title.toLowerCase() ?? spell(mode, '-'),
   );
   if (model.nodeIndex.has(about) && policy === undefined)
-    return `${me} now counts {${about}} as ${is}, no longer as ${was}`;
+    return `${me} now marks {${about}} as ${is}, no longer as ${was}`;
   const whose =
     about === ''
       ? me

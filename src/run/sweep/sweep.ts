@@ -34,7 +34,7 @@ export function modelAt(catalogue: Catalogue, plan: SweepPlan, point: number): M
 export function checkSweep(catalogue: Catalogue, plan: SweepPlan): void {
   const targets = plan.axes.map(({ target }) => target);
   if (targets.length > 2) {
-    throw new ScenarioProblem(`A sweep varies at most two knobs, not ${targets.length}.`);
+    throw new ScenarioProblem(`A sweep varies at most two settings, not ${targets.length}.`);
   }
   if (targets.length === 2 && targets[0] === targets[1])
     throw new ScenarioProblem(`${targets[0]} is varied twice.`);

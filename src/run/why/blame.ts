@@ -40,8 +40,8 @@ function midpointOfWait(
 }
 
 function describeNodeFault({ input: { action, args } }: Clip): string {
-  if (action === 'slow') return `works ${numberWord(Number(args[0]))} times slower`;
-  return action === 'pause' ? 'stands still' : 'is down';
+  if (action === 'slow') return `runs ${numberWord(Number(args[0]))} times slower`;
+  return action === 'pause' ? 'is paused' : 'is down';
 }
 
 function captionForBlame(facts: RequestFacts, blame: Blame): Caption {
@@ -69,7 +69,7 @@ function captionForBlame(facts: RequestFacts, blame: Blame): Caption {
     const isDown = blame.loss.why === 'down' && !isStaleRead;
     const action =
       isDown && blame.others.length > 1 ? `you took them down` : you(isDown ? blame.others[0] : 'link');
-    return caption(at, 'cut off', `${what}: ${action}.`, `{${node}} loses messages: ${you('link')}.`);
+    return caption(at, 'isolated', `${what}: ${action}.`, `{${node}} loses messages: ${you('link')}.`);
   }
   if (!loss) {
     const says = `Messages between {${hop?.from ?? node}} and {${node}} are late: ${you('link')}.`;
@@ -78,7 +78,7 @@ function captionForBlame(facts: RequestFacts, blame: Blame): Caption {
   const { from, to, role } = loss.message;
   const there = { ...loss, node: to };
   if (loss.why === 'down') return caption(there, 'down', `{${to}} is down and gets nothing: ${you(to)}.`);
-  const what = role === 'reply' ? 'The answer' : 'It';
+  const what = role === 'reply' ? 'The response' : 'It';
   const named = parseLinkTarget(input.target) ? 'link' : '';
   return caption(
     role === 'reply' ? { ...there, node: from } : there,
@@ -134,7 +134,7 @@ function captionForContention(facts: RequestFacts): CauseCaption | null {
   const stuck =
     retries > arrival.ahead / 3
       ? `${countWords(retries, 'of them is a retry', 'of them are retries')}.`
-      : abandoned > arrival.ahead / 3 && `Nobody waits for ${abandoned} of them.`;
+      : abandoned > arrival.ahead / 3 && `${abandoned} of them already timed out.`;
   if (!grew && !stuck) return null;
   return cause(
     grew ? act : null,
@@ -158,5 +158,5 @@ function captionForCorrelation(facts: RequestFacts): CauseCaption | null {
   const says = [`you ${describeAction(model, act.input)}`, 'your last change'].map(
     (it) => `${what} began after ${it}.`,
   );
-  return { act, caption: caption(midpointOfWait(facts, act), 'your act', ...says) };
+  return { act, caption: caption(midpointOfWait(facts, act), 'your action', ...says) };
 }

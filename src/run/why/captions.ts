@@ -64,16 +64,16 @@ function turningPointCaption(facts: RequestFacts): Caption {
     const { policy, to } = refusal;
     const why = isReason(policy)
       ? describeCause({ reason: policy, part: node }, true)
-      : `its ${spell(policy).replaceAll('-', ' ')} refuses`;
-    const says = policy === '' ? `${me} has nobody to ask.` : `${me} does not call {${to}}: ${why}.`;
+      : `its ${spell(policy).replaceAll('-', ' ')} rejects it`;
+    const says = policy === '' ? `${me} has no target.` : `${me} does not call {${to}}: ${why}.`;
     return caption(refusal, 'no call', says);
   }
   if (!hop) return caption(request.start, 'waits', `It does not leave ${me}.`);
   const sent = { node: hop.from, atUs: hop.sentUs };
   const answered = { node, atUs: hop.answeredUs ?? hop.sentUs };
-  if (isStale(request.wrong?.name)) return caption(answered, 'old copy', `${me} answers from an old copy.`);
+  if (isStale(request.wrong?.name)) return caption(answered, 'stale copy', `${me} serves a stale copy.`);
   if (request.wrong?.name === 'lostWrites')
-    return caption(answered, 'confirmed', `${me} stores the write and confirms it.`);
+    return caption(answered, 'acked', `${me} stores the write and acknowledges it.`);
   if (request.wrong?.name === 'chargedAgain') {
     const by = request.wrong.node;
     const first = diagnosis.hops.find((each) => each.to === by && each.answeredUs !== null);
@@ -84,10 +84,10 @@ function turningPointCaption(facts: RequestFacts): Caption {
     );
   }
   if (loss?.message.role === 'reply' && loss.message.status === 'completed')
-    return caption(answered, 'done', `${me} does the work and sends its answer.`);
+    return caption(answered, 'done', `${me} does the work and sends its response.`);
   if (!arrival) {
     const passes = hop.parent >= 0 && `{${hop.from}} calls ${me} for it, and waits.`;
-    return caption(sent, 'sent', passes, `It waits for the answer of ${me}.`);
+    return caption(sent, 'sent', passes, `It waits for the response of ${me}.`);
   }
   const isAtOnce = hop.answeredUs === arrival.atUs;
   const misses = missed !== null && `It misses in {${missed}}`;
@@ -102,25 +102,25 @@ function turningPointCaption(facts: RequestFacts): Caption {
   }
   if (hop.end === 'rejected') {
     const isFull = isAtOnce && contention?.isFull === true;
-    const full = arrival.ahead > 0 ? `its queue is full, ${arrival.ahead} wait` : 'all its workers are busy';
-    const refuses = isFull ? `${me} refuses it: ${full}.` : `${me} refuses it.`;
-    return caption(answered, 'refused', misses && `${misses}. ${refuses}`, refuses);
+    const full = arrival.ahead > 0 ? `its queue is full, ${arrival.ahead} queued` : 'all its workers are busy';
+    const refuses = isFull ? `${me} rejects it: ${full}.` : `${me} rejects it.`;
+    return caption(answered, 'rejected', misses && `${misses}. ${refuses}`, refuses);
   }
   if (hop.end === 'failed' && hop.answeredUs !== null)
-    return caption(answered, 'error', `${me} answers with an error.`);
+    return caption(answered, 'error', `${me} responds with an error.`);
   if (misses) return caption(arrival, 'miss', `${misses}, and goes on to ${me}.`);
-  const reaches = hop.parent < 0 ? `It reaches ${me}` : `{${hop.from}} passes it on to ${me}`;
+  const reaches = hop.parent < 0 ? `It reaches ${me}` : `{${hop.from}} forwards it to ${me}`;
   if (!hopSucceeded(hop))
     return caption(
       arrival,
       'waits',
-      `${reaches}${fate === 'answered' ? '' : ', and no answer comes in time'}.`,
+      `${reaches}${fate === 'answered' ? '' : ', and no response comes in time'}.`,
     );
   const tookUs = answered.atUs - arrival.atUs;
   return caption(
     arrival,
     'served',
-    `${reaches}, which ${tookUs === 0 ? 'answers at once' : `takes ${formatLatency(tookUs)}`}.`,
+    `${reaches}, which ${tookUs === 0 ? 'responds at once' : `takes ${formatLatency(tookUs)}`}.`,
   );
 }
 
@@ -147,15 +147,15 @@ function endCaption({
   const attempts = hops.filter(({ parent, type }) => parent < 0 && type === hops[0].type);
   // Calls that follow a successful one are further steps, not retries.
   const isRetried = attempts.length > 1 && !attempts.slice(0, -1).some(hopSucceeded);
-  const after = `${isRetried ? `${attempts.length} tries and ` : ''}${formatLatency(endUs - start.atUs)}`;
+  const after = `${isRetried ? `${attempts.length} attempts and ` : ''}${formatLatency(endUs - start.atUs)}`;
   if (!end)
     return caption(
       { node: start.node, atUs: endUs },
-      'still waits',
-      `After ${after}, ${me} still has no answer.`,
+      'pending',
+      `After ${after}, ${me} still has no response.`,
     );
   if (end.status === 'degraded')
-    return caption(end, 'fallback', `After ${after}, ${me} gets only a fallback answer.`);
+    return caption(end, 'fallback', `After ${after}, ${me} gets only a fallback response.`);
   if (end.status === 'completed') {
     const by = attempts.at(-1)?.to ?? '';
     const leads = nodeOf(model, by).kind.narration?.leads?.mode;
@@ -168,21 +168,21 @@ function endCaption({
       usualUs !== null &&
       endUs - start.atUs > 2 * usualUs &&
       ` Usual: ${formatLatency(usualUs)}.`;
-    const gets = `After ${after}, ${me} gets its answer.`;
+    const gets = `After ${after}, ${me} gets its response.`;
     return caption(
       end,
-      'answered',
-      isNewLeader && `The new ${spell(leads ?? '')} {${by}} answers, after ${after}.`,
+      'succeeded',
+      isNewLeader && `The new ${spell(leads ?? '')} {${by}} responds, after ${after}.`,
       usual && gets + usual,
       gets,
     );
   }
   const gets =
-    end.status === 'timedOut' ? 'gives up' : end.status === 'rejected' ? 'is refused' : 'gets an error';
+    end.status === 'timedOut' ? 'times out' : end.status === 'rejected' ? 'is rejected' : 'gets an error';
   const budget = unpaid && `The retry budget of {${unpaid.node}} is empty. After ${after}, it fails.`;
   return caption(
     end,
-    end.status === 'timedOut' ? 'gives up' : 'fails',
+    end.status === 'timedOut' ? 'times out' : 'fails',
     budget ?? false,
     `After ${after}, ${me} ${gets}.`,
   );

@@ -23,8 +23,8 @@ const BASELINE_US = 3 * US_PER_S;
 const QUESTIONS: Readonly<Record<Exclude<RequestOutcome, 'wrong'>, string>> = {
   failed: 'Why did this request fail?',
   slow: 'Why did this request take so long?',
-  open: 'Why does this request still wait?',
-  answered: 'How was this request answered?',
+  open: 'Why is this request still pending?',
+  answered: 'How was this request served?',
 };
 
 /** @returns null when there is nothing to replay */

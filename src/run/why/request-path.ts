@@ -27,7 +27,7 @@ export function attemptBars({ arrivals }: ScannedRequest, { hops }: Diagnosis, u
     return {
       fromUs: hop.sentUs,
       toUs,
-      says: `${isRetry ? `try ${i + 1}: ` : ''}waits for ${hop.to}${where}`,
+      says: `${isRetry ? `attempt ${i + 1}: ` : ''}waits for ${hop.to}${where}`,
     };
   });
 }

@@ -21,7 +21,7 @@ export function aftermathCaptions(scan: Scan, action: Clip, impact: ReplayQuery[
   const node = model.nodeIndex.has(hit) ? hit : '';
   const first = caption(
     { node, atUs },
-    'your act',
+    'your action',
     `You ${describeAction(model, action.input)}.`,
     'You changed the system.',
   );
@@ -86,7 +86,7 @@ function describeMark(model: Model, { kind, node, text, moved }: Mark): string |
   if (template !== undefined && (model.nodeIndex.has(it) || !template.includes('{it}')))
     return `${template.replaceAll('{me}', `{${node}}`).replaceAll('{it}', `{${it}}`)}.`;
   if (machine === '') return `{${node}} is now “${spell(change.to)}”.`;
-  return model.nodeIndex.has(it) ? `{${node}} now counts {${it}} as “${spell(change.to)}”.` : null;
+  return model.nodeIndex.has(it) ? `{${node}} now marks {${it}} as “${spell(change.to)}”.` : null;
 }
 
 function violationCaption({ broken }: Scan, sinceUs: number): Caption | null {
@@ -96,10 +96,10 @@ function violationCaption({ broken }: Scan, sinceUs: number): Caption | null {
   const [first] = says.replace(/[{}]/g, '').split(/(?<=\.) (?=[A-Z])/);
   return caption(
     { ...entry, node: '' },
-    'promise broken',
+    'invariant violated',
     first,
-    `The promise “${title}” breaks.`,
-    'A promise breaks.',
+    `“${title}” is violated.`,
+    'An invariant is violated.',
   );
 }
 
@@ -123,7 +123,7 @@ function impactCaption({ counts, traced: { model }, untilUs, piled }: Scan, sinc
   const words = countWords(worst.now, worst.impact.one, worst.impact.many);
   return caption(
     { node: worst.node, atUs: untilUs },
-    'piles up',
+    'backlog',
     `At {${worst.node}}, ${words}.`,
     `${words}.`,
   );

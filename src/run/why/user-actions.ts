@@ -56,14 +56,14 @@ const VERBS: Readonly<Partial<Record<string, string>>> = {
   skew: 'moved the clock of %',
   drift: 'changed the clock of %',
   memory: 'limited the memory of %',
-  isolate: 'cut % off',
-  partition: 'split the network',
+  isolate: 'isolated %',
+  partition: 'partitioned the network',
   join: 'added %',
   leave: 'removed %',
   cut: 'cut %',
   latency: 'slowed %',
   loss: 'made % lose messages',
-  duplicate: 'made % repeat messages',
+  duplicate: 'made % duplicate messages',
   reorder: 'made % reorder messages',
   drop: 'dropped %',
   delay: 'delayed %',
@@ -90,7 +90,7 @@ export function describeAction(model: Model, input: Input, alreadyNamed = ''): s
   }
   if (action === 'do') {
     const title = nodeOf(model, target).kind.actions?.[String(args[0])]?.title ?? String(args[0]);
-    return `told ${object}: “${title}”`;
+    return `ran “${title}” on ${object}`;
   }
   return (VERBS[action] ?? 'changed %').replace('%', object);
 }

@@ -55,7 +55,7 @@ export function withoutBraces(says: string): string {
 const REPORT_WORDING: Readonly<Record<string, string>> = {
   You: 'The report',
   you: 'the report',
-  'your act': 'the fault',
+  'your action': 'the fault',
   your: 'the',
 };
 
@@ -63,7 +63,7 @@ const REPORT_WORDING: Readonly<Record<string, string>> = {
 export function attributeToReport({ question, captions, act, ...rest }: Replay): Replay {
   // Text in braces and quotes is skipped, because a node may be called `you` too.
   const reword = (words: string): string =>
-    words.replace(/\{.*?\}|“.*?”|\b(?:your act|your|[yY]ou)\b/g, (one) => REPORT_WORDING[one] ?? one);
+    words.replace(/\{.*?\}|“.*?”|\b(?:your action|your|[yY]ou)\b/g, (one) => REPORT_WORDING[one] ?? one);
   return {
     ...rest,
     question: reword(question),

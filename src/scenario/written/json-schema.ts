@@ -20,7 +20,7 @@ const HELP: Readonly<Partial<Record<string, string>>> = {
   params: 'The parameters of its kind, with its references to other nodes.',
   guessed: 'The parameters whose values are guesses, and count. A report halves and doubles them.',
   between: 'Two nodes or groups.',
-  latencyMs: 'The mean delay of one way.',
+  latencyMs: 'The mean one-way latency.',
 };
 
 export function scenarioSchema(kinds: readonly AnyNodeKind[]): Schema {

@@ -10,7 +10,7 @@ export const guide: Guide = {
   stops: [
     {
       atSec: 10,
-      caption: 'Clients send 30 requests a second, and api serves them all.',
+      caption: 'Clients send 30 req/s, and api serves them all.',
       text: 'A request waits in the queue only while all four workers are busy, which is rare.',
       task: { says: 'Make api five times slower.', does: 'slow api 5' },
       shows: [{ metric: 'errorsPerSec', stat: 'count', atMost: 0 }],

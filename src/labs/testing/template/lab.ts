@@ -3,7 +3,7 @@ import type { Lab } from '../../../scenario/types';
 
 export const lab: Lab = {
   invitation: {
-    is: 'Clients send 30 requests a second to api, which can serve 80.',
+    is: 'Clients send 30 req/s to api, which can serve 80.',
     try: 'Crash api and watch the error rate.',
   },
   firstBreak: 'crash api',
@@ -56,7 +56,7 @@ export const lab: Lab = {
     {
       id: 'overload',
       title: 'Too much traffic',
-      expect: 'At 120 requests a second, throughput cannot exceed the capacity of 80, and the queue fills.',
+      expect: 'At 120 req/s, throughput cannot exceed the capacity of 80, and the queue fills.',
       knobs: { 'clients.ratePerSec': 120 },
       untilSec: 15,
     },

@@ -3,7 +3,7 @@ import type { FixLesson } from '../../../scenario/lesson';
 
 export const lesson: FixLesson = {
   invitation: {
-    is: 'Clients send 30 requests a second to api, whose queue holds up to 200.',
+    is: 'Clients send 30 req/s to api, whose queue holds up to 200.',
     try: 'Slow api down. Does the long queue help?',
   },
   break: {

@@ -50,7 +50,7 @@ function adviceOnNode(error: string, code: string, source: string): string | und
   const unknown = isNoFunction && called.find((name) => !API.includes(name));
   if (!unknown) return undefined;
   return /^(reply|respond|answer)/.test(unknown)
-    ? `There is no node.${unknown}: a handler answers with the object that it returns.`
+    ? `There is no node.${unknown}: a handler responds with the object that it returns.`
     : `There is no node.${unknown}. Its functions are ${API.join(', ')}.`;
 }
 

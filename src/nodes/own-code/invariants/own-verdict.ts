@@ -57,7 +57,7 @@ function check(memo: Memo, world: SeenWorld, only: number): boolean {
   return !memo.isBroken;
 }
 
-const says = ({ found, doubt }: Memo): string => found?.says ?? (doubt || 'No wrong answer so far.');
+const says = ({ found, doubt }: Memo): string => found?.says ?? (doubt || 'No wrong response so far.');
 
 const picture: Picture<CodeVerdict, Memo> = {
   name: 'own-verdict',
@@ -69,8 +69,8 @@ const picture: Picture<CodeVerdict, Memo> = {
 
 export const invariant = defineRawInvariant<Memo>({
   id: 'own-verdict',
-  title: 'Your code keeps the rules',
-  explain: 'No node stops on an error, no two claims clash, and the answers keep the rule of the exercise.',
+  title: 'Your code is correct',
+  explain: 'No node stops on an error, no two claims conflict, and the responses satisfy the invariant of the exercise.',
   on: ['state', 'input', 'node', 'mode', 'send', 'deliver', 'drop', 'timer'],
   init: () => ({
     found: null,

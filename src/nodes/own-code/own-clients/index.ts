@@ -38,10 +38,10 @@ const FINAL_EVERY_US = 5 * US_PER_S;
 const NO_ANSWER: Answer = { end: 'none', code: -1, got: [] };
 
 const params = {
-  nodes: ref({ title: 'Nodes', help: 'The group that the clients ask.', restarts: true }),
+  nodes: ref({ title: 'Nodes', help: 'The group that the clients call.', restarts: true }),
   workload: choice({
     title: 'Workload',
-    help: 'What the clients ask, and the rule for the answers.',
+    help: 'What the clients send, and the invariant that the responses must satisfy.',
     default: 'echo',
     restarts: true,
     options: WORKLOADS.map((value) => ({
@@ -52,7 +52,7 @@ const params = {
   }),
   ratePerSec: real({
     title: 'Request rate',
-    help: 'Requests in a second with seed 1. Other seeds have from a tenth to twice as many.',
+    help: 'Requests per second with seed 1. Other seeds have from a tenth to twice as many.',
     unit: '/s',
     min: 1,
     max: MOST_PER_SEC,
@@ -61,7 +61,7 @@ const params = {
   }),
   waitSec: real({
     title: 'Wait at the end',
-    help: 'The time from the end of the requests to the last question.',
+    help: 'The time from the end of the requests to the final request.',
     unit: 's',
     min: RECOVERY_US / US_PER_S,
     max: 50,
@@ -70,7 +70,7 @@ const params = {
   }),
   faults: choice({
     title: 'Faults to survive',
-    help: 'After any other fault, a wrong answer is told and does not count.',
+    help: 'After any other fault, a wrong response is reported and does not count.',
     default: 'all',
     restarts: true,
     options: Object.entries(FAULT_SETS).map(([value, { title }]) => ({

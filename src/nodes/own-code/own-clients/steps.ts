@@ -7,10 +7,10 @@ import type { Op } from '../workloads/operation';
 export const steps: StepDescriptions<Message> = {
   ...messageWords,
   events: {
-    arrival: 'one of the {me} is ready to ask',
-    final: 'the {me} ask every node once more',
-    again: 'the {me} repeat their last request',
-    timeout: 'one of the {me} stops waiting for its answer',
+    arrival: 'one of the {me} is ready to send a request',
+    final: 'the {me} query every node once more',
+    again: 'the {me} retry their last request',
+    timeout: 'one of the {me} times out',
   },
 };
 
@@ -24,7 +24,7 @@ export const sayAnswer: StepFormatter<string> = (json) => {
 export const sayTimeout: StepFormatter<Op | undefined> = (op) =>
   op
     ? {
-        says: `${op.client} gives up: no answer to ${quoted(op.ask)} came from {${op.node}} within 1 s.`,
+        says: `${op.client} times out: no response to ${quoted(op.ask)} came from {${op.node}} within 1 s.`,
         notices: true,
       }
     : null;

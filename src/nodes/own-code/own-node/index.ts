@@ -146,6 +146,6 @@ export const kind = defineNode({
   texts,
   steps,
   noteMeaning,
-  narration: { leads: { mode: 'leader', says: 'leads' } },
+  narration: { leads: { mode: 'leader', says: 'is leader' } },
   unaffectedBy: { slow: 'takes no time for its work' },
 });

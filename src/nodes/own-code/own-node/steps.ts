@@ -49,7 +49,7 @@ function sendWords(all: readonly Sending[]): string {
   const ids = [...new Set(all.map(({ to }) => to))];
   const to = ids.length > MOST_NAMES ? `${ids.length} nodes` : listed(ids.map(linked));
   const times = all.length > ids.length ? `, ${all.length} times in all` : '';
-  return ('in_reply_to' in bodies[0] ? `answers ${to} with ${what}` : `sends ${what} to ${to}`) + times;
+  return ('in_reply_to' in bodies[0] ? `responds to ${to} with ${what}` : `sends ${what} to ${to}`) + times;
 }
 
 function otherWords(effect: Exclude<Effect, Sending>): string {

@@ -85,7 +85,7 @@ function served(seen: Watched): Field[] {
   if (workload === 'g-counter')
     return [['has added', ops.reduce((sum, { ask }) => sum + (ask.delta ?? 0), 0)]];
   if (workload === 'rate-limit') return [['has allowed', ops.filter(({ got }) => got[0] === 'true').length]];
-  if (workload === 'payment') return [['has confirmed', ops.length]];
+  if (workload === 'payment') return [['has acked', ops.length]];
   if (workload !== 'unique-ids' && workload !== 'echo') return [];
   const got = ops.at(-1)?.got[0] ?? '–';
   return [[workload === 'echo' ? 'last echo' : 'last id', parsed(got || 'nothing')]];

@@ -30,7 +30,7 @@ export const broadcast: Workload = {
     const { node, got } = op;
     if (!got[0].startsWith('['))
       return {
-        says: `${node} answered a read with ${shown(got[0])} in the field messages. It must be an array.`,
+        says: `${node} responded to a read with ${shown(got[0])} in the field messages. It must be an array.`,
         nodes: [node],
       };
     const has = valuesOf(op);
@@ -61,12 +61,12 @@ function lacking(op: Op, confirmed: readonly Op[], ops: readonly Op[]): Finding 
   );
   const more = lacked.length > 1 ? ` It lacks ${lacked.length - 1} more.` : '';
   return {
-    says: `${node} lacks the value ${value} at the end, which ${first.node === node ? 'it' : first.node} had confirmed.${more}`,
+    says: `${node} lacks the value ${value} at the end, which ${first.node === node ? 'it' : first.node} had acknowledged.${more}`,
     nodes: [node, first.node],
     value,
     earlier: listed
       ? causeAt(listed, `${node} still listed ${value}.`)
-      : causeAt(first, `${first.node} confirmed ${value}.`),
+      : causeAt(first, `${first.node} acknowledged ${value}.`),
     ops: [op, first],
     ...(first.node !== node && !listed && { symptom: 'missing' }),
   };
@@ -82,11 +82,11 @@ function unconfirmed({ ops, lasts }: History): Finding | null {
     const read = reads.find(({ has }) => has.has(sent.ask.message))?.op;
     if (read && isRefused(sent))
       return {
-        says: `${read.node} listed the value ${value} at ${seconds(read.atUs)}, but ${sent.node} refused it with error ${sent.code}, ${NOT_DONE}.`,
+        says: `${read.node} listed the value ${value} at ${seconds(read.atUs)}, but ${sent.node} rejected it with error ${sent.code}, ${NOT_DONE}.`,
         nodes: [read.node, sent.node],
         value,
         ops: [read, sent],
-        earlier: causeAt(sent, `${sent.node} refused ${value}.`),
+        earlier: causeAt(sent, `${sent.node} rejected ${value}.`),
       };
     const last = reads.find(({ op, has }) => lasts.includes(op) && !has.has(sent.ask.message))?.op;
     if (!last) return null;

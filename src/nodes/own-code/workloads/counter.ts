@@ -42,9 +42,9 @@ function refusalFor(excess: number, adds: readonly Op[]): Pick<Finding, 'earlier
   const refused = adds.filter(isRefused);
   if (excess <= 0 || excess > sumOf(refused)) return {};
   const op = refused.find((one) => deltaOf(one) === excess) ?? refused[0];
-  const all = refused.length > 1 ? ` The refused adds come to ${sumOf(refused)}.` : '';
+  const all = refused.length > 1 ? ` The rejected adds come to ${sumOf(refused)}.` : '';
   return {
-    earlier: causeAt(op, `${op.node} refused “add ${deltaOf(op)}” with error ${op.code}, ${NOT_DONE}.${all}`),
+    earlier: causeAt(op, `${op.node} rejected “add ${deltaOf(op)}” with error ${op.code}, ${NOT_DONE}.${all}`),
   };
 }
 
@@ -55,7 +55,7 @@ function outOfRange(op: Op, adds: readonly Op[]): Finding | null {
   if (!isHigh && Number(value) >= least) return null;
   const sum = least === most ? least : isHigh ? `at most ${most}` : `at least ${least}`;
   const late = isHigh ? 0 : sumOf(must.filter(({ isLate }) => isLate));
-  const note = late > 0 ? ` Of that, ${late} was confirmed after a client’s timeout.` : '';
+  const note = late > 0 ? ` Of that, ${late} was acknowledged after a client’s timeout.` : '';
   return {
     says: `${op.node} reads ${value} at the end, but the adds come to ${sum}.${note}`,
     nodes: [op.node],
@@ -76,7 +76,7 @@ function noSum(op: Op, adds: readonly Op[]): Finding | null {
   const sums = may.reduce((bits, one) => bits | (bits << BigInt(deltaOf(one))), 1n);
   if ((sums >> BigInt(rest)) & 1n) return null;
   return {
-    says: `${op.node} reads ${value} at the end. The confirmed adds come to ${sumOf(must)}, and no choice of those that may count gives ${rest} more.`,
+    says: `${op.node} reads ${value} at the end. The acknowledged adds come to ${sumOf(must)}, and no choice of those that may count gives ${rest} more.`,
     nodes: [op.node],
     actions: [{ node: op.node, value }],
     ops: [op],
@@ -93,7 +93,7 @@ function impossible(op: Op, adds: readonly Op[]): Finding | null {
   if (value < 0) return { ...about, says: `${read}, but every add is above 0.`, expected: 'at least 0' };
   return {
     ...about,
-    says: `${read}, but the adds sent until then come to ${most}${sent.some(isRefused) ? ', without the refused ones' : ''}.`,
+    says: `${read}, but the adds sent until then come to ${most}${sent.some(isRefused) ? ', without the rejected ones' : ''}.`,
     expected: `at most ${most}`,
     symptom: 'too high',
     ...refusalFor(value - most, sent),

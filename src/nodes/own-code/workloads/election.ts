@@ -68,7 +68,7 @@ function notReplaced(op: Op, { ops, absent }: Known): Finding | null {
   if (!isStale && [...ops, op].some(isNew)) return null;
   const does = isOk(op) ? `still names ${isStale ? 'it as the' : 'no'} leader` : 'does not say who leads';
   return {
-    says: `${absent.id} has been out of reach since ${seconds(absent.sinceUs)}, and ${op.node} ${does}.`,
+    says: `${absent.id} has been unreachable since ${seconds(absent.sinceUs)}, and ${op.node} ${does}.`,
     nodes: [op.node, absent.id],
   };
 }

@@ -62,7 +62,7 @@ function misusedCode(op: Op): Finding | null {
       ? '“no such key”, but a write creates its key'
       : '“another value”, but only a cas expects one';
   return {
-    says: `${node} answered a ${ask.type} with error ${code}. That means ${means}. Error 11 refuses any request.`,
+    says: `${node} responded to a ${ask.type} with error ${code}. That means ${means}. Error 11 rejects any request.`,
     nodes: [node],
     ops: [op],
   };
@@ -157,7 +157,7 @@ function tell(op: Op): string {
   const { node, ask } = op;
   if (found(op) === NOTHING) return `a client found nothing under key ${textOf(ask.key)} at ${node}`;
   if (ask.type === 'read') return `a client read ${shown(found(op))} under key ${textOf(ask.key)} at ${node}`;
-  if (ask.type === 'write') return `${node} confirmed the write of ${written(op)}`;
+  if (ask.type === 'write') return `${node} acknowledged the write of ${written(op)}`;
   return `${node} ${isOk(op) ? 'changed' : 'refused to change'} ${textOf(ask.from)} to ${written(op)}`;
 }
 
@@ -182,9 +182,9 @@ function explain(op: Op, others: readonly Op[]): Finding {
   if (!source && value !== NOTHING) return but('no client has written that under this key');
   if (source && isRefused(source))
     return but(
-      `${source.node} refused that write with error ${source.code}, ${NOT_DONE}`,
+      `${source.node} rejected that write with error ${source.code}, ${NOT_DONE}`,
       source,
-      `${source.node} refused the write of ${value}`,
+      `${source.node} rejected the write of ${value}`,
     );
   const twin = others.find(
     (one) => [one, op].every((it) => it.ask.type === 'cas' && isOk(it)) && found(one) === value,
@@ -197,6 +197,6 @@ function explain(op: Op, others: readonly Op[]): Finding {
   if (!newer) return unfit;
   const what = `${source ? 'the newer ' : ''}${left(newer)}`;
   const known =
-    newer.ask.type === 'read' ? `had already answered with ${what}` : `had confirmed the write of ${what}`;
+    newer.ask.type === 'read' ? `had already returned ${what}` : `had acknowledged the write of ${what}`;
   return { ...but(`${newer.node} ${known}`, newer), symptom: 'stale' };
 }

@@ -59,10 +59,10 @@ function refusedButCharged(op: Op, { ops, open }: Known): Finding | null {
   if (!tries.every(isRefused)) return null;
   const [first] = tries.sort((a, b) => a.askedUs - b.askedUs);
   return {
-    says: `The bank charged order ${textOf(op.ask.order)}, but every try got an error that means “not done”.`,
+    says: `The bank charged order ${textOf(op.ask.order)}, but every attempt got an error that means “not done”.`,
     nodes: [first.node],
     ops: [first],
-    earlier: causeAt(first, `${first.node} answered the first try with error ${first.code}.`),
+    earlier: causeAt(first, `${first.node} failed the first attempt with error ${first.code}.`),
   };
 }
 

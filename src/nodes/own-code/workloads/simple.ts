@@ -20,7 +20,7 @@ export const echo: Workload = {
   judge: (op) => {
     const [sent, got] = [textOf(op.ask.echo), op.got[0]];
     if (!isOk(op) || got === sent) return null;
-    const help = got === '' ? ' The answer needs a field called echo, as in return { echo: body.echo }.' : '';
+    const help = got === '' ? ' The response needs a field called echo, as in return { echo: body.echo }.' : '';
     return {
       says: `A client sent ${shown(sent, got)} to ${op.node} and got back ${shown(got, sent)}.${help}`,
       nodes: [op.node],
@@ -41,7 +41,7 @@ export const uniqueIds: Workload = {
     const [id] = op.got;
     if (id === '' || id === 'null')
       return {
-        says: `${op.node} gave ${shown(id)} as an id. The answer needs a value in the field id.`,
+        says: `${op.node} gave ${shown(id)} as an id. The response needs a value in the field id.`,
         nodes: [op.node],
       };
     const twin = ops.find((other) => other.got[0] === id);

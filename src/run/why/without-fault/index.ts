@@ -26,7 +26,7 @@ export const RECENT_FAILURE_US = 5 * US_PER_S;
 /** The most failed requests that are diagnosed. */
 const SAMPLE_SIZE = 40;
 
-const VERBS: Partial<Record<Status, string>> = { rejected: 'are refused', timedOut: 'time out' };
+const VERBS: Partial<Record<Status, string>> = { rejected: 'are rejected', timedOut: 'time out' };
 
 export function hasFailedLately({ model, sim: { world } }: TraceSource, nowUs: number): boolean {
   return (

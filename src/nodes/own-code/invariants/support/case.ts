@@ -20,7 +20,7 @@ export function finding({ found, foundAt }: Memo): Finding | null {
   const isMissing = symptom === 'missing';
   const short = oneLine(value, 8);
   const first = kind === 'error' ? 'stopped' : symptom === 'two leaders' ? '' : (symptom ?? 'wrong');
-  const words = isMissing ? [`lacks ${short}`, `confirmed ${short}`] : [first, ''];
+  const words = isMissing ? [`lacks ${short}`, `acked ${short}`] : [first, ''];
   return {
     ...foundAt,
     says,

@@ -70,7 +70,7 @@ function droppedIn({ ops = [] }: FoundViolation, { passage, told }: Partial<Reas
 /** The sentence of a reason, with the line to look at. */
 function causeOf(found: FoundViolation, reason: Partial<Reason>, facts: Facts): Cause | undefined {
   const past = found.isOfPast && found.ops?.at(0);
-  const cause = reason.cause ?? (past && causeAt(past, `${past.node} gave that answer to ${past.client}.`));
+  const cause = reason.cause ?? (past && causeAt(past, `${past.node} gave that response to ${past.client}.`));
   if (!cause || cause.says.includes(' in line ')) return cause;
   const error = droppedIn(found, reason, facts);
   if (error) return { ...cause, says: `${cause.says} ${droppedWords(error)}`, line: error.line };
@@ -79,14 +79,14 @@ function causeOf(found: FoundViolation, reason: Partial<Reason>, facts: Facts): 
 }
 
 const answered = (op?: Op): Cause | undefined =>
-  op && causeAt(op, `${op.node} answered ${askedBy(op)} with ${shown(outcomeOf(op))}.`);
+  op && causeAt(op, `${op.node} responded to ${askedBy(op)} with ${shown(outcomeOf(op))}.`);
 
 /** For *Why?*: a restart that ends in the failure, the leaders that it names, and what the clients saw. */
 function notesOf(found: FoundViolation, facts: Facts, events: number, hasReason: boolean): Note[] {
   const restarts = facts.spells.filter((one) => isCrash(one) && one.ended === events);
   const roles = found.nodes.flatMap((id) => facts.roles.findLast(({ node }) => node === id) ?? []);
   return [
-    ...restarts.map(({ target }) => ({ event: events, says: `${target} started again.` })),
+    ...restarts.map(({ target }) => ({ event: events, says: `${target} restarted.` })),
     ...roles.flatMap(({ node, event, leads }) =>
       leads && found.earlier ? { event, says: `${node} became leader.` } : [],
     ),
@@ -103,7 +103,7 @@ const noteOf = (cause?: Cause): Note[] =>
 /** `read key 1: 78` */
 function answerWords({ ask, end, code, got }: Op): string {
   const asked = ask.key === undefined ? ask.type : `${ask.type} key ${ask.key}`;
-  if (end === 'none' || end === 'odd') return `${asked}: ${end === 'none' ? 'no' : 'bad'} answer`;
+  if (end === 'none' || end === 'odd') return `${asked}: ${end === 'none' ? 'no' : 'bad'} response`;
   if (end === 'error') return `${asked}: ${code === NO_KEY ? 'nothing' : `error ${code}`}`;
   const value = got.at(-1) ?? '';
   return `${asked}: ${ask.value ?? ask.to ?? ask.message ?? (value ? brief(parsed(value), 16) : 'nothing')}`;

@@ -29,7 +29,7 @@ export function secondCharge(
   const order = textOf(fieldsOf(last).order);
   if (chargesIn(diskOf(node, OWN_NODE)?.disk.get(`order ${order}`)).length < 2) return null;
   const [first, second] = pairIn(itemsOf(passages));
-  const by = ({ message }: Passage): string => `${message.from} asked at ${seconds(message.sentAtUs)}`;
+  const by = ({ message }: Passage): string => `${message.from} called at ${seconds(message.sentAtUs)}`;
   return {
     kind: 'answer',
     says: `The bank charged order ${order} twice: ${[first, second]
@@ -56,8 +56,8 @@ export function whyChargedAgain({ passages }: Facts): Reason {
       one.ended <= second.event,
   );
   const before = answer
-    ? `The bank’s answer to the first charge had reached ${from} after ${seconds(answer.atUs - first.message.sentAtUs)}`
-    : `The bank’s answer to the first charge had not reached ${from}`;
+    ? `The bank’s response to the first charge had reached ${from} after ${seconds(answer.atUs - first.message.sentAtUs)}`
+    : `The bank’s response to the first charge had not reached ${from}`;
   const label = `charge order ${textOf(fieldsOf(second).order)}`;
   return {
     cause: sent(second, `. ${before}.`, 'the second charge'),

@@ -25,7 +25,7 @@ export function clash(finding: Finding, earlier: Cause, known: Facts): Reason | 
   const role = known.roles.findLast((one) => one.node === source && one.event <= event);
   const hasLed = role?.leads && role.event < earlier.events;
   const reason =
-    (hasLed ? away(source, earlier, known, ' It still answered as the leader.') : undefined) ??
+    (hasLed ? away(source, earlier, known, ' It still responded as the leader.') : undefined) ??
     forgotten(value, known) ??
     unheard(source, op, value, known) ??
     crashOf([source], earlier.events, known) ??
@@ -49,7 +49,7 @@ function away(node: string, { events }: Cause, { spells, ids }: Facts, rest = ''
   );
   if (!spell) return undefined;
   const says =
-    spell.action === 'pause' ? `${node} was paused.` : `a partition cut ${node} off from the majority.`;
+    spell.action === 'pause' ? `${node} was paused.` : `a partition isolated ${node} from the majority.`;
   return { cause: causeAt(spell, says + rest), faults: [spell], told: [spell] };
 }
 
@@ -90,7 +90,7 @@ function unheard(node: string, op: Op, value: string, facts: Facts): Reason | un
   const asked = op.ask.type === 'write' ? `write of ${op.ask.value ?? ''}` : op.ask.type;
   if (!passage)
     return {
-      cause: sent(first, `. It was still on its way when the ${asked} began.`, value),
+      cause: sent(first, `. It was still in flight when the ${asked} began.`, value),
       arrows: [arrowOf(first, { label, fate: 'late', note: `too late for the ${op.ask.type}` })],
     };
   const { words, faults, arrow } = lossOf(passage, facts);
@@ -117,7 +117,7 @@ function twoLeaders(ops: readonly Op[], known: Facts): Reason | undefined {
     twice,
     first.event,
     before,
-    ` After that, ${then}, on ${isAnswer(second) ? 'an answer' : 'a message'} from ${b.from}.`,
+    ` After that, ${then}, on ${isAnswer(second) ? 'a response' : 'a message'} from ${b.from}.`,
   );
   return {
     ...(reason ?? { cause: sent(second, `. On that, ${then}.`) }),

@@ -37,7 +37,7 @@ export function fanOut(
   const answers = led.filter(isAnswer).length;
   const sums = [
     counted(led.length - answers, 'message'),
-    ...(answers > 0 ? [counted(answers, 'answer')] : []),
+    ...(answers > 0 ? [counted(answers, 'response')] : []),
   ];
   const asking: Sending | null = request && { message: request, event };
   const what = asking ? `“${nameOf(asking)}”` : 'event';

@@ -38,10 +38,10 @@ function userAction(group: readonly Spell[], nodes: number): string {
     case 'pause':
       return `${who} ${was(targets)} paused`;
     case 'isolate':
-      return `${who} ${was(targets)} cut off`;
+      return `${who} ${was(targets)} isolated`;
     case 'partition': {
       const [few, many] = sidesOf(target).sort((a, b) => a.length - b.length);
-      return `${names(few)} ${was(few)} cut off${few.length + many.length < nodes ? ` from ${names(many)}` : ''}`;
+      return `${names(few)} ${was(few)} isolated${few.length + many.length < nodes ? ` from ${names(many)}` : ''}`;
     }
     case 'skew':
       return `${clocks} ${was(targets)} set ${formatDuration(Math.abs(value))} ${value < 0 ? 'back' : 'ahead'}`;

@@ -90,7 +90,7 @@ export function wrongAnswer(memo: Memo, clients: SeenNode, world: SeenWorld): Fo
 
 function unanswered(op: Op, { isSettled, ops }: Known, memo: Memo, workload: Workload): Finding | null {
   const { node, ask, end, code } = op;
-  if (end === 'odd') return { says: `${node} answered “${ask.type}” with ${op.got[0]}.`, nodes: [node] };
+  if (end === 'odd') return { says: `${node} responded to “${ask.type}” with ${op.got[0]}.`, nodes: [node] };
   if (!isSettled || op.finalTry < FINAL_TRIES || isServed(op)) return null;
   const asked = ask.order === undefined ? `“${ask.type}”` : `“${ask.type}” for order ${ask.order}`;
   const does =

@@ -40,7 +40,7 @@ export function missing(
   const flying = sendings.find(({ message }) => message.to === node && !ended.has(message));
   if (flying)
     return {
-      cause: sent(flying, `. It was still on its way when ${node} answered.`, value),
+      cause: sent(flying, `. It was still in flight when ${node} responded.`, value),
       arrows: [
         arrowOf(flying, { label: labelOf(flying), isWrong: true, fate: 'late', note: 'late' }),
         ...arrows,
@@ -128,10 +128,10 @@ function retried(arrived: readonly Passage[], facts: Facts): Reason | undefined 
     ? lossOf(fate, facts)
     : { words: 'late', faults: [], arrow: arrowOf(answer, { fate: 'late', note: 'late' }) };
   const [what, so] = isForStore(again)
-    ? [`“${brief(again.message.type, 14)}”`, 'The store carried out both']
+    ? [`“${brief(again.message.type, 14)}”`, 'The store applied both']
     : [undefined, 'So it arrived twice'];
   return {
-    cause: sent(again, ` again, because the answer was ${words}. ${so}${forOne(again, facts)}.`, what),
+    cause: sent(again, ` again, because the response was ${words}. ${so}${forOne(again, facts)}.`, what),
     passage: fate,
     faults,
     arrows: [dated(first), arrow, arrowOf(again, { isWrong: true, note: 'sent again' })],
@@ -144,9 +144,9 @@ export function doneAnyway({ sendings, opOf }: Facts): Reason | undefined {
     const { from, type } = one.message;
     const op = isStore(from) && (type === 'cas_ok' || type === 'write_ok') && opOf(one.event);
     if (!op || op.ask.type !== 'add' || !isRefused(op)) continue;
-    const done = `But ${from} carried out its “${type.replace('_ok', '')}” at ${seconds(one.message.sentAtUs)}.`;
+    const done = `But ${from} applied its “${type.replace('_ok', '')}” at ${seconds(one.message.sentAtUs)}.`;
     return {
-      cause: causeAt(op, `${op.node} refused ${askedBy(op)} with error ${op.code}, ${NOT_DONE}. ${done}`),
+      cause: causeAt(op, `${op.node} rejected ${askedBy(op)} with error ${op.code}, ${NOT_DONE}. ${done}`),
       arrows: [arrowOf(one, { isWrong: true })],
     };
   }

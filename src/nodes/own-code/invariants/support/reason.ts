@@ -97,7 +97,7 @@ export const wroteNothing = ({ atUs }: Spell): string =>
 export function confirmed(op: Op, what: string, rest: string, facts: Facts): Reason {
   const line = facts.handlerOf(op);
   return {
-    cause: causeAt(op, `${op.node} confirmed ${what}${line > 0 ? ` in line ${line}` : ''}${rest}`, line),
+    cause: causeAt(op, `${op.node} acknowledged ${what}${line > 0 ? ` in line ${line}` : ''}${rest}`, line),
   };
 }
 
@@ -106,7 +106,7 @@ export const requestArrow = ({ node, ask, atUs }: Op): Arrow => ({
   from: CLIENTS,
   to: node,
   label: labelOf(ask, LETTERS),
-  note: `confirmed at ${seconds(atUs)}`,
+  note: `acked at ${seconds(atUs)}`,
   since: 0,
 });
 

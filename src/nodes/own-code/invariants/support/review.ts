@@ -32,7 +32,7 @@ export function review(memo: Memo, workload: Workload, op: Op, known: Known): Fi
   const finding = workload.review?.({ ops, lasts, ids, stored, ...queriesOf(memo) }) ?? null;
   const late = finding?.ops?.find((one) => one.isLate && finding.says.includes(one.node));
   if (!finding || !late) return finding;
-  return { ...finding, says: `${finding.says} ${late.node} answered after its client had stopped waiting.` };
+  return { ...finding, says: `${finding.says} ${late.node} responded after its client had timed out.` };
 }
 
 /** The operations with their late answers; or an answer that is wrong under any workload. */
@@ -63,21 +63,21 @@ export function withAllAnswers(
 function misdirected(op: Op, to: string): Finding {
   const { node, client, ask } = op;
   return {
-    says: `${client} asked “${labelOf(ask, 30)}” at ${seconds(op.askedUs)}, but ${node} sent the answer to ${to}. An answer goes to the src of its request.`,
+    says: `${client} sent “${labelOf(ask, 30)}” at ${seconds(op.askedUs)}, but ${node} sent the response to ${to}. A response goes to the src of its request.`,
     nodes: [node],
     ops: [op],
     expected: `sent to ${client}`,
-    earlier: causeAt(op, `${node} sent to ${to} the answer for ${client}.`),
+    earlier: causeAt(op, `${node} sent to ${to} the response for ${client}.`),
   };
 }
 
 function contradiction(second: Op, first: Op): Finding {
   const [now, then] = [outcomeOf(second), outcomeOf(first)];
   return {
-    says: `${first.node} answered one “${labelOf(first.ask, 30)}” in two ways: ${shown(then, now)} at ${seconds(first.atUs)}, and then ${shown(now, then)}.`,
+    says: `${first.node} responded to one “${labelOf(first.ask, 30)}” in two ways: ${shown(then, now)} at ${seconds(first.atUs)}, and then ${shown(now, then)}.`,
     nodes: [first.node],
     ops: [second, first],
-    earlier: causeAt(first, `${first.node} gave the first answer.`),
+    earlier: causeAt(first, `${first.node} gave the first response.`),
   };
 }
 
@@ -107,6 +107,6 @@ function neverServed(ops: readonly Op[], { spells }: Memo): string {
   }
   const group = [...groups.values()].find((all) => all.length >= ENOUGH && !all.some(isServed));
   return group
-    ? `${group[0].node} answered none of ${group.length} requests “${group[0].ask.type}” while nothing failed.`
+    ? `${group[0].node} served none of ${group.length} requests “${group[0].ask.type}” while nothing failed.`
     : '';
 }

@@ -26,7 +26,7 @@ export function staleRead(node: string, { sendings }: Facts): Reason | undefined
     const [got, last] = [type === 'error' ? 'nothing' : brief(fieldsOf(one).value, 30), newest.get(key)];
     stale.delete(key);
     if (last === undefined || last === got) continue;
-    const rest = ` for the key ${brief(ask.key, 20)}, although it had confirmed ${last}. Its reads may be stale.`;
+    const rest = ` for the key ${brief(ask.key, 20)}, although it had acknowledged ${last}. Its reads may be stale.`;
     stale.set(key, {
       cause: { ...sent(one, rest, got), line: lineOf(request) },
       arrows: [arrowOf(one, { isWrong: true, note: 'stale' })],

@@ -73,7 +73,7 @@ function refusedUnseen(adds: readonly Op[], facts: Facts): Reason | undefined {
   if (!error?.op) return undefined;
   const { op, line } = error;
   return {
-    cause: causeAt(op, `${op.node} confirmed ${askedBy(op)}. ${droppedWords(error)}`, line),
+    cause: causeAt(op, `${op.node} acknowledged ${askedBy(op)}. ${droppedWords(error)}`, line),
     arrows: [requestArrow(op)],
   };
 }
@@ -120,7 +120,7 @@ function replaced(one: Passage, write: Passage, which: string, { opOf }: Facts):
   return {
     cause: sent(
       one,
-      `. It replaced a write of ${write.message.from}${which}.${impacted}`,
+      `. It overwrote a write of ${write.message.from}${which}.${impacted}`,
       `“write ${valueOf(one)}”`,
     ),
     passage: one,

@@ -1,10 +1,8 @@
 /** The terms of the field in `docs/glossary.md`, and where a text uses them. */
-import { wordsOf, type Story, type StoryCell, type StoryNode } from '../../scenario/story';
-import { anchorOf } from './parts';
+import { wordsOf, type Story, type StoryCell, type StoryNode } from './story';
 
 /** A row of one of the glossary's tables. */
 export interface Entry {
-  id: string;
   /** The terms that the row explains. */
   names: readonly string[];
   meaning: StoryCell;
@@ -20,10 +18,11 @@ const AMBIGUOUS = new Set([
 
 export function entryOf([terms = [], meaning = []]: readonly StoryCell[]): Entry {
   const names = terms.flatMap((node) => (typeof node === 'string' ? [] : wordsOf([node])));
-  return { id: anchorOf(names[0]), names, meaning };
+  return { names, meaning };
 }
 
-const rowsIn = (node: StoryNode) => (typeof node !== 'string' && node.tag === 'table' ? node.rows : []);
+const rowsIn = (node: StoryNode): readonly (readonly StoryCell[])[] =>
+  typeof node !== 'string' && node.tag === 'table' ? node.rows : [];
 
 /** Splits a text into plain pieces and uses of terms. */
 export type FindTerms = (text: string, isBold: boolean) => (string | { words: string; entry: Entry })[];
