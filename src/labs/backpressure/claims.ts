@@ -22,14 +22,14 @@ export const claims: Claims = {
     const perSec = (late - early) / 14;
     return {
       held: Math.abs(perSec - 1 / 3) < 0.03 && Math.abs(late - 10) < 1 && oldest < 3,
-      says: `Every second items were ${perSec.toFixed(2)} s older, and at the end ${seconds(late)} old. With limits they were never older than ${seconds(oldest)}.`,
+      says: `Every second items were ${perSec.toFixed(2)} s older, and at the end ${seconds(late)} old. With bounded buffers they were never older than ${seconds(oldest)}.`,
     };
   },
   'out-of-memory': (run, other) => {
     const firstBackSec = [11, 12, 13].find((sec) => run.count('writer.restarts', 0, sec) > 0) ?? -1;
     return {
       held: firstBackSec === 13 && restarts(run) >= 3 && restarts(other) === 0,
-      says: `The writer restarted ${restarts(run)} times, the first time in second ${firstBackSec}; with limits ${restarts(other)} times.`,
+      says: `The writer restarted ${restarts(run)} times, the first time in second ${firstBackSec}; with bounded buffers ${restarts(other)} times.`,
     };
   },
   spike: (run, other) => {
@@ -37,7 +37,7 @@ export const claims: Claims = {
     const waiting = run.mean('writer.buffered', 45, 50);
     return {
       held: restarts(run) === 1 && restarts(other) === 0 && gone > 70 && none === 0 && waiting === 0,
-      says: `${restarts(run)} crash, ${gone} items lost, and ${waiting.toFixed(0)} waiting at the end; with limits ${none} items lost.`,
+      says: `${restarts(run)} crash, ${gone} items lost, and ${waiting.toFixed(0)} queued at the end; with bounded buffers ${none} items lost.`,
     };
   },
   'hundred-items': (run, other) => {
@@ -74,7 +74,7 @@ export const claims: Claims = {
         answerMs < 1000 &&
         other.count('clients.requests.timedOut') === 0 &&
         Math.abs(own - instead) < 1,
-      says: `${givenUp} clients gave up. With shedding ${refused} were refused, and all got an answer within ${answerMs.toFixed(0)} ms. The writer finished ${own.toFixed(1)} and ${instead.toFixed(1)} items per second.`,
+      says: `${givenUp} clients timed out. With shedding ${refused} were rejected, and all got a response within ${answerMs.toFixed(0)} ms. The writer finished ${own.toFixed(1)} and ${instead.toFixed(1)} items/s.`,
     };
   },
   'wasted-work': (run, other) => {
@@ -82,7 +82,7 @@ export const claims: Claims = {
     const [, none] = [run, other].map((view) => view.count('parser.refusedDownstream'));
     return {
       held: Math.abs(share - 1 / 3) < 0.04 && none === 0,
-      says: `${(share * 100).toFixed(0)} % of the parser’s items were refused later; with refusal at the first stage, ${none} items.`,
+      says: `${(share * 100).toFixed(0)} % of the parser’s items were rejected later; with rejection at the first stage, ${none} items.`,
     };
   },
   'round-trip': (run, other) => {
@@ -98,7 +98,7 @@ export const claims: Claims = {
     const [own, heeds] = [run, other].map((view) => view.held('no-more-than-requested'));
     return {
       held: !own && heeds && inVain > 100 && none === 0,
-      says: `${inVain} items were refused after the parser had processed them; with demand respected, ${none}.`,
+      says: `${inVain} items were rejected after the parser had processed them; with demand respected, ${none}.`,
     };
   },
   'forgets-requested': (run, other) => {
@@ -106,7 +106,7 @@ export const claims: Claims = {
     const held = !run.held('bounded-buffer') && other.held('bounded-buffer');
     return {
       held: held && own > 100 && counts <= 10,
-      says: `${own.toFixed(0)} items waited for ten places; with a correct count, ${counts.toFixed(1)}.`,
+      says: `${own.toFixed(0)} items were queued for ten slots; with a correct count, ${counts.toFixed(1)}.`,
     };
   },
 };

@@ -8,11 +8,11 @@ const CREDITS = { 'reader.policy': 'shed', 'inner.policy': 'credits' };
 export const experiments: readonly Experiment[] = [
   {
     id: 'without-bound',
-    title: 'An unlimited queue',
+    title: 'An unbounded queue',
     expect:
-      'Each second 30 items arrive and 20 are finished. With an unlimited queue items get a third of a second older every second, and are 10 s old after half a minute. When the first stage refuses items, none gets older than 3 s.',
+      'Each second 30 items arrive and 20 are finished. With an unbounded queue items get a third of a second older every second, and are 10 s old after half a minute. When the first stage rejects items, none gets older than 3 s.',
     knobs: { ...OVERLOAD, ...UNBOUNDED, 'writer.memoryMb': 1000 },
-    beside: { title: 'credits, refuse at the first stage', knobs: CREDITS },
+    beside: { title: 'credits, reject at the first stage', knobs: CREDITS },
     untilSec: 30,
     pace: 2,
     nodes: ['writer'],
@@ -21,9 +21,9 @@ export const experiments: readonly Experiment[] = [
     id: 'out-of-memory',
     title: 'Out of memory',
     expect:
-      'Ten items per second too many, with 100 kB each, fill 10 MB in ten seconds. The writer crashes, restarts two seconds later, and crashes at least twice more within a minute. With limits it does not crash.',
+      'Ten items per second too many, with 100 kB each, fill 10 MB in ten seconds. The writer crashes, restarts two seconds later, and crashes at least twice more within a minute. With bounded buffers it does not crash.',
     knobs: { ...OVERLOAD, ...UNBOUNDED, 'writer.memoryMb': 10 },
-    beside: { title: 'credits, refuse at the first stage', knobs: CREDITS },
+    beside: { title: 'credits, reject at the first stage', knobs: CREDITS },
     untilSec: 60,
     pace: 4,
     nodes: ['writer'],
@@ -32,10 +32,10 @@ export const experiments: readonly Experiment[] = [
     id: 'spike',
     title: 'One crash, then recovery',
     expect:
-      'A spike of ten seconds fills 8 MB within nine seconds, and a writer with an unlimited queue crashes once. It recovers, but more than 70 accepted items are lost. With limits every accepted item is finished.',
+      'A spike of ten seconds fills 8 MB within nine seconds, and a writer with an unbounded queue crashes once. It recovers, but more than 70 accepted items are lost. With bounded buffers every accepted item is finished.',
     knobs: { ...UNBOUNDED, 'clients.ratePerSec': 15, 'clients.arrivals': 'even', 'writer.memoryMb': 8 },
     inputs: ['5s spike clients 2x 10s', '30s spike clients 0x 60s'],
-    beside: { title: 'credits, refuse at the first stage', knobs: CREDITS },
+    beside: { title: 'credits, reject at the first stage', knobs: CREDITS },
     untilSec: 50,
     pace: 2,
     nodes: ['writer'],
@@ -65,7 +65,7 @@ export const experiments: readonly Experiment[] = [
     id: 'which-to-drop',
     title: 'Drop the oldest or the newest',
     expect:
-      'The writer has a buffer of 100 places, and a third of the items is lost with either rule. When the oldest are dropped, finished items are at least a second younger than when the newest are.',
+      'The writer has a buffer of 100 slots, and a third of the items is lost with either rule. When the oldest are dropped, finished items are at least a second younger than when the newest are.',
     knobs: { ...OVERLOAD, 'inner.policy': 'dropOldest', 'writer.bound': 100 },
     beside: { title: 'drop newest', knobs: { 'inner.policy': 'dropNewest' } },
     untilSec: 60,
@@ -76,21 +76,21 @@ export const experiments: readonly Experiment[] = [
     id: 'to-the-edge',
     title: 'Blocking up to the clients',
     expect:
-      'When all stages block, clients wait, and more than a hundred give up. When the first stage refuses items, all clients get an answer within a second, and as many items are finished.',
+      'When all stages block, clients wait, and more than a hundred time out. When the first stage rejects items, all clients get a response within a second, and as many items are finished.',
     knobs: { ...OVERLOAD, 'reader.policy': 'block', 'inner.policy': 'block' },
-    beside: { title: 'refuse at the first stage', knobs: { 'reader.policy': 'shed' } },
+    beside: { title: 'reject at the first stage', knobs: { 'reader.policy': 'shed' } },
     untilSec: 40,
     pace: 2,
     nodes: ['clients', 'reader'],
   },
   {
     id: 'wasted-work',
-    title: 'Refused too late',
+    title: 'Rejected too late',
     expect:
-      'The writer refuses items when its buffer is full, so the stages before it have processed a third of the items for nothing. With credits between the stages and refusal at the first one, no work is wasted.',
+      'The writer rejects items when its buffer is full, so the stages before it have processed a third of the items in vain. With credits between the stages and rejection at the first one, no work is wasted.',
     knobs: { ...OVERLOAD, 'reader.policy': 'block', 'parser.policy': 'block', 'writer.policy': 'shed' },
     beside: {
-      title: 'refuse at the first stage',
+      title: 'reject at the first stage',
       knobs: { 'reader.policy': 'shed', 'inner.policy': 'credits' },
     },
     untilSec: 40,
@@ -110,9 +110,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'ignores-demand',
-    title: 'Wrong on purpose: ignore demand',
+    title: 'Deliberate bug: ignore demand',
     expect:
-      'The parser sends more items than the writer has requested, and more than a hundred are refused after it has processed them. When it respects demand, none is.',
+      'The parser sends more items than the writer has requested, and more than a hundred are rejected after it has processed them. When it respects demand, none is.',
     knobs: { ...OVERLOAD, 'parser.ignoresDemand': true },
     beside: { title: 'respects demand', knobs: { 'parser.ignoresDemand': false } },
     untilSec: 30,
@@ -121,9 +121,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'forgets-requested',
-    title: 'Wrong on purpose: request the same place twice',
+    title: 'Deliberate bug: request the same slot twice',
     expect:
-      'The writer forgets the items that it has already requested, and requests more while it is idle. In a spike it gets more than a hundred items for ten places. With a correct count never more than ten wait.',
+      'The writer forgets the items that it has already requested, and requests more while it is idle. In a spike it gets more than a hundred items for ten slots. With a correct count never more than ten are queued.',
     knobs: { 'writer.forgetsRequested': true },
     inputs: ['5s spike clients 3x 10s'],
     beside: { title: 'correct count', knobs: { 'writer.forgetsRequested': false } },

@@ -14,7 +14,7 @@ export const guide: Guide = {
         },
       },
       atSec: 10,
-      caption: 'Items pass through reader, parser and writer. Their queues have no limit.',
+      caption: 'Items pass through reader, parser and writer. Their queues are unbounded.',
       text: 'writer can finish 20 items a second.',
       pace: 0.05,
       task: { says: 'Send 30 items a second.', does: 'set clients.ratePerSec 30' },
@@ -35,8 +35,8 @@ export const guide: Guide = {
     },
     {
       atSec: 17,
-      caption: '67 items wait at writer. The clients notice nothing.',
-      text: 'Each waiting item takes memory.',
+      caption: '67 items are queued at writer. The clients notice nothing.',
+      text: 'Each queued item takes memory.',
       look: { nodes: ['writer'] },
       shows: [
         { metric: 'writer.buffered', stat: 'now', atMost: 67, atLeast: 67 },
@@ -55,15 +55,15 @@ export const guide: Guide = {
         inputs: ['10s set clients.ratePerSec 30'],
       },
       atSec: 10.2,
-      caption: 'The same load, with limited queues. A stage sends only what the next can take.',
+      caption: 'The same load, with bounded queues. A stage sends only what the next can take.',
       text: 'So a slow stage slows the one before it. This is backpressure.',
       pace: 2,
       shows: [{ metric: 'errorsPerSec', stat: 'count', atMost: 0 }],
     },
     {
       atSec: 26,
-      caption: 'Nothing crashes. reader refuses 10 items a second, and their clients know it.',
-      text: 'Backpressure adds no capacity. It moves the overload to the entrance, where the sender can react.',
+      caption: 'Nothing crashes. reader rejects 10 items a second, and their clients know it.',
+      text: 'Backpressure adds no capacity. It moves the overload to the edge, where the sender can react.',
       look: { nodes: ['reader', 'clients'] },
       shows: [
         { metric: 'reader.refused', stat: 'rate', fromSec: 20, atLeast: 9.5, atMost: 10.5 },

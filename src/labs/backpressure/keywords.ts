@@ -13,6 +13,8 @@ export const words: LabWords = {
     'credits',
     'out of memory',
     'pipeline',
+    'overflow strategy',
+    'queue depth',
     'producer and consumer',
   ],
   products: [

@@ -5,7 +5,7 @@ const steady = { serviceShape: 'constant', itemKb: 100 };
 
 export const lab: Lab = {
   invitation: {
-    is: 'Clients hand items to reader, which answers at once and passes them on to parser and writer.',
+    is: 'Clients hand items to reader, which responds at once and passes them on to parser and writer.',
     try: 'Make writer slow and see where the items wait.',
   },
   firstBreak: 'slow writer 5',
@@ -50,22 +50,22 @@ export const lab: Lab = {
     ],
   },
   knobs: [
-    { target: 'reader.policy', title: 'When full: reader', section: 'First stage' },
-    { target: 'reader.bound', title: 'Buffer of the reader', range: [0, 10_000], section: 'First stage' },
-    { target: 'inner.policy', title: 'When full: between stages', section: 'Between stages' },
+    { target: 'reader.policy', title: 'Overflow: reader', section: 'First stage' },
+    { target: 'reader.bound', title: 'Reader buffer', range: [0, 10_000], section: 'First stage' },
+    { target: 'inner.policy', title: 'Overflow: between stages', section: 'Between stages' },
     { target: 'inner.bound', title: 'Buffers between stages', range: [0, 10_000], section: 'Between stages' },
     { target: 'inner.batch', range: [1, 1000], section: 'Between stages' },
     { target: 'parser.ignoresDemand', section: 'Between stages' },
     { target: 'writer.forgetsRequested', section: 'Between stages' },
-    { target: 'writer.policy', title: 'When full: writer', section: 'Writer' },
-    { target: 'writer.bound', title: 'Buffer of the writer', range: [0, 10_000], section: 'Writer' },
+    { target: 'writer.policy', title: 'Overflow: writer', section: 'Writer' },
+    { target: 'writer.bound', title: 'Writer buffer', range: [0, 10_000], section: 'Writer' },
     { target: 'writer.workers', range: [1, 20], section: 'Writer' },
     { target: 'writer.serviceTimeMs', range: [1, 10_000], section: 'Writer' },
     { target: 'writer.serviceShape', section: 'Writer' },
-    { target: 'writer.itemKb', range: [0, 10_000], section: 'Memory of the writer' },
-    { target: 'writer.memoryMb', range: [1, 10_000], section: 'Memory of the writer' },
-    { target: 'writer.startMs', range: [0, 60_000], section: 'Memory of the writer' },
-    { target: 'links.latencyMs', title: 'Latency of links', range: [0, 1000], section: 'Traffic' },
+    { target: 'writer.itemKb', range: [0, 10_000], section: 'Writer memory' },
+    { target: 'writer.memoryMb', range: [1, 10_000], section: 'Writer memory' },
+    { target: 'writer.startMs', range: [0, 60_000], section: 'Writer memory' },
+    { target: 'links.latencyMs', title: 'Link latency', range: [0, 1000], section: 'Traffic' },
     { target: 'clients.ratePerSec', range: [0, 200], section: 'Traffic' },
     { target: 'clients.arrivals', section: 'Traffic' },
     { target: 'clients.timeoutMs', range: [0, 60_000], section: 'Traffic' },
@@ -80,7 +80,7 @@ export const lab: Lab = {
     {
       id: 'executor',
       title: 'Java thread pool',
-      help: 'Executors.newFixedThreadPool has an unlimited queue. Senders are not slowed down, and the memory fills.',
+      help: 'Executors.newFixedThreadPool has an unbounded queue. Senders are not slowed down, and the memory fills.',
       knobs: { 'reader.policy': 'unbounded', 'inner.policy': 'unbounded', 'writer.memoryMb': 20 },
     },
     {
@@ -102,7 +102,7 @@ export const lab: Lab = {
       id: 'flow',
       title: 'Sent and finished',
       unit: '/s',
-      help: 'Items that clients send, items that the writer has finished, and items dropped or refused in any stage.',
+      help: 'Items that clients send, items that the writer has finished, and items dropped or rejected in any stage.',
       series: [
         { label: 'sent', metric: 'clients.requests.arrived', stat: 'rate', colour: 'muted' },
         { label: 'finished', metric: 'writer.finished', stat: 'rate', colour: 'good' },
@@ -116,9 +116,9 @@ export const lab: Lab = {
     },
     {
       id: 'waiting',
-      title: 'Waiting',
+      title: 'Queue depth',
       unit: 'items',
-      help: 'Items in each buffer, and items of clients that wait for an answer.',
+      help: 'Items in each buffer, and items of clients that wait for a response.',
       series: [
         { label: 'writer', metric: 'writer.buffered', stat: 'mean', colour: 'warn' },
         { label: 'parser', metric: 'parser.buffered', stat: 'mean', colour: 'good' },
@@ -128,7 +128,7 @@ export const lab: Lab = {
     },
     {
       id: 'age',
-      title: 'Age when finished',
+      title: 'End-to-end latency',
       unit: 'ms',
       help: 'Time from the sending of an item by a client until the writer has finished it.',
       scale: 'log',
@@ -172,15 +172,15 @@ export const lab: Lab = {
     },
     {
       id: 'refused-at-the-door',
-      title: 'A client is refused',
-      help: 'The first stage tells a client that there is no place for its item.',
+      title: 'A client is rejected',
+      help: 'The first stage tells a client that there is no room for its item.',
       when: { metric: 'reader.refused', above: 0 },
     },
   ],
   experiments,
   code: [
     { title: 'The buffer', file: 'patterns/backpressure/buffer.ts' },
-    { title: 'Who takes', file: 'patterns/backpressure/subscriber.ts' },
-    { title: 'Who sends', file: 'patterns/backpressure/publisher.ts' },
+    { title: 'Receiver', file: 'patterns/backpressure/subscriber.ts' },
+    { title: 'Sender', file: 'patterns/backpressure/publisher.ts' },
   ],
 };

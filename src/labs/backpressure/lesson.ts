@@ -19,7 +19,7 @@ export const lesson: FixLesson = {
     inputs: ['0s slow writer 10'],
   },
   invitation: {
-    is: 'Items pass through reader, parser and writer. Each takes all that comes, without a limit.',
+    is: 'Items pass through reader, parser and writer. Each has an unbounded queue.',
     try: 'Slow the writer. Where do the items go?',
   },
   break: {
@@ -35,24 +35,24 @@ export const lesson: FixLesson = {
   chart: { title: 'Items lost at writer' },
   impact: { says: 'items lost', metric: 'writer.itemsLost', stat: 'count', toSec: 5 },
   cure: {
-    button: 'Push back',
+    button: 'Add backpressure',
     knobs: { 'reader.policy': 'shed', 'inner.policy': 'credits' },
     setting: 'backpressure',
     words: {
       during:
-        'Now a stage sends only what the next asks for. Lost: {#total.before without backpressure}, {#total with it}.',
+        'Now a stage sends only what the next requests. Lost: {#total.before without backpressure}, {#total with it}.',
       outcome:
         'A stage takes only what fits, so its sender waits. Items lost: {#total.before without backpressure}, {#total with it}.',
     },
   },
   price: {
-    button: 'What does it cost?',
-    figure: { says: 'items refused', metric: 'clients.requests.rejected', stat: 'count', toSec: 9 },
+    button: 'Show the trade-off',
+    figure: { says: 'items rejected', metric: 'clients.requests.rejected', stat: 'count', toSec: 9 },
     words: {
       during:
-        'The pressure ends at the door: a full {reader} refuses. Refused: {#total.before without backpressure}, {#total with it}.',
+        'Backpressure ends at the edge: a full {reader} rejects. Rejected: {#total.before without backpressure}, {#total with it}.',
       outcome:
-        'The price: a full {reader} refuses items, so they fail for {clients}. Refused: {#total.before without backpressure}, {#total with it}.',
+        'Trade-off: a full {reader} rejects items, so they fail for {clients}. Rejected: {#total.before without backpressure}, {#total with it}.',
     },
   },
 };

@@ -3,7 +3,7 @@ import type { LabCard } from '../../scenario/types';
 export const card: LabCard = {
   title: 'Cascading failure',
   family: 'resilience',
-  summary: 'One slow dependency stops all services that wait for it, unless bulkheads separate them.',
+  summary: 'One slow dependency stops all services that wait for it, unless bulkheads isolate them.',
   question: 'How can reviews stop the checkout?',
   order: 3,
 };

@@ -34,7 +34,7 @@ export const claims: Claims = {
   cascade: (run, other) => ({ held: walled(run, other), says: buyersSay(run, other, 'with bulkheads') }),
   'waiting-room': (run, other) => ({
     held: buyersServed(run) < 0.1 && buyersServed(other) > 0.9,
-    says: buyersSay(run, other, 'with a bulkhead that refuses at once'),
+    says: buyersSay(run, other, 'with a bulkhead that rejects at once'),
   }),
   'short-timeout': (run, other) => ({
     held: buyersServed(run) > 0.9 && buyersServed(other) < 0.1,
@@ -57,7 +57,7 @@ export const claims: Claims = {
     );
     return {
       held: buyers > 0.95 && readers > 0.95 && fallbacks > 100 && buyersServed(other) < 0.5,
-      says: `${percent(buyers)} of the buyers and ${percent(readers)} of the readers got an answer, ${fallbacks} of them the fallback. Without a breaker ${percent(buyersServed(other))} of the buyers did.`,
+      says: `${percent(buyers)} of the buyers and ${percent(readers)} of the readers got a response, ${fallbacks} of them the fallback. Without a breaker ${percent(buyersServed(other))} of the buyers did.`,
     };
   },
   connections: (run, other) => {
@@ -90,7 +90,7 @@ export const claims: Claims = {
     const [own, others] = [run, other].map((view) => view.rate('requests.completed', 10, 30) / 80);
     return {
       held: own > 0.8 && others < 0.2,
-      says: `Answers in time used ${percent(own)} of the capacity, and ${percent(others)} with the long queue.`,
+      says: `Goodput used ${percent(own)} of the capacity, and ${percent(others)} with the long queue.`,
     };
   },
   leak: (run, other) => {
@@ -102,13 +102,13 @@ export const claims: Claims = {
   },
   'goes-in-anyway': (run, other) => ({
     held: walled(run, other),
-    says: buyersSay(run, other, 'when calls without a permit are refused'),
+    says: buyersSay(run, other, 'when calls without a permit are rejected'),
   }),
   blindly: (run, other) => {
     const [own, others] = [run, other].map((view) => served(view, 'buyers', 4, view.untilSec));
     return {
       held: own < 0.99 && others > 0.99,
-      says: `${(own * 100).toFixed(1)} % of the buyers were served, and ${(others * 100).toFixed(1)} % when waiting readers were refused first.`,
+      says: `${(own * 100).toFixed(1)} % of the buyers were served, and ${(others * 100).toFixed(1)} % when queued readers were rejected first.`,
     };
   },
 };

@@ -14,7 +14,7 @@ export const experiments: readonly Experiment[] = [
     id: 'cascade',
     title: 'Reviews are slow',
     expect:
-      'Nine in ten buyers get no answer, although they need no reviews. With bulkheads fewer than one in twenty gets none.',
+      'Nine in ten buyers fail, although they need no reviews. With bulkheads fewer than one in twenty fails.',
     inputs: SLOW_REVIEWS,
     beside: { title: 'with bulkheads', knobs: { 'shop.bulkhead': true } },
     untilSec: 28,
@@ -24,10 +24,10 @@ export const experiments: readonly Experiment[] = [
     id: 'waiting-room',
     title: 'A bulkhead with a queue',
     expect:
-      'Calls that wait for a permit hold their threads, so buyers get as few answers as without a bulkhead. When the bulkhead refuses at once, nine in ten buyers are served.',
+      'Calls that wait for a permit hold their threads, so as few buyers succeed as without a bulkhead. When the bulkhead rejects at once, nine in ten buyers are served.',
     knobs: { 'shop.bulkhead': true, 'shop.bulkheadWaitMs': 10_000 },
     inputs: SLOW_REVIEWS,
-    beside: { title: 'refuse at once', knobs: { 'shop.bulkheadWaitMs': 0 } },
+    beside: { title: 'reject at once', knobs: { 'shop.bulkheadWaitMs': 0 } },
     untilSec: 28,
     nodes: ['shop'],
   },
@@ -55,7 +55,7 @@ export const experiments: readonly Experiment[] = [
     id: 'breaker',
     title: 'A breaker switches it off',
     expect:
-      'After enough timeouts the breaker opens, and all requests get an answer: readers get the fallback. Without a breaker most buyers get none.',
+      'After enough timeouts the breaker opens, and all requests get a response: readers get the fallback. Without a breaker most buyers fail.',
     knobs: { 'shop.breaker': true, 'shop.fallback': true, 'shop.downstreamTimeoutMs': 2000 },
     inputs: SLOW_REVIEWS,
     beside: { title: 'without a breaker', knobs: { 'shop.breaker': false } },
@@ -66,7 +66,7 @@ export const experiments: readonly Experiment[] = [
     id: 'connections',
     title: 'Free threads but no free connection',
     expect:
-      'Slow reviews hold all 16 connections. Most threads are idle, and more than four in five buyers are refused. With bulkheads fewer than one in twenty is.',
+      'Slow reviews hold all 16 connections. Most threads are idle, and more than four in five buyers are rejected. With bulkheads fewer than one in twenty is.',
     knobs: {
       'shop.workers': 64,
       'shop.connections': 16,
@@ -93,7 +93,7 @@ export const experiments: readonly Experiment[] = [
     id: 'shedding',
     title: 'Twice the load, the important ones first',
     expect:
-      'Half of all requests cannot be answered. When the least important are refused first, these are readers, and over 99 % of the buyers are served. Otherwise a third of the buyers get no answer.',
+      'Half of all requests cannot be served. When the least important are rejected first, these are readers, and over 99 % of the buyers are served. Otherwise a third of the buyers fail.',
     knobs: { ...TWICE_THE_LOAD, 'gateway.sheds': true, 'shop.sheds': true },
     beside: { title: 'no priorities', knobs: { 'gateway.sheds': false, 'shop.sheds': false } },
     untilSec: 24,
@@ -103,7 +103,7 @@ export const experiments: readonly Experiment[] = [
     id: 'adaptive',
     title: 'An adaptive concurrency limit',
     expect:
-      'With a long queue and twice the load, requests wait until it is too late. An adaptive limit keeps the wait short, and four fifths of the capacity are used for answers in time.',
+      'With a long queue and twice the load, requests wait until it is too late. An adaptive limit keeps the wait short, and four fifths of the capacity go to requests that finish in time.',
     knobs: {
       ...TWICE_THE_LOAD,
       'gateway.workers': 1000,
@@ -117,9 +117,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'leak',
-    title: 'Wrong on purpose: connections leak',
+    title: 'Deliberate bug: connections leak',
     expect:
-      'Reviews are slow for five seconds, and each call that times out keeps its connection for ever. Long after the fault no request is answered. Without the leak all are.',
+      'Reviews are slow for five seconds, and each call that times out keeps its connection for ever. Long after the fault no request succeeds. Without the leak all do.',
     knobs: { 'shop.connectionsLeak': true, 'shop.downstreamTimeoutMs': 1000 },
     inputs: ['4s..9s slow reviews 200'],
     beside: { title: 'connections returned', knobs: { 'shop.connectionsLeak': false } },
@@ -128,27 +128,27 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'goes-in-anyway',
-    title: 'Wrong on purpose: calls without a permit go on',
+    title: 'Deliberate bug: calls without a permit go on',
     expect:
-      'The bulkhead refuses a permit, but the call is made all the same. Nine in ten buyers get no answer, as without a bulkhead.',
+      'The bulkhead rejects a permit, but the call is made all the same. Nine in ten buyers fail, as without a bulkhead.',
     knobs: { 'shop.bulkhead': true, 'shop.bulkheadGoesInAnyway': true },
     inputs: SLOW_REVIEWS,
-    beside: { title: 'such calls are refused', knobs: { 'shop.bulkheadGoesInAnyway': false } },
+    beside: { title: 'such calls are rejected', knobs: { 'shop.bulkheadGoesInAnyway': false } },
     untilSec: 28,
     nodes: ['shop'],
   },
   {
     id: 'blindly',
-    title: 'Wrong on purpose: refuse the newest request',
+    title: 'Deliberate bug: reject the newest request',
     expect:
-      'The shop serves buyers first, but refuses some that arrive while readers wait in its queue. When waiting readers are refused instead, over 99 % of the buyers are served.',
+      'The shop serves buyers first, but rejects some that arrive while readers wait in its queue. When queued readers are rejected instead, over 99 % of the buyers are served.',
     knobs: {
       ...TWICE_THE_LOAD,
       'gateway.workers': 1000,
       'shop.sheds': true,
       'shop.shedsBlindly': true,
     },
-    beside: { title: 'readers are refused first', knobs: { 'shop.shedsBlindly': false } },
+    beside: { title: 'readers are rejected first', knobs: { 'shop.shedsBlindly': false } },
     untilSec: 24,
     nodes: ['shop'],
   },

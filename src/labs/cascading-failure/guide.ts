@@ -7,7 +7,7 @@ export const guide: Guide = {
     {
       atSec: 10,
       caption: 'Buyers need stock, and readers need reviews. Both go through shop.',
-      text: 'Each request holds one of the 16 threads of shop until it has its answer.',
+      text: 'Each request holds one of the 16 threads of shop until it has its response.',
       pace: 0.05,
       task: { says: 'Make reviews 200 times slower.', does: 'slow reviews 200' },
       shows: [{ metric: 'errorsPerSec', stat: 'count', atMost: 0 }],
@@ -55,7 +55,7 @@ export const guide: Guide = {
       run: { knobs: { 'shop.bulkhead': true } },
       atSec: 10,
       caption: 'We start again, with a bulkhead: reviews may hold only ten threads.',
-      text: 'shop refuses further calls to reviews at once.',
+      text: 'shop rejects further calls to reviews at once.',
       look: { nodes: ['shop'] },
       pace: 2,
       task: { says: 'Slow reviews down again.', does: 'slow reviews 200' },
@@ -64,7 +64,7 @@ export const guide: Guide = {
     {
       atSec: 22,
       caption: 'Readers still fail, but buyers are served.',
-      text: 'A bulkhead repairs nothing. It keeps a failure in one place. A limit that is too low refuses healthy traffic.',
+      text: 'A bulkhead fixes nothing. It contains the failure. A limit that is too low rejects healthy traffic.',
       look: { nodes: ['buyers', 'readers'] },
       shows: [
         { metric: 'buyers.requests.completed', stat: 'rate', fromSec: 14, atLeast: 10 },

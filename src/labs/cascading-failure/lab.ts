@@ -93,23 +93,23 @@ export const lab: Lab = {
     { target: 'shop.bulkheadWaitMs', range: [0, 30_000], section: 'Bulkheads' },
     { target: 'shop.bulkheadGoesInAnyway', section: 'Bulkheads' },
     { target: 'shop.downstreamTimeoutMs', range: [50, 60_000], section: 'Fallbacks' },
-    { target: 'shop.feature', title: 'Reviews switched on', section: 'Fallbacks' },
+    { target: 'shop.feature', title: 'Reviews feature flag', section: 'Fallbacks' },
     { target: 'shop.fallback', section: 'Fallbacks' },
     { target: 'shop.breaker', section: 'Fallbacks' },
-    { target: 'gateway.sheds', title: 'Priorities, gateway', section: 'Overload' },
-    { target: 'shop.sheds', title: 'Priorities, shop', section: 'Overload' },
+    { target: 'gateway.sheds', title: 'Load shedding, gateway', section: 'Overload' },
+    { target: 'shop.sheds', title: 'Load shedding, shop', section: 'Overload' },
     { target: 'shop.shedsBlindly', section: 'Overload' },
     { target: 'shop.adaptive', section: 'Overload' },
     { target: 'shop.adaptiveBy', section: 'Overload' },
     { target: 'shop.adaptiveSlowMs', range: [50, 10_000], section: 'Overload' },
-    { target: 'shop.workers', title: 'Threads of the shop', range: [1, 1000], section: 'Pools' },
+    { target: 'shop.workers', title: 'Shop threads', range: [1, 1000], section: 'Pools' },
     { target: 'shop.queueCapacity', range: [0, 10_000], section: 'Pools' },
     { target: 'shop.connections', range: [0, 1000], section: 'Pools' },
     { target: 'shop.connectionWaitMs', range: [0, 60_000], section: 'Pools' },
     { target: 'shop.connectionsLeak', section: 'Pools' },
     { target: 'shop.requestMb', range: [0, 100], section: 'Pools' },
     { target: 'shop.memoryMb', range: [16, 10_000], section: 'Pools' },
-    { target: 'gateway.workers', title: 'Threads of the gateway', range: [1, 1000], section: 'Pools' },
+    { target: 'gateway.workers', title: 'Gateway threads', range: [1, 1000], section: 'Pools' },
     {
       target: 'reviews.serviceTimeMs',
       title: 'Service time of reviews',
@@ -138,7 +138,7 @@ export const lab: Lab = {
     {
       id: 'hystrix',
       title: 'Hystrix defaults',
-      help: 'Ten calls at once, one second for each, a breaker that opens when half of 20 calls have failed, and a fallback.',
+      help: 'Ten concurrent calls, one second for each, a breaker that opens when half of 20 calls have failed, and a fallback.',
       knobs: {
         'shop.bulkhead': true,
         'shop.bulkheadPermits': 10,
@@ -171,7 +171,7 @@ export const lab: Lab = {
   charts: [
     {
       id: 'answers',
-      title: 'Successes by client',
+      title: 'Throughput by client',
       unit: '/s',
       help: 'Requests of buyers and of readers that succeed in time, fallbacks included.',
       series: [
@@ -183,7 +183,7 @@ export const lab: Lab = {
       id: 'threads',
       title: 'Busy threads',
       unit: '',
-      help: 'Threads that work or wait for an answer. The shop runs out of threads first, and then the gateway.',
+      help: 'Threads that work or wait for a response. The shop runs out of threads first, and then the gateway.',
       series: [
         { label: 'gateway', metric: 'gateway.busyWorkers', stat: 'mean', colour: 'warn' },
         { label: 'shop', metric: 'shop.busyWorkers', stat: 'mean', colour: 'calm' },
@@ -195,26 +195,26 @@ export const lab: Lab = {
       unit: '',
       help: 'Requests that wait for a thread, connections in use, and the adaptive limit.',
       series: [
-        { label: 'waiting', metric: 'shop.queueLength', stat: 'mean', colour: 'warn' },
+        { label: 'queued', metric: 'shop.queueLength', stat: 'mean', colour: 'warn' },
         { label: 'connections', metric: 'shop.connectionsTaken', stat: 'mean', colour: 'calm' },
         { label: 'limit', metric: 'shop.concurrencyLimit', stat: 'last', colour: 'muted' },
       ],
     },
     {
       id: 'given-up',
-      title: 'Refusals and fallbacks',
+      title: 'Rejections and fallbacks',
       unit: '/s',
-      help: 'Calls that a bulkhead or breaker refuses, answers from the fallback, and requests refused in favour of more important ones.',
+      help: 'Calls that a bulkhead or breaker rejects, fallback responses, and requests shed in favour of more important ones.',
       series: [
         {
-          label: 'calls refused',
+          label: 'calls rejected',
           metric: ['shop.refusedByBulkhead', 'shop.refusedByBreaker'],
           stat: 'rate',
           colour: 'warn',
         },
         { label: 'fallbacks', metric: 'shop.requests.degraded', stat: 'rate', colour: 'calm' },
         {
-          label: 'refused by priority',
+          label: 'shed by priority',
           metric: ['gateway.displaced', 'shop.displaced'],
           stat: 'rate',
           colour: 'muted',
@@ -230,13 +230,13 @@ export const lab: Lab = {
     {
       id: 'cascade',
       title: 'The failure reaches the gateway',
-      help: 'For two seconds the gateway refuses ten requests per second, because all services behind it are full.',
+      help: 'For two seconds the gateway rejects ten requests per second, because all services behind it are full.',
       when: { metric: 'gateway.requests.rejected', above: 10, overSec: 2 },
     },
     {
       id: 'outlasts',
       title: 'An outage that outlasts its cause',
-      help: 'For two seconds after the last fault five buyers per second still get no answer in time.',
+      help: 'For two seconds after the last fault five buyers per second still fail or time out.',
       when: { metric: 'buyers.requests.timedOut', above: 5, overSec: 2, onceHealed: true },
     },
   ],

@@ -37,7 +37,7 @@ export const lesson: FixLesson = {
     },
   },
   price: {
-    button: 'Send a rush of readers',
+    button: 'Send a spike of readers',
     inputs: ['0s spike readers 3x'],
     figure: {
       says: 'readers failed',
@@ -47,9 +47,9 @@ export const lesson: FixLesson = {
     words: {
       trouble: 'three times the readers',
       during:
-        'Now {reviews} is well, and three times as many readers come. Failed: {#total.before without bulkheads}, {#total with them}.',
+        'Now {reviews} is healthy, and three times as many readers come. Failed: {#total.before without bulkheads}, {#total with them}.',
       outcome:
-        'The price: the full bulkhead refuses readers while other threads are free. Failed: {#total.before without bulkheads}, {#total with them}.',
+        'Trade-off: the full bulkhead rejects readers while other threads are free. Failed: {#total.before without bulkheads}, {#total with them}.',
     },
   },
 };

@@ -3,7 +3,7 @@ import type { LabCard } from '../../scenario/types';
 export const card: LabCard = {
   title: 'Circuit breaker',
   family: 'resilience',
-  summary: 'Stop calling a dependency that keeps failing, and try again a little later.',
+  summary: 'Stop calling a dependency that keeps failing, and test it again a little later.',
   question: 'When should I stop calling?',
   order: 1,
 };

@@ -40,7 +40,7 @@ export const claims: Claims = {
         refused < 10 &&
         hanging > TIMEOUT_MS * 0.99 &&
         hanging < TIMEOUT_MS * 1.02,
-      says: `refused requests took ${whole(refused)} ms at most; without a breaker the p99 was ${whole(hanging)} ms.`,
+      says: `rejected requests took ${whole(refused)} ms at most; without a breaker the p99 was ${whole(hanging)} ms.`,
     };
   },
   others: (run, other) => {
@@ -69,7 +69,7 @@ export const claims: Claims = {
     const [own, others] = [run, other].map((view) => view.count('goodputPerSec', 20, 26));
     return {
       held: own > 200 && others === 0 && run.held('half-open-permits') && other.held('half-open-permits'),
-      says: `the breaker closed at ${seconds(closed)}; from 20 s on there were ${whole(own)} good answers, and ${whole(others)} without a limit.`,
+      says: `the breaker closed at ${seconds(closed)}; from 20 s on there were ${whole(own)} successful requests, and ${whole(others)} without a limit.`,
     };
   },
   fallback: (run, other) => {
@@ -78,7 +78,7 @@ export const claims: Claims = {
     const errors = run.count('errorsPerSec');
     return {
       held: errors === 0 && degraded > 100 && degraded === other.count('errorsPerSec') && own === others,
-      says: `${whole(own)} full answers with a fallback and without, and ${whole(degraded)} degraded answers instead of errors.`,
+      says: `${whole(own)} full responses with a fallback and without, and ${whole(degraded)} degraded responses instead of errors.`,
     };
   },
   'slow-calls': (run, other) => {
@@ -92,7 +92,7 @@ export const claims: Claims = {
     const [own, others] = [run, other].map((view) => view.count('goodputPerSec', 6, 30));
     return {
       held: own < others / 2 && other.count('caller.refusedByBreaker') === 0,
-      says: `${whole(own)} good answers, and ${whole(others)} with resilience4j’s defaults.`,
+      says: `${whole(own)} successful requests, and ${whole(others)} with resilience4j’s defaults.`,
     };
   },
   'by-hand': (run) => {
@@ -101,7 +101,7 @@ export const claims: Claims = {
     const closed = run.lastSec('caller.refusedByBreaker') - 10;
     return {
       held: sent === 0 && closed <= 0.1 && run.count('goodputPerSec', 11, 16) > 150,
-      says: `${whole(sent)} calls reached the dependency; the last refusal came ${seconds(Math.max(0, closed))} after the reset.`,
+      says: `${whole(sent)} calls reached the dependency; the last rejection came ${seconds(Math.max(0, closed))} after the reset.`,
     };
   },
 };

@@ -2,7 +2,7 @@ import type { Guide } from '../../scenario/guide';
 
 export const guide: Guide = {
   id: 'tour',
-  title: 'Fail fast, then try again',
+  title: 'Fail fast, then test for recovery',
   stops: [
     {
       run: { knobs: { 'caller.breaker': false } },
@@ -54,7 +54,7 @@ export const guide: Guide = {
     },
     {
       atSec: 15,
-      caption: 'The breaker is open: it refuses calls at once. The workers are free.',
+      caption: 'The breaker is open: it rejects calls at once. The workers are free.',
       look: { nodes: ['caller'] },
       pace: 0.25,
       task: { says: 'Restart dependency.', does: 'restart dependency' },
@@ -67,7 +67,7 @@ export const guide: Guide = {
       atSec: 16.45,
       step: true,
       caption: 'After a wait the breaker is half-open. It lets a few trial calls through.',
-      text: 'Deliver their answers one by one. If one fails, it opens again.',
+      text: 'Deliver their responses one by one. If one fails, it opens again.',
       pace: 0.03,
       shows: [{ node: 'caller', mode: 'halfOpen' }],
     },
@@ -80,7 +80,7 @@ export const guide: Guide = {
     {
       atSec: 28,
       caption: 'Requests succeed again, and nobody had to reset the breaker.',
-      text: 'The price: it refused 58 calls while dependency was already healthy.',
+      text: 'Trade-off: it rejected 58 calls while dependency was already healthy.',
       shows: [
         { node: 'caller', mode: 'closed' },
         { metric: 'caller.refusedByBreaker', stat: 'count', fromSec: 15, atMost: 58, atLeast: 58 },

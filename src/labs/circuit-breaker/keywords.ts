@@ -10,6 +10,8 @@ export const words: LabWords = {
     'slow calls',
     'fallback',
     'timeout',
+    'sliding window',
+    'fail fast',
     'resilience4j',
     'polly',
     'opossum',

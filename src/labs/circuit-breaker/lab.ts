@@ -2,7 +2,7 @@ import type { Lab } from '../../scenario/types';
 
 export const lab: Lab = {
   invitation: {
-    is: 'The caller asks its dependency for every request, through a circuit breaker.',
+    is: 'The caller calls its dependency for every request, through a circuit breaker.',
     try: 'Crash the dependency and see the breaker open.',
   },
   firstBreak: 'crash dependency',
@@ -109,7 +109,7 @@ export const lab: Lab = {
     {
       id: 'resilience4j',
       title: 'resilience4j defaults',
-      help: 'The breaker opens when at least half of the last 100 calls failed, for 60 s. The same rule judges ten trial calls.',
+      help: 'The breaker opens when at least half of the last 100 calls failed, for 60 s. The same rule applies to ten trial calls.',
       knobs: {
         'caller.breaker': true,
         'caller.breakerTripRule': 'countWindow',
@@ -174,17 +174,17 @@ export const lab: Lab = {
       id: 'calls',
       title: 'Calls',
       unit: '/s',
-      help: 'Calls that reach the dependency, and calls that the breaker refuses.',
+      help: 'Calls that reach the dependency, and calls that the breaker rejects.',
       series: [
         { label: 'sent', metric: 'dependency.requests.arrived', stat: 'rate', colour: 'calm' },
-        { label: 'refused', metric: 'caller.refusedByBreaker', stat: 'rate', colour: 'muted' },
+        { label: 'rejected', metric: 'caller.refusedByBreaker', stat: 'rate', colour: 'muted' },
       ],
     },
     {
       id: 'workers',
       title: 'Busy workers',
       unit: 'workers',
-      help: 'Workers of the caller and of the dependency that serve a request or wait for an answer.',
+      help: 'Workers of the caller and of the dependency that serve a request or wait for a response.',
       series: [
         { label: 'caller', metric: 'caller.busyWorkers', stat: 'mean', colour: 'calm' },
         { label: 'dependency', metric: 'dependency.busyWorkers', stat: 'mean', colour: 'muted' },
@@ -192,10 +192,10 @@ export const lab: Lab = {
     },
     {
       id: 'refused',
-      title: 'Refused by breaker',
+      title: 'Rejected by breaker',
       unit: '/s',
-      help: 'Calls that the breaker refuses at once, without asking the dependency.',
-      series: [{ label: 'refused', metric: 'caller.refusedByBreaker', stat: 'rate', colour: 'warn' }],
+      help: 'Calls that the breaker rejects at once, without calling the dependency.',
+      series: [{ label: 'rejected', metric: 'caller.refusedByBreaker', stat: 'rate', colour: 'warn' }],
     },
   ],
   hasProtocol: true,
@@ -204,20 +204,20 @@ export const lab: Lab = {
   outcomes: [
     {
       id: 'refusal',
-      title: 'A refusal by the breaker',
-      help: 'The breaker has opened and refuses a call.',
+      title: 'A rejection by the breaker',
+      help: 'The breaker has opened and rejects a call.',
       when: { metric: 'caller.refusedByBreaker', above: 0 },
     },
     {
       id: 'refuses-the-healthy',
       title: 'A breaker that stays open after the fault',
-      help: 'For four seconds after the last fault the breaker still refuses ten calls per second.',
+      help: 'For four seconds after the last fault the breaker still rejects ten calls per second.',
       when: { metric: 'caller.refusedByBreaker', above: 10, overSec: 4, onceHealed: true },
     },
     {
       id: 'client-gives-up',
-      title: 'A client that gives up',
-      help: 'A request ends by the client’s own timeout: neither the caller nor the breaker answered in time.',
+      title: 'A client that times out',
+      help: 'A request ends by the client’s own timeout: neither the caller nor the breaker responded in time.',
       when: { metric: 'requests.timedOut', above: 0 },
     },
   ],
@@ -226,7 +226,7 @@ export const lab: Lab = {
       id: 'fail-and-recover',
       title: 'The dependency fails and recovers',
       expect:
-        'The breaker opens within a second. It tries again every five seconds, and closes within six seconds of the recovery.',
+        'The breaker opens within a second. It goes half-open every five seconds, and closes within six seconds of the recovery.',
       inputs: ['4s..14s set dependency.failureRatio 1'],
       untilSec: 24,
       nodes: ['caller', 'dependency'],
@@ -235,7 +235,7 @@ export const lab: Lab = {
       id: 'hanging',
       title: 'A dependency that hangs',
       expect:
-        'Without a breaker the p99 of the caller’s answers is its timeout of one second. With a breaker refused requests get their answer in under 10 ms.',
+        'Without a breaker the p99 latency of the caller is its timeout of one second. With a breaker rejected requests get their response in under 10 ms.',
       inputs: ['3s..18s set dependency.hangRatio 1'],
       beside: { title: 'without a breaker', knobs: { 'caller.breaker': false } },
       untilSec: 26,
@@ -245,7 +245,7 @@ export const lab: Lab = {
       id: 'others',
       title: 'Requests that do not need the dependency',
       expect:
-        'Two in five requests need no call to the dependency. Without a breaker, hanging calls hold the caller’s workers, and the caller refuses over half of all requests. With a breaker it refuses none for lack of workers.',
+        'Two in five requests need no call to the dependency. Without a breaker, hanging calls hold the caller’s workers, and the caller rejects over half of all requests. With a breaker it rejects none for lack of workers.',
       knobs: {
         'clients.ratePerSec': 60,
         'caller.downstreamRatio': 0.6,
@@ -260,14 +260,14 @@ export const lab: Lab = {
       id: 'dead-for-long',
       title: 'Half a minute without the dependency',
       expect:
-        'Three trial calls every six seconds reach the dependency: 15 in half a minute. Six seconds are the open time plus the timeout.',
+        'Three trial calls every six seconds reach the dependency: 15 in half a minute. Six seconds are the open duration plus the timeout.',
       inputs: ['3s set dependency.hangRatio 1'],
       untilSec: 37,
       nodes: ['dependency'],
     },
     {
       id: 'everyone-in',
-      title: 'Wrong on purpose: half-open lets all calls through',
+      title: 'Deliberate bug: half-open lets all calls through',
       expect:
         'In each trial more calls hang and hold workers of the dependency. The breaker closes more than 15 seconds later than with three trial calls.',
       knobs: { 'caller.breakerLetEveryoneIn': true, 'dependency.hangMs': 30_000 },
@@ -278,9 +278,9 @@ export const lab: Lab = {
     },
     {
       id: 'lost-trials',
-      title: 'Trial calls without an answer',
+      title: 'Trial calls without a response',
       expect:
-        'The trial calls are lost on a cut link, and no timeout ends them. A breaker that may stay half-open for ever refuses all calls from then on. With a limit of 3 s it opens again, tries again and closes.',
+        'The trial calls are lost on a cut link, and no timeout ends them. A breaker that may stay half-open for ever rejects all calls from then on. With a limit of 3 s it opens again, goes half-open and closes.',
       knobs: { 'caller.downstreamTimeout': false, 'caller.breakerMaxHalfOpenMs': 3000 },
       inputs: ['3s..7s set dependency.failureRatio 1', '7s..10s cut caller->dependency'],
       beside: { title: 'without a limit', knobs: { 'caller.breakerMaxHalfOpenMs': 0 } },
@@ -291,7 +291,7 @@ export const lab: Lab = {
       id: 'fallback',
       title: 'A fallback instead of errors',
       expect:
-        'No request ends in an error. There are as many full answers as without a fallback. All other answers are degraded and counted separately.',
+        'No request ends in an error. There are as many full responses as without a fallback. All other responses are degraded and counted separately.',
       knobs: { 'caller.fallback': true },
       inputs: ['4s..14s set dependency.failureRatio 1'],
       beside: { title: 'without a fallback', knobs: { 'caller.fallback': false } },
@@ -313,7 +313,7 @@ export const lab: Lab = {
       id: 'two-libraries',
       title: 'Three calls in ten fail',
       expect:
-        'With Polly’s defaults the breaker opens again and again, and refuses calls of which most would succeed. With resilience4j’s defaults it stays closed, and more than twice as many answers are good.',
+        'With Polly’s defaults the breaker opens again and again, and rejects calls of which most would succeed. With resilience4j’s defaults it stays closed, and more than twice as many requests succeed.',
       knobs: {
         'caller.breakerTripRule': 'timeWindow',
         'caller.breakerWindowMs': 30_000,
@@ -345,9 +345,9 @@ export const lab: Lab = {
     },
     {
       id: 'by-hand',
-      title: 'Open it by hand',
+      title: 'Force it open',
       expect:
-        'A breaker that is forced open refuses all calls, although the dependency is healthy. After the reset answers are good again at once.',
+        'A breaker that is forced open rejects all calls, although the dependency is healthy. After the reset requests succeed again at once.',
       inputs: ['4s do caller forceOpen', '10s do caller resetBreaker'],
       untilSec: 16,
       nodes: ['caller'],
@@ -355,10 +355,10 @@ export const lab: Lab = {
   ],
   code: [
     { title: 'Circuit breaker', file: 'patterns/circuit-breaker/breaker.ts' },
-    { title: 'The machine', file: 'patterns/circuit-breaker/machine.ts' },
+    { title: 'State machine', file: 'patterns/circuit-breaker/machine.ts' },
     { title: 'Trip rule', file: 'patterns/circuit-breaker/trip-rule.ts' },
-    { title: 'Count window', file: 'patterns/circuit-breaker/count-window.ts' },
-    { title: 'Time window', file: 'patterns/circuit-breaker/time-window.ts' },
+    { title: 'Count-based window', file: 'patterns/circuit-breaker/count-window.ts' },
+    { title: 'Time-based window', file: 'patterns/circuit-breaker/time-window.ts' },
     { title: 'Presets', file: 'patterns/circuit-breaker/presets.ts' },
   ],
 };

@@ -30,7 +30,7 @@ export const lesson: FixLesson = {
     setting: 'a breaker',
     words: {
       during:
-        'Now a breaker counts the failed calls, and opens at one half. Failed: {#total.before without a breaker}, {#total with it}.',
+        'Now a breaker counts the failed calls, and opens at 50 %. Failed: {#total.before without a breaker}, {#total with it}.',
       outcome:
         'The open breaker stops the calls, so the workers are free. Failed: {#total.before without a breaker}, {#total with it}.',
     },
@@ -38,13 +38,13 @@ export const lesson: FixLesson = {
   price: {
     button: 'Let it fail for one second',
     inputs: ['0s..1s set dependency.failureRatio 1'],
-    figure: { says: 'fallback answers', metric: 'requests.degraded', stat: 'count', toSec: 5 },
+    figure: { says: 'fallback responses', metric: 'requests.degraded', stat: 'count', toSec: 5 },
     words: {
       trouble: 'failed for 1 s',
       during:
-        'Now {dependency} fails for only one second. Fallback answers: {#total.before without a breaker}, {#total with it}.',
+        'Now {dependency} fails for only one second. Fallback responses: {#total.before without a breaker}, {#total with it}.',
       outcome:
-        'The price: the {dependency} is well again, but the breaker stays open. Fallbacks: {#total.before without a breaker}, {#total with it}.',
+        'Trade-off: the {dependency} has recovered, but the breaker stays open. Fallbacks: {#total.before without a breaker}, {#total with it}.',
     },
   },
 };

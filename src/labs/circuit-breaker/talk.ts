@@ -18,7 +18,7 @@ export const guide: Guide = {
       pace: 0.05,
       task: { says: 'Make dependency hang.', does: 'set dependency.hangRatio 1' },
       notes:
-        'Think of a shop that asks a payment service for some pages and serves the others alone. It has thirty workers. Each call holds one until the answer comes, or until a timeout of two seconds.',
+        'Think of a shop that asks a payment service for some pages and serves the others alone. It has thirty workers. Each call holds one until the response comes, or until a timeout of two seconds.',
       shows: [{ metric: 'errorsPerSec', stat: 'count', atMost: 0 }],
     },
     {
@@ -28,7 +28,7 @@ export const guide: Guide = {
         asks: 'What happens to those other requests?',
         answers: [
           {
-            text: 'They are all answered',
+            text: 'They all succeed',
             when: [{ metric: 'requests.completed', stat: 'rate', fromSec: 12, atLeast: 20 }],
           },
           {
@@ -43,10 +43,10 @@ export const guide: Guide = {
     },
     {
       atSec: 20,
-      caption: 'Waiting calls hold nearly all 30 workers. caller refuses healthy requests too.',
+      caption: 'Waiting calls hold nearly all 30 workers. caller rejects healthy requests too.',
       look: { chart: 'workers' },
       notes:
-        'The timeout frees workers more slowly than new calls take them. To its own clients, caller now looks broken. This is how a failure climbs from service to service.',
+        'The timeout frees workers more slowly than new calls take them. To its own clients, caller now looks broken. This is how a failure cascades from service to service.',
       shows: [
         { metric: 'caller.busyWorkers', stat: 'mean', fromSec: 12, atLeast: 27 },
         { metric: 'requests.completed', stat: 'rate', fromSec: 12, atMost: 14 },
@@ -69,10 +69,10 @@ export const guide: Guide = {
     },
     {
       atSec: 16.5,
-      caption: 'Too many calls failed, so the breaker opened. It refuses calls at once.',
+      caption: 'Too many calls failed, so the breaker opened. It rejects calls at once.',
       pace: 0.25,
       notes:
-        'The breaker repairs nothing. Requests that need the dependency still fail, but in milliseconds. The workers are free, so the other requests get their answers. And the dependency gets a rest.',
+        'The breaker fixes nothing. Requests that need the dependency still fail, but in milliseconds. The workers are free, so the other requests succeed. And the dependency gets a rest.',
       shows: [
         { node: 'caller', mode: 'open' },
         { metric: 'caller.busyWorkers', stat: 'mean', fromSec: 15, atMost: 1 },
@@ -98,17 +98,18 @@ export const guide: Guide = {
     {
       atSec: 20,
       caption: 'The trial calls failed. The breaker is open again.',
-      task: { says: 'Repair dependency.', does: 'set dependency.hangRatio 0' },
+      task: { says: 'Fix dependency.', does: 'set dependency.hangRatio 0' },
       notes:
         'That test cost three workers, not thirty. The cycle repeats for as long as the outage lasts. Now somebody fixes the dependency.',
       shows: [{ node: 'caller', mode: 'open' }],
     },
     {
       atSec: 24,
-      caption: 'dependency is healthy, but the breaker has refused 147 more calls.',
+      caption: 'dependency is healthy, but the breaker has rejected 147 more calls.',
       pace: 0.2,
       notes:
-        'This is the price. The breaker acts on old news until its next trial. A long wait protects better and makes each outage longer.',
+        'This is the trade-off. The breaker acts on stale information until its next trial. A long wait ' +
+'protects better and makes each outage longer.',
       shows: [
         { node: 'caller', mode: 'open' },
         { metric: 'caller.refusedByBreaker', stat: 'count', fromSec: 20, atMost: 147, atLeast: 147 },
@@ -117,10 +118,10 @@ export const guide: Guide = {
     {
       atSec: 24.65,
       step: true,
-      caption: 'The next trial, step by step. The answers are on their way.',
+      caption: 'The next trial, step by step. The responses are on their way.',
       pace: 0.04,
       notes:
-        'Deliver one answer at a time, and let the audience count. A single failure would open the breaker again.',
+        'Deliver one response at a time, and let the audience count. A single failure would open the breaker again.',
       shows: [{ node: 'caller', mode: 'halfOpen' }],
     },
     {
@@ -132,9 +133,9 @@ export const guide: Guide = {
     },
     {
       atSec: 36,
-      caption: 'All requests are answered again.',
+      caption: 'All requests succeed again.',
       notes:
-        'Closed, open, half-open, closed: that is the whole machine. The hard part is to choose when it opens.',
+        'Closed, open, half-open, closed: that is the whole state machine. The hard part is to choose when it opens.',
       shows: [
         { node: 'caller', mode: 'closed' },
         { metric: 'errorsPerSec', stat: 'count', fromSec: 26, atMost: 0 },
@@ -158,7 +159,7 @@ export const guide: Guide = {
       caption: 'A new run: 30 % of calls fail. This breaker opens at 10 %.',
       pace: 4,
       notes:
-        'The dependency is only partly broken. Without any breaker, seven in ten requests would get a good answer. Watch what a strict breaker makes of that.',
+        'The dependency is only partly broken. Without any breaker, seven in ten requests would succeed. Watch what a strict breaker makes of that.',
       shows: [{ node: 'caller', mode: 'closed' }],
     },
     {
@@ -166,7 +167,7 @@ export const guide: Guide = {
       caption: 'Now most requests fail. A strict breaker makes a small fault a big one.',
       look: { chart: 'throughput' },
       notes:
-        'Most of the refused calls would have succeeded. Sum up: give every call a timeout, add a breaker to protect the caller, and choose its threshold on purpose.',
+        'Most of the rejected calls would have succeeded. Sum up: give every call a timeout, add a breaker to protect the caller, and choose its threshold on purpose.',
       shows: [
         { metric: 'errorsPerSec', stat: 'rate', fromSec: 10, atLeast: 24 },
         { metric: 'requests.completed', stat: 'rate', fromSec: 10, atMost: 16 },

@@ -35,7 +35,7 @@ export const claims: Claims = {
         sent === 0 &&
         readyAtEnd(run) === 4 &&
         run.held('no-request-to-unready'),
-      says: `Server s2 was taken out ${seconds(out)} and restarted ${seconds(anew)} after the crash. At the end ${readyAtEnd(run)} of 4 servers are ready.`,
+      says: `Server s2 was removed ${seconds(out)} and restarted ${seconds(anew)} after the crash. At the end ${readyAtEnd(run)} of 4 servers are ready.`,
     };
   },
   stuck: (run, other) => {
@@ -55,7 +55,7 @@ export const claims: Claims = {
         removals(run) === 0 &&
         removals(other) === 4 &&
         errors(other) > 100,
-      says: `${poorer} degraded answers and ${errors(run)} errors; with a critical check, ${errors(other)} errors.`,
+      says: `${poorer} degraded responses and ${errors(run)} errors; with a critical check, ${errors(other)} errors.`,
     };
   },
   critical: (run, other) => {
@@ -89,7 +89,7 @@ export const claims: Claims = {
       restarts(other) === 0 &&
       !run.held('only-dead-restarted') &&
       other.held('only-dead-restarted'),
-    says: `Server s2 was restarted ${times(restarts(run))} without need, and ${times(restarts(other))} when it is only taken out.`,
+    says: `Server s2 was restarted ${times(restarts(run))} without need, and ${times(restarts(other))} when it is only removed.`,
   }),
   impatient: (run, other) => {
     const [ready, patient] = [run, other].map(readyAtEnd);
@@ -100,7 +100,7 @@ export const claims: Claims = {
   },
   flapping: (run, other) => ({
     held: removals(run) >= 8 && removals(other) <= 1,
-    says: `Servers were taken out ${times(removals(run))}; with a threshold of three failures, ${times(removals(other))}.`,
+    says: `Servers were removed ${times(removals(run))}; with a threshold of three failures, ${times(removals(other))}.`,
   }),
   'gray-failure': (run, other) => {
     const [own, probed] = [run, other].map(errors);
@@ -122,6 +122,6 @@ export const claims: Claims = {
       restarts(other) === 0 &&
       errors(other) === 0 &&
       !run.held('never-all-restarted'),
-    says: `${restarts(run)} restarts and ${errors(run)} errors although all servers were healthy; ${restarts(other)} and ${errors(other)} when the orchestrator doubts its probes.`,
+    says: `${restarts(run)} restarts and ${errors(run)} errors although all servers were healthy; ${restarts(other)} and ${errors(other)} when the orchestrator has a panic threshold.`,
   }),
 };

@@ -6,7 +6,7 @@ export const guide: Guide = {
   stops: [
     {
       atSec: 5,
-      caption: 'ops keeps asking four servers whether they are alive, and ready for requests.',
+      caption: 'ops probes four servers: are they alive (liveness) and ready (readiness)?',
       text: 'A server that is not ready gets no requests. One that is not alive is restarted.',
       look: { nodes: ['ops'] },
       pace: 2,
@@ -36,7 +36,7 @@ export const guide: Guide = {
             when: [{ metric: 'ops.restarts', stat: 'count', fromSec: 18, atLeast: 1 }],
           },
           {
-            text: 'It stops their requests',
+            text: 'It stops their traffic',
             when: [
               { metric: 'ops.restarts', stat: 'count', fromSec: 18, atMost: 0 },
               { metric: 'ops.readyServers', stat: 'now', atMost: 0 },
@@ -67,14 +67,14 @@ export const guide: Guide = {
     {
       run: { knobs: { 'servers.deepLiveness': true }, inputs: ['5s crash db'] },
       atSec: 5.2,
-      caption: 'db crashes again. This time the check for being alive also asks db.',
+      caption: 'db crashes again. This time the liveness probe also checks db.',
       look: { views: ['topology'] },
       shows: [{ node: 'db', up: false }],
     },
     {
       atSec: 15,
       caption: 'ops restarted running servers 8 times. It did not help.',
-      text: 'Check dependencies for readiness only. A liveness check should ask only whether the process works.',
+      text: 'Check dependencies for readiness only. A liveness probe should check only that the process works.',
       look: { nodes: ['ops'], chart: 'interventions' },
       shows: [
         { metric: 'ops.restarts', stat: 'count', atMost: 8, atLeast: 8 },

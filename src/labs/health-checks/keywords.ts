@@ -8,6 +8,7 @@ export const words: LabWords = {
     'kubernetes',
     'restart loop',
     'flapping',
+    'failure threshold',
     'gray failure',
     'outlier ejection',
     'degraded',

@@ -100,7 +100,7 @@ export const lab: Lab = {
     {
       id: 'kubernetes',
       title: 'Kubernetes defaults',
-      help: 'Probes every 10 s with a timeout of 1 s. Three failures take a server out or restart it, one success brings it back. Servers get no extra time to start.',
+      help: 'Probes every 10 s with a timeout of 1 s. Three failures remove a server or restart it, one success brings it back. Servers get no extra time to start.',
       knobs: {
         'ops.probeIntervalMs': 10_000,
         'ops.probeTimeoutMs': 1000,
@@ -114,7 +114,7 @@ export const lab: Lab = {
     {
       id: 'nobody-looks',
       title: 'No health checks',
-      help: 'No server is taken out or restarted, so a broken server keeps getting requests.',
+      help: 'No server is removed or restarted, so a broken server keeps getting requests.',
       knobs: { 'ops.keepsUnready': true, 'ops.restarts': false },
     },
   ],
@@ -134,9 +134,9 @@ export const lab: Lab = {
       id: 'interventions',
       title: 'Removed, restarted',
       unit: 'servers',
-      help: 'Number of times that the orchestrator took a server out of service, and restarted one.',
+      help: 'Number of times that the orchestrator removed a server from service, and restarted one.',
       series: [
-        { label: 'taken out', metric: 'ops.removals', stat: 'count', colour: 'warn' },
+        { label: 'removed', metric: 'ops.removals', stat: 'count', colour: 'warn' },
         { label: 'restarted', metric: 'ops.restarts', stat: 'count', colour: 'bad' },
       ],
     },
@@ -165,7 +165,7 @@ export const lab: Lab = {
     {
       id: 'outage',
       title: 'An outage',
-      help: 'For two seconds almost no client gets a good answer.',
+      help: 'For two seconds almost no request succeeds.',
       when: { metric: 'throughputPerSec', below: 1, overSec: 2 },
     },
   ],
@@ -174,7 +174,7 @@ export const lab: Lab = {
       id: 'kill',
       title: 'Crash a server',
       expect:
-        'Server s2 gets no more requests from 2.7 s after its crash on, and is restarted within 3.7 s. All four servers serve again, and nobody had to help.',
+        'Server s2 gets no more requests from 2.7 s after its crash on, and is restarted within 3.7 s. All four servers serve again, without manual intervention.',
       inputs: ['5s crash s2'],
       untilSec: 18,
       nodes: ['ops', 's2'],
@@ -183,7 +183,7 @@ export const lab: Lab = {
       id: 'stuck',
       title: 'A stuck process',
       expect:
-        'A deadlocked s2 is taken out in both runs. Only a liveness probe restarts it; without one s2 never returns.',
+        'A deadlocked s2 is removed in both runs. Only a liveness probe restarts it; without one s2 never returns.',
       inputs: ['5s do s2 deadlock'],
       beside: { title: 'without liveness', knobs: { 'ops.restarts': false } },
       untilSec: 20,
@@ -193,7 +193,7 @@ export const lab: Lab = {
       id: 'nice-to-have',
       title: 'An optional dependency is down',
       expect:
-        'Without recommendations the answers are degraded but have status 200, and fewer than 2 in 100 clients get an error. When the check is marked as critical, all four servers are taken out.',
+        'Without recommendations responses are degraded but have status 200, and fewer than 2 in 100 clients get an error. When the check is marked as critical, all four servers are removed.',
       inputs: ['5s crash recs'],
       beside: { title: 'everything is critical', knobs: { 'servers.allCritical': true } },
       untilSec: 20,
@@ -203,9 +203,9 @@ export const lab: Lab = {
       id: 'critical',
       title: 'A critical dependency is down',
       expect:
-        'Server s2 cannot reach the database, answers 503 and is taken out, but not restarted. Errors end within 4 s. When unready servers are not taken out, errors go on.',
+        'Server s2 cannot reach the database, returns 503 and is removed, but not restarted. Errors end within 4 s. When unready servers are not removed, errors go on.',
       inputs: ['5s..20s cut s2<->db'],
-      beside: { title: 's2 is not taken out', knobs: { 'ops.keepsUnready': true } },
+      beside: { title: 's2 is not removed', knobs: { 'ops.keepsUnready': true } },
       untilSec: 26,
       nodes: ['ops', 's2', 'db'],
     },
@@ -213,7 +213,7 @@ export const lab: Lab = {
       id: 'deep-liveness',
       title: 'Liveness probes that check the database',
       expect:
-        'The database is down for 10 s. The liveness probe asks it, so all servers are restarted at once, more than once. They serve again later than servers that were not restarted.',
+        'The database is down for 10 s. The liveness probe checks it, so all servers are restarted at once, more than once. They serve again later than servers that were not restarted.',
       knobs: { 'servers.deepLiveness': true },
       inputs: ['5s..15s crash db'],
       beside: { title: 'only the process is checked', knobs: { 'servers.deepLiveness': false } },
@@ -224,10 +224,10 @@ export const lab: Lab = {
       id: 'unready-restarted',
       title: 'Not ready is not dead',
       expect:
-        'The orchestrator restarts servers that are not ready. It restarts s2 again and again, and s2 still cannot reach the database. An orchestrator that only takes it out never restarts it.',
+        'The orchestrator restarts servers that are not ready. It restarts s2 again and again, and s2 still cannot reach the database. An orchestrator that only removes it never restarts it.',
       knobs: { 'ops.unreadyMeansDead': true },
       inputs: ['5s..25s cut s2<->db'],
-      beside: { title: 'taken out only', knobs: { 'ops.unreadyMeansDead': false } },
+      beside: { title: 'removed only', knobs: { 'ops.unreadyMeansDead': false } },
       untilSec: 30,
       nodes: ['ops', 's2'],
     },
@@ -247,7 +247,7 @@ export const lab: Lab = {
       id: 'flapping',
       title: 'Thresholds of one',
       expect:
-        'One probe in ten is lost, and every server is healthy. With thresholds of one, servers are taken out and return all the time. With a threshold of three failures this hardly ever happens.',
+        'One probe in ten is lost, and every server is healthy. With thresholds of one, servers are removed and return all the time. With a threshold of three failures this hardly ever happens.',
       knobs: { 'ops.readinessFailures': 1, 'ops.readinessSuccesses': 1, 'ops.livenessFailures': 5 },
       inputs: LOSSY,
       beside: { title: 'three failures', knobs: { 'ops.readinessFailures': 3 } },
@@ -259,7 +259,7 @@ export const lab: Lab = {
       id: 'gray-failure',
       title: 'A gray failure',
       expect:
-        'Server s2 answers every probe but hangs on 30 % of its requests. Probes never take it out. Ejection by failure rate removes it within 6 s, and errors fall by more than 80 %.',
+        'Server s2 passes every probe but hangs on 30 % of its requests. Probes never remove it. Ejection by failure rate removes it within 6 s, and errors fall by more than 80 %.',
       knobs: { 'lb.ejection': true, 'clients.ratePerSec': 60 },
       inputs: ['5s set s2.hangRatio 0.3'],
       beside: { title: 'probes only', knobs: { 'lb.ejection': false } },
@@ -271,7 +271,7 @@ export const lab: Lab = {
       id: 'busy',
       title: 'A busy server is not dead',
       expect:
-        'Probes wait behind requests, so they time out when traffic is high. Busy servers are restarted, and the others get more load. Probes that a separate thread answers cause no restarts.',
+        'Probes wait behind requests, so they time out when traffic is high. Busy servers are restarted, and the others get more load. Probes that a separate thread serves cause no restarts.',
       knobs: {
         'servers.probesQueue': true,
         'servers.serviceTimeMs': 300,
@@ -285,20 +285,20 @@ export const lab: Lab = {
     },
     {
       id: 'blind',
-      title: 'An orchestrator that is cut off',
+      title: 'An isolated orchestrator',
       expect:
-        'All probes are lost, so four healthy servers are taken out and restarted. An orchestrator that doubts its probes leaves them in service, and no client notices.',
+        'All probes are lost, so four healthy servers are removed and restarted. An orchestrator that has a panic threshold leaves them in service, and no client notices.',
       inputs: ['5s..12s partition ops | s1,s2,s3,s4'],
-      beside: { title: 'doubts its probes', knobs: { 'ops.doubtsBelow': 0.5 } },
+      beside: { title: 'with a panic threshold', knobs: { 'ops.doubtsBelow': 0.5 } },
       untilSec: 20,
       nodes: ['ops'],
     },
   ],
   code: [
     { title: 'The report', file: 'patterns/health-checks/report.ts' },
-    { title: 'Who is taken out, who restarted', file: 'patterns/health-checks/supervision.ts' },
-    { title: 'The machine of supervision', file: 'patterns/health-checks/machine.ts' },
+    { title: 'Remove or restart', file: 'patterns/health-checks/supervision.ts' },
+    { title: 'Supervision state machine', file: 'patterns/health-checks/machine.ts' },
     { title: 'Outlier ejection', file: 'patterns/health/outlier.ts' },
-    { title: 'The endpoints of a service', file: 'nodes/health/checked-service/health.ts' },
+    { title: 'Service endpoints', file: 'nodes/health/checked-service/health.ts' },
   ],
 };

@@ -3,10 +3,10 @@ import type { FixLesson } from '../../scenario/lesson';
 export const lesson: FixLesson = {
   opening: { 'ops.keepsUnready': true, 'ops.restarts': false },
   invitation: {
-    is: 'A balancer sends requests to four servers. They are probed, but nobody acts on it.',
+    is: 'A balancer sends requests to four servers. They are probed, but failed probes are ignored.',
     try: 'Let one server get stuck. Who notices?',
   },
-  broken: { 'no-request-to-unready': 'A server that cannot answer kept getting requests' },
+  broken: { 'no-request-to-unready': 'A server that cannot serve kept getting requests' },
   break: {
     button: 'Deadlock s2',
     inputs: ['0s do s2 deadlock'],
@@ -14,7 +14,7 @@ export const lesson: FixLesson = {
       breaks: 'no-request-to-unready',
       trouble: 's2 is stuck',
       during:
-        '{s2} is stuck and answers nothing, but {lb} still sends it requests. Failed so far: {#total request|requests}.',
+        '{s2} is stuck and never responds, but {lb} still sends it requests. Failed so far: {#total request|requests}.',
       outcome:
         '{s2} fails every probe, and nobody acts. It still gets every fourth request: {#total requests} failed.',
     },
@@ -33,21 +33,21 @@ export const lesson: FixLesson = {
       before: 'when nobody acts',
       now: 'when ops acts',
       during:
-        'Now {ops} takes out a server that fails its probes. Failed: {#total.before when nobody acts}, {#total now}.',
+        'Now {ops} removes a server that fails its probes. Failed: {#total.before when nobody acts}, {#total now}.',
       outcome:
-        '{s2} is still stuck, but {ops} took it out, and {lb} avoids it. Failed: {#total.before when nobody acts}, {#total now}.',
+        '{s2} is still stuck, but {ops} removed it, and {lb} avoids it. Failed: {#total.before when nobody acts}, {#total now}.',
     },
   },
   price: {
-    button: 'Cut off the probes',
+    button: 'Block the probes',
     inputs: ['s1', 's2', 's3', 's4'].map((id) => `0s cut ops<->${id}`),
     figure: { says: 'requests failed', metric: 'errorsPerSec', stat: 'count' },
     words: {
-      trouble: 'probes are cut off',
+      trouble: 'probes are blocked',
       during:
-        'Now all servers are well, but no probe reaches them. Failed: {#total.before when nobody acts}, {#total when ops acts}.',
+        'Now all servers are healthy, but no probe reaches them. Failed: {#total.before when nobody acts}, {#total when ops acts}.',
       outcome:
-        'The price: when probes are lost, {ops} takes out servers that work. Failed: {#total.before when nobody acts}, {#total now}.',
+        'Trade-off: when probes are lost, {ops} removes healthy servers. Failed: {#total.before when nobody acts}, {#total now}.',
     },
   },
 };

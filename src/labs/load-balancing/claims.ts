@@ -49,7 +49,7 @@ export const claims: Claims = {
     const [own, others] = [run, other].map((view) => view.count('errorsPerSec'));
     return {
       held: Math.abs(out - 2.8) < 0.05 && Math.abs(fixed - 1.4) < 0.05 && own > others,
-      says: `the balancer took s2 out ${seconds(out)} after the crash, and ${seconds(fixed)} with a fixed interval; ${own} requests failed instead of ${others}.`,
+      says: `the balancer marked s2 unhealthy ${seconds(out)} after the crash, and ${seconds(fixed)} with a fixed interval; ${own} requests failed instead of ${others}.`,
     };
   },
   'drain-first': (run, other) => {
@@ -58,7 +58,7 @@ export const claims: Claims = {
     const late = run.count('s2.requests.arrived', 5, 16);
     return {
       held: own === 0 && others > 50 && late === 0,
-      says: `${own} requests failed, and ${others} without probes.`,
+      says: `${own} requests failed, and ${others} without health checks.`,
     };
   },
   'slow-server': underAThird,
@@ -67,14 +67,14 @@ export const claims: Claims = {
     const [own, others] = [run, other].map((view) => view.mean('s3.queueLength', 30, 40));
     return {
       held: own > 4 * others && other.held('spares-the-busiest') && !run.held('spares-the-busiest'),
-      says: `${own.toFixed(0)} requests waited at s3, and ${others.toFixed(0)} when the two servers always differ.`,
+      says: `${own.toFixed(0)} requests were queued at s3, and ${others.toFixed(0)} when the two servers always differ.`,
     };
   },
   'stale-load': (run, other) => {
     const [own, others] = [run, other].map((view) => view.mean('responseTimeMs', 5, 60));
     return {
       held: own > others,
-      says: `the mean response time was ${own.toFixed(0)} ms, and ${others.toFixed(0)} ms with two choices.`,
+      says: `the mean latency was ${own.toFixed(0)} ms, and ${others.toFixed(0)} ms with two choices.`,
     };
   },
   'black-hole': (run, other) => {
@@ -89,7 +89,7 @@ export const claims: Claims = {
     const [own, others] = [run, other].map((view) => view.count('throughputPerSec', 10, 35));
     return {
       held: own > 1.5 * others && run.count('lb.sentInPanic') > 0 && run.held('no-request-to-removed'),
-      says: `${own.toFixed(0)} good answers from 10 s on, and ${others.toFixed(0)} without panic mode.`,
+      says: `${own.toFixed(0)} successful requests from 10 s on, and ${others.toFixed(0)} without panic mode.`,
     };
   },
   breakers: fallsByFourFifths,

@@ -6,8 +6,8 @@ export const guide: Guide = {
   stops: [
     {
       atSec: 10,
-      caption: 'Four servers share 40 requests a second.',
-      text: 'Each dot is a request or its answer. The load balancer, lb, takes the servers in turn: round robin.',
+      caption: 'Four servers share 40 req/s.',
+      text: 'Each dot is a request or its response. The load balancer, lb, picks the servers in turn: round robin.',
       look: { nodes: ['lb'] },
       pace: 0.1,
       task: { says: 'Crash s2.', does: 'crash s2' },
@@ -26,7 +26,7 @@ export const guide: Guide = {
         answers: [
           { text: 'None fails', when: [{ metric: 'errorsPerSec', stat: 'count', atMost: 0 }] },
           {
-            text: 'Some fail, then all is well',
+            text: 'Some fail, then it recovers',
             when: [
               { metric: 'errorsPerSec', stat: 'count', atLeast: 1 },
               { metric: 'errorsPerSec', stat: 'count', fromSec: 14, atMost: 0 },
@@ -85,8 +85,8 @@ export const guide: Guide = {
     },
     {
       atSec: 20,
-      caption: 'Round robin gives s3 more than it can do. 79 requests failed.',
-      text: 'Another strategy, least connections, picks the server with the fewest unanswered requests.',
+      caption: 'Round robin gives s3 more than it can serve. 79 requests failed.',
+      text: 'Another strategy, least connections, picks the server with the fewest requests in flight.',
       look: { nodes: ['s3'] },
       pace: 2,
       task: { says: 'Switch lb to least connections.', does: 'set lb.strategy leastConnections' },
@@ -99,7 +99,7 @@ export const guide: Guide = {
     {
       atSec: 36,
       caption: 'Now s3 gets fewer requests, and far fewer fail.',
-      text: 's3 is still slow, so clients still give up on a few of its answers. Story, at the top, has more strategies.',
+      text: 's3 is still slow, so a few of its requests still time out. Story, at the top, has more strategies.',
       look: { nodes: ['s3'], chart: 'share' },
       shows: [
         { metric: 's3.requests.arrived', stat: 'rate', fromSec: 26, atMost: 6 },

@@ -13,6 +13,8 @@ export const words: LabWords = {
     'circuit breaker',
     'slow start',
     'draining',
+    'panic mode',
+    'sticky sessions',
   ],
   products: [
     'nginx',

@@ -30,7 +30,7 @@ const BLACK_HOLE = {
 
 export const lab: Lab = {
   invitation: {
-    is: 'These four servers share forty requests a second.',
+    is: 'These four servers share 40 req/s.',
     try: 'Crash one and see who notices.',
   },
   opening: {
@@ -85,8 +85,8 @@ export const lab: Lab = {
     { target: 'servers.serviceCv', section: 'Servers' },
     { target: 'servers.queueCapacity', range: [0, 10_000], section: 'Servers' },
     { target: 's1.weight', title: 'Weight of s1', section: 'Servers' },
-    { target: 's2.failureRatio', title: 'Failures of s2', section: 'Servers' },
-    { target: 's2.failsFast', title: 's2 fails at once', section: 'Servers' },
+    { target: 's2.failureRatio', title: 'Error rate of s2', section: 'Servers' },
+    { target: 's2.failsFast', title: 's2 fails fast', section: 'Servers' },
     { target: 's2.hangRatio', title: 's2 hangs', section: 'Servers' },
     { target: 'lb.probes', section: 'Health' },
     { target: 'lb.probeIntervalMs', section: 'Health' },
@@ -131,8 +131,8 @@ export const lab: Lab = {
     },
     {
       id: 'black-hole',
-      title: 'A server that fails at once',
-      help: 'Short links and 80 % load. s2 answers every request at once with an error.',
+      title: 'A server that fails fast',
+      help: 'Short links and 80 % load. s2 fails every request at once.',
       knobs: {
         ...BLACK_HOLE,
         'lb.strategy': 'leastConnections',
@@ -142,7 +142,7 @@ export const lab: Lab = {
   charts: [
     {
       id: 'share',
-      title: 'Share of requests',
+      title: 'Fraction of requests',
       unit: '',
       help: 'The share of all requests that each server gets.',
       top: 0.5,
@@ -163,19 +163,20 @@ export const lab: Lab = {
     {
       id: 'outage',
       title: 'An outage',
-      help: 'For two seconds almost no client gets a good answer.',
+      help: 'For two seconds almost no request succeeds.',
       when: { metric: 'throughputPerSec', below: 1, overSec: 2 },
     },
     {
       id: 'no-server-left',
       title: 'A balancer without servers',
-      help: 'The balancer runs, but it has taken out every server.',
+      help: 'The balancer runs, but it has marked every server unhealthy.',
       when: { metric: 'lb.healthyServers', below: 1 },
     },
     {
       id: 'client-moved',
       title: 'A client moved needlessly',
-      help: 'The strategy ties each client to a server. The balancer sends a client to another server although its own one is healthy.',
+      help: 'The strategy is sticky: it ties each client to a server. The balancer sends a client to another ' +
+'server although its own one is healthy.',
       when: { metric: 'lb.movedClients', above: 0 },
     },
   ],
@@ -184,16 +185,16 @@ export const lab: Lab = {
       id: 'kill-a-server',
       title: 'Crash a server',
       expect:
-        'Requests to s2 time out until three probes have failed. The last error comes within 3.9 s of the crash. Then the other three servers answer all requests.',
+        'Requests to s2 time out until three health checks have failed. The last error comes within 3.9 s of the crash. Then the other three servers serve all requests.',
       inputs: ['6s crash s2'],
       untilSec: 18,
       nodes: ['lb', 's2'],
     },
     {
       id: 'late-probes',
-      title: 'Probes that wait for the previous probe',
+      title: 'Health checks that wait for the previous one',
       expect:
-        'The interval counts from the end of a probe, so each timeout delays the next probe. The balancer takes s2 out 2.8 s after the crash instead of 1.4 s, and more requests fail.',
+        'The interval counts from the end of a check, so each timeout delays the next check. The balancer marks s2 unhealthy 2.8 s after the crash instead of 1.4 s, and more requests fail.',
       knobs: { 'lb.probeIntervalFrom': 'end' },
       inputs: ['6s crash s2'],
       beside: { title: 'a fixed interval', knobs: { 'lb.probeIntervalFrom': 'start' } },
@@ -204,9 +205,11 @@ export const lab: Lab = {
       id: 'drain-first',
       title: 'Drain, then stop',
       expect:
-        'Server s2 answers its next probe that it wants no new requests, finishes those it has, and stops. No request fails. A balancer without probes does not learn of it, and a quarter of the requests fail.',
+        'Server s2 reports in its next health check that it wants no new requests, finishes those it has, ' +
+'and stops. No request fails. A balancer without health checks does not learn of it, and a quarter ' +
+'of the requests fail.',
       inputs: ['4s do s2 drain', '8s crash s2'],
-      beside: { title: 'without probes', knobs: { 'lb.probes': false } },
+      beside: { title: 'without health checks', knobs: { 'lb.probes': false } },
       untilSec: 16,
       nodes: ['lb', 's2'],
     },
@@ -245,9 +248,9 @@ export const lab: Lab = {
     },
     {
       id: 'stale-load',
-      title: 'Outdated load figures',
+      title: 'Stale load data',
       expect:
-        'The balancer learns the load from probes, every quarter of a second. Least connections sends all requests of that time to the same server: its mean response time is above that of two choices.',
+        'The balancer learns the load from health checks, every quarter of a second. Least connections sends all requests of that time to the same server: its mean latency is above that of two choices.',
       knobs: {
         ...PATIENT,
         'lb.strategy': 'leastConnections',
@@ -275,7 +278,7 @@ export const lab: Lab = {
     {
       id: 'ejection',
       title: 'Eject the black hole',
-      expect: 'Outlier ejection takes s2 out after five errors in a row: errors fall by more than 80 %.',
+      expect: 'Outlier ejection removes s2 after five consecutive errors: errors fall by more than 80 %.',
       knobs: {
         ...BLACK_HOLE,
         'clients.ratePerSec': 40,
@@ -290,7 +293,7 @@ export const lab: Lab = {
       id: 'panic',
       title: 'Too few healthy servers',
       expect:
-        'On every server three in five requests fail. Ejection leaves one server, which is overloaded. A balancer with panic mode uses all servers again when fewer than half are healthy, and gives over 50 % more good answers.',
+        'On every server three in five requests fail. Ejection leaves one server, which is overloaded. A balancer with panic mode uses all servers again when fewer than half are healthy, and gives over 50 % more successful requests.',
       knobs: { 'lb.ejection': true, 'lb.maxEjectedRatio': 1, 'lb.ejectionMs': 30_000, 'lb.panicBelow': 0.5 },
       inputs: ['5s set servers.failureRatio 0.6'],
       beside: { title: 'without panic mode', knobs: { 'lb.panicBelow': 0 } },
@@ -301,7 +304,8 @@ export const lab: Lab = {
       id: 'breakers',
       title: 'A circuit breaker for each server',
       expect:
-        'From 4 s on s2 answers probes but no requests. With a circuit breaker for each server, errors fall by more than 80 %.',
+        'From 4 s on s2 passes health checks but serves no requests. With a circuit breaker for each server, ' +
+'errors fall by more than 80 %.',
       knobs: { 'lb.serverTimeoutMs': 1000, 'lb.breaker': true },
       inputs: ['4s set s2.hangRatio 1'],
       beside: { title: 'without breakers', knobs: { 'lb.breaker': false } },
@@ -344,6 +348,6 @@ export const lab: Lab = {
     { title: 'Health of a server', file: 'patterns/health/health.ts' },
     { title: 'Outlier ejection', file: 'patterns/health/outlier.ts' },
     { title: 'Panic', file: 'patterns/health/panic.ts' },
-    { title: 'The machine of health', file: 'patterns/health/machine.ts' },
+    { title: 'Health state machine', file: 'patterns/health/machine.ts' },
   ],
 };

@@ -10,7 +10,7 @@ export const lesson: FixLesson = {
     'servers.serviceShape': 'erlang4',
   },
   invitation: {
-    is: 'The load balancer lb hands requests to four servers, each in turn.',
+    is: 'The load balancer lb sends requests to four servers in turn: round robin.',
     try: 'Make one server slow. Does lb notice?',
   },
   chart: { title: 'Queue depth', says: 'queued at s3' },
@@ -25,30 +25,30 @@ export const lesson: FixLesson = {
         'Round robin does not look at load. {s3} still gets its quarter, and its queue has grown to {#total request|requests}.',
     },
   },
-  impact: { says: 'requests that wait at s3', metric: 's3.queueLength', stat: 'last' },
+  impact: { says: 'requests queued at s3', metric: 's3.queueLength', stat: 'last' },
   cure: {
-    button: 'Send to the least busy',
+    button: 'Use least connections',
     knobs: { 'lb.strategy': 'leastConnections' },
     setting: 'least connections',
     words: {
       before: 'with round robin',
       now: 'with least connections',
       during:
-        'Now {lb} picks the server with the fewest unanswered requests. Queue of {s3}: {#total.before with round robin}, {#total now}.',
+        'Now {lb} picks the server with the fewest requests in flight. Queue of {s3}: {#total.before with round robin}, {#total now}.',
       outcome:
         '{lb} picks the least busy server, so the slow {s3} gets few. Its queue: {#total.before with round robin}, {#total now}.',
     },
   },
   price: {
-    button: 'Let s2 fail at once',
+    button: 'Let s2 fail fast',
     inputs: ['0s set s2.failsFast true', '0s set s2.failureRatio 1'],
     figure: { says: 'requests failed', metric: 'errorsPerSec', stat: 'count' },
     words: {
-      trouble: 's2 fails at once',
+      trouble: 's2 fails fast',
       during:
         'Now {s2} fails every request at once. Failed: {#total.before with round robin}, {#total with least connections}.',
       outcome:
-        'The price: {s2} fails so fast that it looks idle. Failed: {#total.before with round robin}, {#total with least connections}.',
+        'Trade-off: {s2} fails so fast that it looks idle. Failed: {#total.before with round robin}, {#total with least connections}.',
     },
   },
 };

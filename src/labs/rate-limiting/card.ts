@@ -3,7 +3,7 @@ import type { LabCard } from '../../scenario/types';
 export const card: LabCard = {
   title: 'Rate limiting',
   family: 'traffic',
-  summary: 'Limit how often each client may send requests, and refuse the others early.',
+  summary: 'Limit how often each client may send requests, and reject the others early.',
   question: 'How do I stop one greedy client?',
   order: 3,
 };

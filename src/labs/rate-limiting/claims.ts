@@ -62,7 +62,7 @@ export const claims: Claims = {
         isNear(others, LIMIT_PER_SEC, 0.1) &&
         !run.held('limit-holds') &&
         other.held('limit-holds'),
-      says: `The bot got ${perSec(own)}, and ${perSec(others)} from a store that decides in one step.`,
+      says: `The bot got ${perSec(own)}, and ${perSec(others)} from a store that decides atomically.`,
     };
   },
   boundary: (run, other) => {
@@ -92,7 +92,7 @@ export const claims: Claims = {
     const [own, others] = [run, other].map((view) => view.mean('api.queueLength', 4, 6));
     return {
       held: own < others / 5 && isNear(botRate(run), LIMIT_PER_SEC, 0.1),
-      says: `${own.toFixed(1)} requests waited at the API, and ${others.toFixed(1)} with a token bucket.`,
+      says: `${own.toFixed(1)} requests were queued at the API, and ${others.toFixed(1)} with a token bucket.`,
     };
   },
   'queue-too-long': (run, other) => {
@@ -100,7 +100,7 @@ export const claims: Claims = {
     const late = run.rate('bot.requests.timedOut', SETTLED_SEC, run.untilSec);
     return {
       held: own === 0 && isNear(late, LIMIT_PER_SEC, 0.2) && isNear(others, LIMIT_PER_SEC, 0.1),
-      says: `${perSec(late)} were answered too late and ${perSec(own)} in time; with 5 places, ${perSec(others)} in time.`,
+      says: `${perSec(late)} were served too late and ${perSec(own)} in time; with 5 slots, ${perSec(others)} in time.`,
     };
   },
   'store-crash': (run, other) => {
@@ -116,7 +116,7 @@ export const claims: Claims = {
     const [own, others] = [run, other].map((view) => view.mean('api.queueLength', 8, 14));
     return {
       held: lost > 0.25 && others < 0.1 && !run.held('limit-holds') && other.held('limit-holds'),
-      says: `The other clients lost ${percent(lost)}. ${own.toFixed(1)} requests waited at the API, and ${others.toFixed(1)} with fail closed.`,
+      says: `The other clients lost ${percent(lost)}. ${own.toFixed(1)} requests were queued at the API, and ${others.toFixed(1)} with fail closed.`,
     };
   },
   'floored-refill': (run, other) => {
@@ -127,7 +127,7 @@ export const claims: Claims = {
         isNear(others, LIMIT_PER_SEC, 0.1) &&
         !run.held('no-needless-refusal') &&
         other.held('no-needless-refusal'),
-      says: `The bot got ${perSec(own)}, and ${perSec(others)} when parts of tokens count.`,
+      says: `The bot got ${perSec(own)}, and ${perSec(others)} when fractional tokens count.`,
     };
   },
   'one-limit-for-all': (run, other) => {
@@ -142,7 +142,7 @@ export const claims: Claims = {
     const [refused, instead] = [run, other].map(refusedRate);
     return {
       held: own === others && refused === 0 && isNear(instead, 55, 0.5),
-      says: `The bot got ${own} answers, and ${others} without its own limit. The gateways refused ${perSec(refused)} instead of ${perSec(instead)}.`,
+      says: `The bot got ${own} successes, and ${others} without its own limit. The gateways rejected ${perSec(refused)} instead of ${perSec(instead)}.`,
     };
   },
 };

@@ -7,7 +7,7 @@ export const experiments: readonly Experiment[] = [
     id: 'greedy-bot',
     title: 'One client sends too much',
     expect:
-      'The bot sends 60 requests per second. It gets its burst and then 5 answers per second, and no other client notices. Without a limit the other clients lose more than a third of their requests.',
+      'The bot sends 60 req/s. It gets its burst and then 5 req/s, and no other client notices. Without a limit the other clients lose more than a third of their requests.',
     inputs: [FLOOD],
     beside: { title: 'no limit', knobs: { 'gateways.limiter': false } },
     untilSec: 24,
@@ -15,7 +15,7 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'each-alone',
-    title: 'Each gateway counts alone',
+    title: 'Each gateway counts locally',
     expect: 'Each of the three gateways counts for itself, so the bot gets three times its limit.',
     knobs: { 'gateways.scope': 'alone' },
     inputs: [FLOOD],
@@ -27,10 +27,10 @@ export const experiments: readonly Experiment[] = [
     id: 'read-then-write',
     title: 'Read, then write',
     expect:
-      'Gateways read the count, decide and write it back. The bot gets more than three times its limit. With a store that decides in one step it never exceeds the limit.',
+      'Gateways read the count, decide and write it back. The bot gets more than three times its limit. With a store that decides atomically it never exceeds the limit.',
     knobs: { 'gateways.readsThenWrites': true },
     inputs: [FLOOD],
-    beside: { title: 'in one step', knobs: { 'gateways.readsThenWrites': false } },
+    beside: { title: 'atomic', knobs: { 'gateways.readsThenWrites': false } },
     untilSec: 24,
     nodes: ['store', 'g1', 'g2', 'g3'],
   },
@@ -76,10 +76,10 @@ export const experiments: readonly Experiment[] = [
     id: 'queue-too-long',
     title: 'A queue longer than the timeout',
     expect:
-      'With 20 places the leaky bucket holds the bot’s requests for four seconds, but clients wait only three. The API serves 5 requests per second, and no answer is in time. With 5 places all answers are.',
+      'With 20 slots the leaky bucket holds the bot’s requests for four seconds, but clients wait only three. The API serves 5 req/s, and no response is in time. With 5 slots all are.',
     knobs: { 'gateways.limiterAlgorithm': 'leakyBucket', 'gateways.limiterBurst': 20 },
     inputs: [FLOOD],
-    beside: { title: '5 places', knobs: { 'gateways.limiterBurst': 5 } },
+    beside: { title: '5 slots', knobs: { 'gateways.limiterBurst': 5 } },
     untilSec: 24,
     nodes: ['bot'],
   },
@@ -87,7 +87,7 @@ export const experiments: readonly Experiment[] = [
     id: 'store-crash',
     title: 'The store is down',
     expect:
-      'The store is down for eight seconds. Gateways that fail open accept all requests, gateways that fail closed refuse all.',
+      'The store is down for eight seconds. Gateways that fail open accept all requests, gateways that fail closed reject all.',
     inputs: ['6s..14s crash store'],
     beside: { title: 'fail closed', knobs: { 'gateways.storeDown': 'closed' } },
     untilSec: 18,
@@ -97,7 +97,7 @@ export const experiments: readonly Experiment[] = [
     id: 'open-to-the-flood',
     title: 'Fail open during a flood',
     expect:
-      'The store goes down during a flood. Gateways that fail open accept the flood, and the API refuses more than a quarter of the other clients’ requests. With fail closed the queue of the API stays empty.',
+      'The store goes down during a flood. Gateways that fail open accept the flood, and the API rejects more than a quarter of the other clients’ requests. With fail closed the queue of the API stays empty.',
     inputs: [FLOOD, '6s..14s crash store'],
     beside: { title: 'fail closed', knobs: { 'gateways.storeDown': 'closed' } },
     untilSec: 14,
@@ -107,10 +107,10 @@ export const experiments: readonly Experiment[] = [
     id: 'floored-refill',
     title: 'Refill only whole tokens',
     expect:
-      'Each request refills only whole tokens. A bot that sends 20 requests per second is never accepted again after its burst, although its limit allows 5 per second.',
+      'Each request refills only whole tokens. A bot that sends 20 req/s is never accepted again after its burst, although its limit allows 5 per second.',
     knobs: { 'gateways.limiterFloorsRefill': true },
     inputs: ['4s set bot.ratePerSec 20'],
-    beside: { title: 'parts of tokens count', knobs: { 'gateways.limiterFloorsRefill': false } },
+    beside: { title: 'fractional tokens count', knobs: { 'gateways.limiterFloorsRefill': false } },
     untilSec: 24,
     nodes: ['bot', 'store'],
   },
@@ -118,7 +118,7 @@ export const experiments: readonly Experiment[] = [
     id: 'one-limit-for-all',
     title: 'One limit for all clients',
     expect:
-      'All clients share one limit of 40 requests per second. The bot uses most of it, and the others lose more than 60 % of their requests. With a limit for each client they lose none.',
+      'All clients share one limit of 40 req/s. The bot uses most of it, and the others lose more than 60 % of their requests. With a limit for each client they lose none.',
     knobs: {
       'gateways.limitPer': 'everyone',
       'gateways.limiterLimit': 160,
@@ -136,7 +136,7 @@ export const experiments: readonly Experiment[] = [
     id: 'limits-itself',
     title: 'A client that limits itself',
     expect:
-      'A bot that keeps to its limit gets as many answers, and the gateways refuse no request instead of 55 per second.',
+      'A bot that keeps to its limit gets as many requests through, and the gateways reject no request instead of 55 per second.',
     knobs: {
       'bot.limiter': true,
       'bot.limiterLimit': 20,

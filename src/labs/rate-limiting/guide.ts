@@ -8,13 +8,13 @@ export const guide: Guide = {
       run: { knobs: { 'gateways.limiter': false } },
       atSec: 10,
       caption: 'Many clients and one bot share api. Nothing limits them yet.',
-      text: 'api can answer 50 requests a second.',
-      task: { says: 'Let the bot send 60 requests a second.', does: 'set bot.ratePerSec 60' },
+      text: 'api can serve 50 req/s.',
+      task: { says: 'Let the bot send 60 req/s.', does: 'set bot.ratePerSec 60' },
       shows: [{ metric: 'errorsPerSec', stat: 'count', atMost: 0 }],
     },
     {
       atSec: 20,
-      caption: 'The bot fills the queue of api. 118 requests of other clients were refused.',
+      caption: 'The bot fills the queue of api. 118 requests of other clients were rejected.',
       look: { nodes: ['clients', 'api'] },
       shows: [
         { metric: 'clients.requests.rejected', stat: 'count', atMost: 118, atLeast: 118 },
@@ -31,7 +31,7 @@ export const guide: Guide = {
     },
     {
       atSec: 22,
-      caption: 'The bot gets 5 answers a second. No other client is refused.',
+      caption: 'The bot gets 5 req/s. No other client is rejected.',
       text: 'The gateways share their counts through store.',
       look: { nodes: ['bot', 'clients'] },
       shows: [
@@ -42,10 +42,10 @@ export const guide: Guide = {
     {
       run: { knobs: { 'gateways.scope': 'alone' }, inputs: ['10s set bot.ratePerSec 60'] },
       atSec: 10.1,
-      caption: 'Once more, but each of the three gateways counts alone.',
+      caption: 'Once more, but each of the three gateways counts locally.',
       pace: 2,
       question: {
-        asks: 'How many answers a second does the bot get?',
+        asks: 'What throughput does the bot get, in req/s?',
         answers: [
           {
             text: 'About 5',
@@ -67,7 +67,7 @@ export const guide: Guide = {
     },
     {
       atSec: 22,
-      caption: 'The bot gets 15 answers a second: the full limit from each gateway.',
+      caption: 'The bot gets 15 req/s: the full limit from each gateway.',
       text: 'An exact limit needs a shared count, which costs a call to store for each request.',
       look: { nodes: ['bot'] },
       shows: [{ metric: 'bot.requests.completed', stat: 'rate', fromSec: 14, atLeast: 14.5, atMost: 15.5 }],

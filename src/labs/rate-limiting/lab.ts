@@ -20,7 +20,7 @@ const gateways: ScenarioNode[] = [1, 2, 3, 4].map((i) => ({
 
 export const lab: Lab = {
   invitation: {
-    is: 'Three gateways let each client send five requests a second. store counts for all three.',
+    is: 'Three gateways let each client send 5 req/s. store counts for all three.',
     try: 'Let the bot send thirty times as many and see who notices.',
   },
   firstBreak: 'spike bot 30x',
@@ -82,20 +82,20 @@ export const lab: Lab = {
     { target: 'gateways.limiterPassesAtOnce', section: 'Limit' },
     { target: 'gateways.limiterFloorsRefill', section: 'Limit' },
     { target: 'gateways.limitPer', section: 'Limit' },
-    { target: 'gateways.present', title: 'Gateways', section: 'Counts' },
-    { target: 'gateways.scope', section: 'Counts' },
-    { target: 'gateways.readsThenWrites', section: 'Counts' },
-    { target: 'gateways.storeTimeoutMs', section: 'Counts' },
-    { target: 'gateways.storeDown', section: 'Counts' },
+    { target: 'gateways.present', title: 'Gateways', section: 'Counters' },
+    { target: 'gateways.scope', section: 'Counters' },
+    { target: 'gateways.readsThenWrites', section: 'Counters' },
+    { target: 'gateways.storeTimeoutMs', section: 'Counters' },
+    { target: 'gateways.storeDown', section: 'Counters' },
     { target: 'bot.ratePerSec', title: 'Bot', range: [0, 200], section: 'Traffic' },
     { target: 'bot.limiter', title: 'Bot limits itself', section: 'Traffic' },
-    { target: 'bot.limiterLimit', title: 'Limit of the bot', range: [1, 1000], section: 'Traffic' },
-    { target: 'bot.limiterWindowMs', title: 'Window of the bot', range: [100, 60_000], section: 'Traffic' },
-    { target: 'bot.limiterBurst', title: 'Burst of the bot', range: [1, 1000], section: 'Traffic' },
+    { target: 'bot.limiterLimit', title: 'Bot limit', range: [1, 1000], section: 'Traffic' },
+    { target: 'bot.limiterWindowMs', title: 'Bot window', range: [100, 60_000], section: 'Traffic' },
+    { target: 'bot.limiterBurst', title: 'Bot burst', range: [1, 1000], section: 'Traffic' },
     { target: 'bot.limiterWhenFull', title: 'Over its limit, the bot', section: 'Traffic' },
     { target: 'clients.ratePerSec', title: 'All other clients', range: [0, 200], section: 'Traffic' },
     { target: 'clients.clients', range: [1, 90], section: 'Traffic' },
-    { target: 'api.workers', title: 'Workers of the API', range: [1, 20], section: 'API' },
+    { target: 'api.workers', title: 'API workers', range: [1, 20], section: 'API' },
     { target: 'api.serviceTimeMs', range: [1, 1000], section: 'API' },
   ],
   presets: [
@@ -138,10 +138,10 @@ export const lab: Lab = {
       id: 'bot',
       title: 'The bot',
       unit: '/s',
-      help: 'Requests of the bot per second: answered, refused with status 429, and failed for other reasons.',
+      help: 'Requests of the bot per second: succeeded, rejected with status 429, and failed for other reasons.',
       series: [
-        { label: 'answered', metric: 'bot.requests.completed', stat: 'rate', colour: 'good' },
-        { label: 'refused', metric: 'bot.requests.rejected', stat: 'rate', colour: 'warn' },
+        { label: 'succeeded', metric: 'bot.requests.completed', stat: 'rate', colour: 'good' },
+        { label: 'rejected', metric: 'bot.requests.rejected', stat: 'rate', colour: 'warn' },
         {
           label: 'failed',
           metric: ['bot.requests.failed', 'bot.requests.timedOut'],
@@ -156,8 +156,8 @@ export const lab: Lab = {
       unit: 'requests',
       help: 'Requests that the API serves, requests in its queue, and requests that leaky buckets delay.',
       series: [
-        { label: 'served', metric: 'api.busyWorkers', stat: 'mean', colour: 'calm' },
-        { label: 'waiting', metric: 'api.queueLength', stat: 'mean', colour: 'warn' },
+        { label: 'in progress', metric: 'api.busyWorkers', stat: 'mean', colour: 'calm' },
+        { label: 'queued', metric: 'api.queueLength', stat: 'mean', colour: 'warn' },
         {
           label: 'delayed',
           metric: ['g1.held', 'g2.held', 'g3.held', 'g4.held'],

@@ -28,18 +28,18 @@ export const lesson: FixLesson = {
     words: {
       trouble: 'bot sends 24 times as much',
       during:
-        '{bot} sends 48 requests a second, and nothing stops it. Of {clients}, {#total request|requests} failed.',
+        '{bot} sends 48 req/s, and nothing stops it. Of {clients}, {#total request|requests} failed.',
       outcome:
-        '{bot} floods the queue of {api}. Whenever that was full, anybody was refused: {#total requests} of {clients} failed.',
+        '{bot} floods the queue of {api}. Whenever that was full, any request was rejected: {#total requests} of {clients} failed.',
     },
   },
   impact: {
-    says: 'honest requests failed',
+    says: 'legitimate requests failed',
     metric: 'clients.requests.{failed,rejected,timedOut,dropped}',
     stat: 'count',
   },
   cure: {
-    button: 'Give each client a bucket',
+    button: 'Add a token bucket per client',
     knobs: { 'gateways.limiter': true },
     setting: 'a limit',
     words: {
@@ -50,7 +50,7 @@ export const lesson: FixLesson = {
     },
   },
   price: {
-    button: 'Send a rush of honest clients',
+    button: 'Send a spike of real clients',
     inputs: ['0s spike clients 4x'],
     figure: {
       says: 'requests of clients failed',
@@ -62,7 +62,7 @@ export const lesson: FixLesson = {
       during:
         'Now {bot} is quiet, and {clients} send four times as much. Failed: {#total.before without a limit}, {#total with it}.',
       outcome:
-        'The price: the limit refuses {clients} although {api} has room. Failed: {#total.before without a limit}, {#total with it}.',
+        'Trade-off: the limit rejects {clients} although {api} has capacity. Failed: {#total.before without a limit}, {#total with it}.',
     },
   },
 };

@@ -29,7 +29,7 @@ function recovers(run: RunView, other: RunView, withinSec: number): { held: bool
   const [own, others] = [run, other].map((view) => answeredShare(view, fromSec));
   return {
     held: unanswered(run, fromSec) === 0 && own > 0.9 && neverRecovers(other),
-    says: `From ${withinSec} s after the stall on ${percent(own)} of the calls were answered in time, and ${percent(others)} in the run beside.`,
+    says: `From ${withinSec} s after the stall on ${percent(own)} of the calls succeeded in time, and ${percent(others)} in the comparison run.`,
   };
 }
 
@@ -50,7 +50,7 @@ export const claims: Claims = {
     const late = run.rate('api.servedLate', 10, run.untilSec);
     return {
       held: neverRecovers(run) && unanswered(other, STALL_ENDS_SEC + 10) === 0,
-      says: `The service served ${perSec(late)}, but no call was answered in time. Without retries ${percent(answeredShare(other, 19))} were, ten seconds after the stall.`,
+      says: `The service served ${perSec(late)}, but no call succeeded in time. Without retries ${percent(answeredShare(other, 19))} did, ten seconds after the stall.`,
     };
   },
   'half-capacity': (run, other) => recovers(run, other, 20),
@@ -59,7 +59,7 @@ export const claims: Claims = {
     const own = answeredShare(run, STALL_ENDS_SEC + 2);
     return {
       held: own > 0.95 && neverRecovers(other),
-      says: `From two seconds after the stall on ${percent(own)} of the calls were answered in time, and none with the oldest first.`,
+      says: `From two seconds after the stall on ${percent(own)} of the calls succeeded in time, and none with the oldest first.`,
     };
   },
   'short-queue': (run, other) => recovers(run, other, 3),
@@ -69,14 +69,14 @@ export const claims: Claims = {
     const [soon, atOnce] = [run, other].map((view) => view.rate('api.requests.arrived', 5, 9));
     return {
       held: neverRecovers(run, 15) && neverRecovers(other, 15) && own > 0.9 * others && soon < 0.9 * atOnce,
-      says: `At first ${perSec(soon)} arrived, and ${perSec(atOnce)} without backoff. At the end it was ${perSec(own)} and ${perSec(others)}, and no call was answered in time.`,
+      says: `At first ${perSec(soon)} arrived, and ${perSec(atOnce)} without backoff. At the end it was ${perSec(own)} and ${perSec(others)}, and no call succeeded in time.`,
     };
   },
   'too-late': (run, other) => {
     const [own, others] = [run, other].map((view) => view.rate('clients.requests.completed', 10, 40) / 50);
     return {
       held: own > 0.9 && others < 0.2,
-      says: `Answers in time used ${percent(own)} of the capacity, and ${percent(others)} when the service dropped only expired requests.`,
+      says: `Goodput used ${percent(own)} of the capacity, and ${percent(others)} when the service dropped only expired requests.`,
     };
   },
   herd: (run, other) => {
@@ -91,7 +91,7 @@ export const claims: Claims = {
     const share = answeredShare(run, STALL_ENDS_SEC + 40);
     return {
       held: late === 0 && answeredShare(run, 15, 25) < 0.2 && share > 0.9 && neverRecovers(other),
-      says: `From five seconds after the stall on the service answered ${late} requests too late. At the end ${percent(share)} of the calls were answered in time, and none without throttling.`,
+      says: `From five seconds after the stall on the service served ${late} requests too late. At the end ${percent(share)} of the calls succeeded in time, and none without throttling.`,
     };
   },
   'one-row': (run, other) => {
@@ -114,14 +114,14 @@ export const claims: Claims = {
     const [own, others] = [run, other].map((view) => view.count('store.conflicts'));
     return {
       held: own === 0 && others > 0 && !run.held('no-lost-update') && other.held('no-lost-update'),
-      says: `${own} writes were refused and updates were lost. In the run beside ${others} writes were refused and no update was lost.`,
+      says: `${own} writes were rejected and updates were lost. In the comparison run ${others} writes were rejected and no update was lost.`,
     };
   },
   'restarting-deadline': (run, other) => {
     const [own, others] = [run, other].map((view) => view.mean('clients.inFlight', 8, 13));
     return {
       held: own > 2 * others && !run.held('deadline-holds') && other.held('deadline-holds'),
-      says: `${own.toFixed(0)} calls waited at a time, and ${others.toFixed(0)} with one deadline for the whole call.`,
+      says: `${own.toFixed(0)} calls were in flight, and ${others.toFixed(0)} with one deadline for the whole call.`,
     };
   },
 };

@@ -15,7 +15,7 @@ export const experiments: readonly Experiment[] = [
     id: 'storm',
     title: 'A retry storm that outlives its cause',
     expect:
-      'The service stalls for five seconds. With one immediate retry, no call is answered in time in the half minute after the stall. Without retries all calls are answered again within ten seconds.',
+      'The service stalls for five seconds. With one immediate retry, no call succeeds in time in the half minute after the stall. Without retries all calls succeed again within ten seconds.',
     knobs: NAIVE,
     inputs: [STALL],
     beside: { title: 'no retries', knobs: { 'clients.retry': false } },
@@ -27,17 +27,17 @@ export const experiments: readonly Experiment[] = [
     id: 'half-capacity',
     title: 'Half the capacity',
     expect:
-      'The service can answer 50 requests per second. At 18 per second the storm ends within 20 seconds of the stall. At 30 per second, still well below the capacity, it never ends.',
+      'The service can serve 50 req/s. At 18 req/s the storm ends within 20 seconds of the stall. At 30 req/s, still well below the capacity, it never ends.',
     knobs: { ...NAIVE, 'clients.ratePerSec': 18 },
     inputs: [STALL],
-    beside: { title: '30 per second', knobs: { 'clients.ratePerSec': 30 } },
+    beside: { title: '30 req/s', knobs: { 'clients.ratePerSec': 30 } },
     untilSec: 60,
     pace: 4,
     nodes: ['clients', 'api'],
   },
   {
     id: 'budget',
-    title: 'A budget of a tenth',
+    title: 'A retry budget of 10 %',
     expect:
       'When retries are at most a tenth of the requests, the service recovers within fifteen seconds of the same stall. Without the limit it does not recover.',
     knobs: { ...NAIVE, 'clients.retryBudget': true },
@@ -49,9 +49,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'newest-first',
-    title: 'Newest first',
+    title: 'Newest first (LIFO)',
     expect:
-      'A service that takes the newest request first answers almost all calls in time from two seconds after the stall on. With the oldest first, it never answers a call in time again.',
+      'A service that takes the newest request first serves almost all calls in time from two seconds after the stall on. With the oldest first, it never serves a call in time again.',
     knobs: { ...NAIVE, 'api.discipline': 'lifo' },
     inputs: [STALL],
     beside: { title: 'oldest first', knobs: { 'api.discipline': 'fifo' } },
@@ -63,19 +63,19 @@ export const experiments: readonly Experiment[] = [
     id: 'short-queue',
     title: 'A queue shorter than the timeout',
     expect:
-      'A queue of 40 places holds 800 ms of work, so all accepted requests are answered in time, and the service recovers within two seconds of the stall. With 200 places requests wait longer than clients do, and it never recovers.',
+      'A queue of 40 slots holds 800 ms of work, so all accepted requests are served in time, and the service recovers within two seconds of the stall. With 200 slots requests wait longer than clients do, and it never recovers.',
     knobs: { ...NAIVE, 'api.queueCapacity': 40 },
     inputs: [STALL],
-    beside: { title: '200 places', knobs: { 'api.queueCapacity': 200 } },
+    beside: { title: '200 slots', knobs: { 'api.queueCapacity': 200 } },
     untilSec: 30,
     pace: 2,
     nodes: ['api'],
   },
   {
     id: 'cancel',
-    title: 'Cancel late work',
+    title: 'Cancel on timeout',
     expect:
-      'Clients tell the service which requests they have given up. The service drops these requests and recovers within eight seconds of the stall. Otherwise it keeps serving them and never recovers.',
+      'Clients tell the service which requests have timed out. The service drops these requests and recovers within eight seconds of the stall. Otherwise it keeps serving them and never recovers.',
     knobs: { ...NAIVE, 'clients.timeoutCancels': true },
     inputs: [STALL],
     beside: { title: 'no cancellation', knobs: { 'clients.timeoutCancels': false } },
@@ -86,9 +86,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'later-is-no-help',
-    title: 'Longer waits do not end a storm',
+    title: 'Backoff does not end a storm',
     expect:
-      'A backoff of up to ten seconds with full jitter delays the load but does not reduce it. Half a minute after the stall still no call is answered in time, just as without backoff.',
+      'A backoff of up to ten seconds with full jitter delays the load but does not reduce it. Half a minute after the stall still no call succeeds in time, just as without backoff.',
     knobs: {
       ...NAIVE,
       'clients.deadline': false,
@@ -107,7 +107,9 @@ export const experiments: readonly Experiment[] = [
     id: 'too-late',
     title: 'Served just too late',
     expect:
-      'The load is one and a half times the capacity. A service that drops only expired requests uses under a fifth of its capacity for answers in time. When it also drops requests with less than 120 ms left, it uses over nine tenths.',
+      'The load is one and a half times the capacity. A service that drops only expired requests uses under ' +
+'a fifth of its capacity for requests that finish in time. When it also drops requests with less than ' +
+'120 ms left, it uses over nine tenths.',
     knobs: {
       'clients.retry': false,
       'clients.ratePerSec': 75,
@@ -124,7 +126,7 @@ export const experiments: readonly Experiment[] = [
     id: 'herd',
     title: 'The thundering herd',
     expect:
-      'During a pause of five seconds 150 calls wait. They are refused together and come back together: three times more than 60 in the same 100 ms. With full jitter never more than 50 come in 100 ms.',
+      'During a pause of five seconds 150 calls wait. They are rejected together and come back together: three times more than 60 in the same 100 ms. With full jitter never more than 50 come in 100 ms.',
     knobs: {
       'clients.timeoutMs': 15_000,
       'clients.deadline': false,
@@ -142,11 +144,11 @@ export const experiments: readonly Experiment[] = [
     id: 'throttle',
     title: 'Client-side throttling',
     expect:
-      'Clients that get only failures send almost nothing. Five seconds after the stall the service answers no request too late any more, but clients need half a minute to send at full rate again. Without throttling the service never recovers.',
+      'Clients that get only failures send almost nothing. Five seconds after the stall the service serves no request too late any more, but clients need half a minute to send at full rate again. Without throttling the service never recovers.',
     knobs: { ...NAIVE, 'clients.throttle': true },
     inputs: [STALL],
     beside: { title: 'no throttling', knobs: { 'clients.throttle': false } },
-    needsSeed: 'Clients that send more again can start a new storm, and chance decides whether they do.',
+    needsSeed: 'Clients that send more again can start a new storm, and whether they do is random.',
     untilSec: 70,
     pace: 4,
     nodes: ['clients'],
@@ -175,7 +177,7 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'lost-update',
-    title: 'Wrong on purpose: write without a version check',
+    title: 'Deliberate bug: write without a version check',
     expect:
       'The store does not check which version a writer has read. It accepts every write at once, and acknowledged updates are lost.',
     knobs: { 'store.ignoresVersions': true },
@@ -185,9 +187,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'restarting-deadline',
-    title: 'Wrong on purpose: a deadline for each attempt',
+    title: 'Deliberate bug: a deadline for each attempt',
     expect:
-      'While the service hangs, users wait three seconds instead of the promised one, and more than twice as many calls wait at a time. One deadline for the whole call keeps the promise.',
+      'While the service hangs, users wait three seconds instead of the intended one, and more than twice as many calls are in flight. One deadline for the whole call keeps the limit.',
     knobs: {
       'clients.timeoutMs': 0,
       'clients.deadlineAfterMs': 1000,

@@ -14,8 +14,8 @@ export const guide: Guide = {
         },
       },
       atSec: 10,
-      caption: 'Clients send 30 requests a second. api has time to spare.',
-      text: 'A client that gets no answer within a second sends its request once more: a retry.',
+      caption: 'Clients send 30 req/s. api has spare capacity.',
+      text: 'A client that gets no response within a second sends its request once more: a retry.',
       task: { says: 'Stall api.', does: 'slow api 1000' },
       shows: [
         { metric: 'clients.retries', stat: 'count', atMost: 0 },
@@ -24,7 +24,7 @@ export const guide: Guide = {
     },
     {
       atSec: 15,
-      caption: 'api stands still. 254 requests and retries wait in its queue.',
+      caption: 'api is stalled. 254 requests and retries wait in its queue.',
       look: { nodes: ['api'] },
       pace: 0.25,
       task: { says: 'End the stall.', does: 'heal' },
@@ -32,10 +32,10 @@ export const guide: Guide = {
     },
     {
       atSec: 16,
-      caption: 'The stall is over. api handles 50 requests a second.',
+      caption: 'The stall is over. api serves 50 req/s.',
       pace: 3,
       question: {
-        asks: 'Do clients get answers again in the next 20 seconds?',
+        asks: 'Do requests succeed again in the next 20 seconds?',
         answers: [
           {
             text: 'Yes, most do',
@@ -57,8 +57,8 @@ export const guide: Guide = {
     },
     {
       atSec: 36,
-      caption: 'Every answer comes too late. The queue has grown to 440.',
-      text: 'Late answers cause retries, and retries double the load. This retry storm keeps itself alive.',
+      caption: 'Every response comes too late. The queue has grown to 440.',
+      text: 'Late responses cause retries, and retries double the load. This retry storm keeps itself alive.',
       look: { nodes: ['api'], chart: 'load' },
       shows: [
         { metric: 'api.queueLength', stat: 'now', atMost: 440, atLeast: 440 },
@@ -85,8 +85,8 @@ export const guide: Guide = {
     },
     {
       atSec: 39,
-      caption: 'The queue drains, and clients get answers again.',
-      text: 'Retries help with rare failures and make overload worse. A budget gives up some requests to save the rest.',
+      caption: 'The queue drains, and requests succeed again.',
+      text: 'Retries help with rare failures and make overload worse. A budget sacrifices some requests to save the rest.',
       shows: [
         { metric: 'api.queueLength', stat: 'now', atMost: 5 },
         { metric: 'clients.requests.timedOut', stat: 'count', fromSec: 29, atMost: 0 },

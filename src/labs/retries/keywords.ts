@@ -11,6 +11,8 @@ export const words: LabWords = {
     'retry budget',
     'deadline',
     'timeout',
+    'goodput',
+    'lifo',
     'client throttling',
     'load shedding',
     'optimistic concurrency',

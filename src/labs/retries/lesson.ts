@@ -11,11 +11,11 @@ export const lesson: FixLesson = {
     'updaters.updaters': 1,
   },
   invitation: {
-    is: 'Clients send api thirty requests a second. They try each one up to three times, with no retry budget.',
+    is: 'Clients send api 30 req/s. They make up to three attempts, with no retry budget.',
     try: 'Stall api for two seconds. Will it recover?',
   },
   figures: {
-    tries: { says: 'tries', metric: 'api.requests.arrived', stat: 'count' },
+    tries: { says: 'attempts', metric: 'api.requests.arrived', stat: 'count' },
   },
   break: {
     button: 'Stall the API for 2 s',
@@ -23,9 +23,9 @@ export const lesson: FixLesson = {
     words: {
       trouble: 'api stalls',
       during:
-        '{api} stalls for 2 s, and {clients} try again after each timeout. So far: {#tries try|tries} at {api}, {#total request|requests} failed.',
+        '{api} stalls for 2 s, and {clients} retry after each timeout. So far: {#tries attempt|attempts} at {api}, {#total request|requests} failed.',
       outcome:
-        '{api} is well again, but the retries keep it down. It answers callers who have gone: {#total requests} failed.',
+        '{api} has recovered, but retries keep it overloaded. It serves timed-out requests: {#total requests} failed.',
     },
   },
   impact: {
@@ -36,7 +36,7 @@ export const lesson: FixLesson = {
     toSec: 7.5,
   },
   cure: {
-    button: 'Give retries a budget',
+    button: 'Add a retry budget',
     setting: 'a budget',
     recovery: 'failed in the last second',
     knobs: { 'clients.retryBudget': true },
@@ -48,15 +48,15 @@ export const lesson: FixLesson = {
     },
   },
   price: {
-    button: 'What does it cost?',
+    button: 'Show the trade-off',
     inputs: ['0s set api.failureRatio 0.3'],
     figure: { says: 'requests failed', metric: FAILED, stat: 'count' },
     words: {
-      trouble: 'three tries in ten fail',
+      trouble: '30 % of attempts fail',
       during:
-        'Now {api} only fails three tries in ten. Requests failed so far: {#total.before without a budget}, {#total with it}.',
+        'Now {api} only fails 30 % of attempts. Requests failed so far: {#total.before without a budget}, {#total with it}.',
       outcome:
-        'The price: when three tries in ten fail, the budget stops useful retries too. {#total.before failed without a budget}, {#total with it}.',
+        'Trade-off: when 30 % of attempts fail, the budget stops useful retries too. {#total.before failed without a budget}, {#total with it}.',
     },
   },
 };

@@ -14,10 +14,10 @@ export const guide: Guide = {
         },
       },
       atSec: 10,
-      caption: 'Clients send 30 requests a second. After a timeout they retry once.',
+      caption: 'Clients send 30 req/s. After a timeout they retry once.',
       task: { says: 'Stall api.', does: 'slow api 1000' },
       notes:
-        'The service can answer fifty requests a second. A client waits one second for its answer, and then retries once. That would pass any code review. Now the service stalls for five seconds, as in a long garbage collection.',
+        'The service can serve fifty requests a second. A client waits one second for its response, and then retries once. That would pass any code review. Now the service stalls for five seconds, as in a long garbage collection.',
       shows: [
         { metric: 'clients.retries', stat: 'count', atMost: 0 },
         { metric: 'api.busyWorkers', stat: 'mean', atMost: 0.7 },
@@ -25,12 +25,12 @@ export const guide: Guide = {
     },
     {
       atSec: 15,
-      caption: 'api stands still. 254 requests wait in its queue.',
+      caption: 'api is stalled. 254 requests wait in its queue.',
       look: { nodes: ['api'] },
       pace: 0.25,
       task: { says: 'End the stall.', does: 'heal' },
       notes:
-        'Each request times out and is sent again. The first copy stays in the queue, because nobody tells the service that its client has left.',
+        'Each request times out and is sent again. The first attempt stays in the queue, because nobody tells the service that its client has timed out.',
       shows: [{ metric: 'api.queueLength', stat: 'now', atMost: 254, atLeast: 254 }],
     },
     {
@@ -38,7 +38,7 @@ export const guide: Guide = {
       caption: 'The stall is over. api works at full speed again.',
       pace: 4,
       question: {
-        asks: 'When do new requests get answers again?',
+        asks: 'When do new requests succeed again?',
         answers: [
           {
             text: 'Within seconds',
@@ -57,12 +57,12 @@ export const guide: Guide = {
         ],
       },
       notes:
-        'Ask for a show of hands. Remind the room of the numbers: users want thirty answers a second, and the service can give fifty. Nothing is broken any more.',
+        'Ask for a show of hands. Remind the room of the numbers: users send thirty requests a second, and the service can serve fifty. Nothing is broken any more.',
       shows: [{ metric: 'api.requests.completed', stat: 'rate', fromSec: 15, atLeast: 45 }],
     },
     {
       atSec: 46,
-      caption: 'Half a minute later, no client gets an answer. The queue has grown to 516.',
+      caption: 'Half a minute later, no request succeeds. The queue has grown to 516.',
       notes:
         'Let this sink in. The cause went away long ago, and things are still getting worse. The service is up, fully busy, and reports no errors.',
       shows: [
@@ -72,15 +72,15 @@ export const guide: Guide = {
     },
     {
       atSec: 52,
-      caption: 'With retries, 30 calls of users become about 60 requests a second.',
+      caption: 'With retries, 30 calls of users become about 60 req/s.',
       look: { chart: 'load' },
       notes:
-        'Compare the two lines. Users ask no more than before. But every request is sent twice, and sixty is more than fifty. So the queue can only grow.',
+        'Compare the two lines. Users send no more than before. But every request is sent twice, and sixty is more than fifty. So the queue can only grow.',
       shows: [{ metric: 'api.requests.arrived', stat: 'rate', fromSec: 16, atLeast: 55, atMost: 65 }],
     },
     {
       atSec: 58,
-      caption: 'api gives 50 answers a second. Every one comes too late.',
+      caption: 'api serves 50 req/s. Every response comes too late.',
       look: { chart: 'work' },
       notes:
         'Here is the loop: a long queue causes timeouts, timeouts cause retries, and retries keep the queue long. A failure that feeds itself like this is called metastable.',
@@ -149,9 +149,9 @@ export const guide: Guide = {
     },
     {
       atSec: 39,
-      caption: 'The queue drains, and clients get answers again.',
+      caption: 'The queue drains, and requests succeed again.',
       look: { chart: 'throughput' },
-      notes: 'Nobody had to step in. That is the remedy in the client. There is one in the server too.',
+      notes: 'Nobody had to step in. That is the fix in the client. There is one in the server too.',
       shows: [
         { metric: 'api.queueLength', stat: 'now', atMost: 5 },
         { metric: 'clients.requests.timedOut', stat: 'count', fromSec: 29, atMost: 0 },
@@ -170,7 +170,7 @@ export const guide: Guide = {
       atSec: 15,
       caption: 'Once more, without a budget. But the queue holds only 40 requests.',
       pace: 2,
-      notes: 'Forty requests are less than a second of work. The service refuses all others at once.',
+      notes: 'Forty requests are less than a second of work. The service rejects all others at once.',
       shows: [{ metric: 'api.queueLength', stat: 'now', atLeast: 40, atMost: 40 }],
     },
     {
@@ -178,7 +178,7 @@ export const guide: Guide = {
       caption: 'api recovered in seconds. Limit your retries, and keep queues short.',
       look: { chart: 'throughput' },
       notes:
-        'Both remedies give up some requests early to save the rest. Leave the room with a question: could your service carry its load if every client retried?',
+        'Both fixes drop some requests early to save the rest. Leave the room with a question: could your service carry its load if every client retried?',
       shows: [
         { metric: 'clients.requests.timedOut', stat: 'count', fromSec: 18, atMost: 0 },
         { metric: 'clients.requests.completed', stat: 'rate', fromSec: 18, atLeast: 25 },

@@ -21,7 +21,7 @@ export const claims: Claims = {
     return {
       held:
         chain === 1 && queue === 0 && Math.abs(piled - 600) < 60 && left < 15 && run.held('accepted-ends'),
-      says: `${finePercent(chain)} of the orders from sync failed, and ${finePercent(queue)} of those from async. ${whole(piled)} orders piled up. At the end ${whole(left)} were under way.`,
+      says: `${finePercent(chain)} of the orders from sync failed, and ${finePercent(queue)} of those from async. ${whole(piled)} orders piled up. At the end ${whole(left)} were pending.`,
     };
   },
   'four-at-95': (run) => {
@@ -59,7 +59,7 @@ export const claims: Claims = {
     const others = run.count('sync.declinedLater') + run.count('async.declinedAtOnce');
     return {
       held: atOnce > 15 && later > 15 && others === 0,
-      says: `${whole(atOnce)} orders from sync were declined in their answer. ${whole(later)} orders from async were declined after 202 Accepted.`,
+      says: `${whole(atOnce)} orders from sync were declined in their response. ${whole(later)} orders from async were declined after 202 Accepted.`,
     };
   },
   overload: (run, other) => {
@@ -67,7 +67,7 @@ export const claims: Claims = {
     const [none, refused] = [run, other].map((view) => failedShare(view, 'async', 30, 60));
     return {
       held: Math.abs(growth - 0.2) < 0.02 && none === 0 && Math.abs(bounded) < 0.02 && refused > 0.1,
-      says: `Each second added ${growth.toFixed(2)} s to the wait. With 50 places it added ${Math.abs(bounded).toFixed(2)} s, and ${finePercent(refused)} of the orders were refused.`,
+      says: `Each second added ${growth.toFixed(2)} s to the wait. With 50 slots it added ${Math.abs(bounded).toFixed(2)} s, and ${finePercent(refused)} of the orders were rejected.`,
     };
   },
   'accepted-as-done': (run, other) => {

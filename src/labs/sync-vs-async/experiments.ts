@@ -25,7 +25,7 @@ export const experiments: readonly Experiment[] = [
     id: 'four-at-95',
     title: 'Four steps at 95 %',
     expect:
-      'Each step fails once in twenty calls. The chain needs all four at once, so only about 81.5 % of its orders succeed. The worker tries again, and no order from async fails.',
+      'Each step fails once in twenty calls. The chain needs all four at once, so only about 81.5 % of its orders succeed. The worker retries, and no order from async fails.',
     knobs: { 'steps.failureRatio': 0.05, 'sync.ratePerSec': 50 },
     untilSec: 60,
     pace: 4,
@@ -68,7 +68,7 @@ export const experiments: readonly Experiment[] = [
     id: 'declined',
     title: 'A payment is declined',
     expect:
-      'One payment in ten is declined. Clients of sync read that in their answer. Clients of async get a good answer first, and learn it later.',
+      'One payment in ten is declined. Clients of sync read that in their response. Clients of async get a successful response first, and learn it later.',
     knobs: { 'pay.declineRatio': 0.1 },
     untilSec: 30,
     pace: 2,
@@ -76,9 +76,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'overload',
-    title: 'A fifth more than the worker can do',
+    title: '20 % above the worker’s capacity',
     expect:
-      'The queue hides the overload: who orders a second later waits 0.2 s longer. A queue with 50 places refuses orders instead, and the wait stops growing.',
+      'The queue hides the overload: an order placed a second later waits 0.2 s longer. A queue with 50 slots rejects orders instead, and the wait stops growing.',
     // Five calls hold a connection for 680 ms, so 17 connections do 25 orders a second.
     knobs: {
       'async.ratePerSec': 30,
@@ -86,7 +86,7 @@ export const experiments: readonly Experiment[] = [
       'worker.workers': 34,
       'worker.connections': 17,
     },
-    beside: { title: '50 places', knobs: { 'queue.capacity': 50 } },
+    beside: { title: '50 slots', knobs: { 'queue.capacity': 50 } },
     untilSec: 60,
     pace: 4,
     nodes: ['queue', 'worker'],

@@ -2,12 +2,12 @@ import type { Guide } from '../../scenario/guide';
 
 export const guide: Guide = {
   id: 'tour',
-  title: 'Answered is not done',
+  title: 'Accepted is not done',
   stops: [
     {
       atSec: 10,
-      caption: 'Every order needs four steps. The picture shows one of them: stock.',
-      text: 'For sync, chain calls the steps and then answers. For async, desk puts the order into queue and answers at once. worker calls the steps later.',
+      caption: 'Every order needs four steps. The diagram shows one of them: stock.',
+      text: 'For sync, chain calls the steps and then responds. For async, desk puts the order into queue and responds at once. worker calls the steps later.',
       task: { says: 'Crash stock.', does: 'crash stock' },
       pace: 0.1,
       shows: [
@@ -53,7 +53,7 @@ export const guide: Guide = {
     {
       atSec: 21,
       caption: 'Every order from sync fails. Orders from async are accepted, but not done.',
-      text: 'Their answer, 202 Accepted, only says that the order is stored. They wait in queue.',
+      text: 'Their response, 202 Accepted, only says that the order is stored. They wait in queue.',
       look: { nodes: ['sync', 'desk', 'queue'] },
       task: { says: 'Restart stock.', does: 'restart stock' },
       pace: 3,
@@ -77,7 +77,7 @@ export const guide: Guide = {
       run: { inputs: ['2s crash queue'] },
       atSec: 13,
       caption: 'We start again and crash queue. Now only async fails.',
-      text: 'desk accepts an order only when it is stored. The knob Outbox lets it store orders itself.',
+      text: 'desk accepts an order only when it is stored. The setting Outbox lets it store orders itself.',
       look: { nodes: ['async', 'queue'] },
       shows: [
         { metric: 'async.accepted', stat: 'count', fromSec: 3, atMost: 0 },
@@ -88,7 +88,7 @@ export const guide: Guide = {
       run: { knobs: { 'pay.declineRatio': 0.1 } },
       atSec: 13,
       caption: 'We start again, and some payments are declined. async learns it late.',
-      text: 'sync reads it in its answer. async already has a good answer, and must ask desk how the order ended. That is the price of a queue.',
+      text: 'sync reads it in its response. async already has a successful response, and must poll desk for the result. That is the trade-off of a queue.',
       look: { nodes: ['desk'] },
       shows: [
         { metric: 'sync.declinedAtOnce', stat: 'count', atLeast: 1 },

@@ -46,7 +46,7 @@ export const lesson: FixLesson = {
       before: 'without a queue',
       now: 'with a queue',
       during:
-        'Now {desk} puts each order into {queue}, and answers at once. Failed: {#total.before without a queue}, {#total with it}.',
+        'Now {desk} puts each order into {queue}, and responds at once. Failed: {#total.before without a queue}, {#total with it}.',
       outcome:
         '{stock} is still down, but {queue} keeps the orders for later. Failed: {#total.before without a queue}, {#total with it}.',
     },
@@ -60,9 +60,9 @@ export const lesson: FixLesson = {
       picture: { opening: queued },
       trouble: 'stock is sold out',
       during:
-        '{stock} declines every order, but {desk} still accepts them. Taken back: {#total.before without a queue}, {#total with it}.',
+        '{stock} declines every order, but {desk} still accepts them. Declined later: {#total.before without a queue}, {#total with it}.',
       outcome:
-        'The price: accepted is not done. Orders accepted, then declined: {#total.before without a queue}, {#total with it}.',
+        'Trade-off: accepted is not done. Orders accepted, then declined: {#total.before without a queue}, {#total with it}.',
     },
   },
 };

@@ -3,7 +3,7 @@ import type { LabCard } from '../../scenario/types';
 export const card: LabCard = {
   title: 'Tail latency',
   family: 'resilience',
-  summary: 'A request needs answers from many servers, and the slowest one decides the response time.',
+  summary: 'A request fans out to many servers, and the slowest one decides its latency.',
   question: 'Why is it slow when most servers are fast?',
   order: 4,
 };

@@ -11,6 +11,8 @@ export const words: LabWords = {
     'p99',
     'percentile',
     'straggler',
+    'shard',
+    'partial results',
     'speculative retry',
     'the tail at scale',
   ],

@@ -40,8 +40,8 @@ function ofAll(metric: string): string[] {
 
 export const lab: Lab = {
   invitation: {
-    is: 'Each answer needs four parts, each from one of two servers. Any server is slow now and then.',
-    try: 'Make one slow for good and see how many answers come too late.',
+    is: 'Each request queries four shards, each on one of two replicas. Any server is slow now and then.',
+    try: 'Keep one slow and see how many responses come too late.',
   },
   opening: {
     cards: ['clients', 'root', 'leaves'],
@@ -77,14 +77,14 @@ export const lab: Lab = {
     { target: 'root.parts', range: [1, 200], section: 'Fan-out' },
     { target: 'root.goodEnough', section: 'Fan-out' },
     { target: 'root.enough', range: [1, 200], section: 'Fan-out' },
-    { target: 'root.hedge', section: 'Second copies' },
-    { target: 'root.hedgeBy', section: 'Second copies' },
-    { target: 'root.hedgeDelayMs', range: [0, 5000], section: 'Second copies' },
-    { target: 'root.hedgePercentile', section: 'Second copies' },
-    { target: 'root.tied', section: 'Second copies' },
-    { target: 'root.cancels', section: 'Second copies' },
-    { target: 'root.hedgeLimit', section: 'Second copies' },
-    { target: 'root.hedgeLimitRatio', section: 'Second copies' },
+    { target: 'root.hedge', section: 'Hedging' },
+    { target: 'root.hedgeBy', section: 'Hedging' },
+    { target: 'root.hedgeDelayMs', range: [0, 5000], section: 'Hedging' },
+    { target: 'root.hedgePercentile', section: 'Hedging' },
+    { target: 'root.tied', section: 'Hedging' },
+    { target: 'root.cancels', section: 'Hedging' },
+    { target: 'root.hedgeLimit', section: 'Hedging' },
+    { target: 'root.hedgeLimitRatio', section: 'Hedging' },
     { target: 'leaves.slowRatio', range: [0, 0.2], section: 'Leaves' },
     { target: 'leaves.slowMs', range: [1, 5000], section: 'Leaves' },
     { target: 'leaves.serviceTimeMs', range: [1, 1000], section: 'Leaves' },
@@ -94,14 +94,14 @@ export const lab: Lab = {
     { target: 'root.workShape', section: 'Leaves' },
     { target: 'clients.ratePerSec', range: [0, 100], section: 'Traffic' },
     { target: 'clients.timeoutMs', range: [0, 60_000], section: 'Traffic' },
-    { target: 'leaves.ignoresCancel', section: 'Break a rule' },
-    { target: 'root.countsErrors', section: 'Break a rule' },
+    { target: 'leaves.ignoresCancel', section: 'Deliberate bugs' },
+    { target: 'root.countsErrors', section: 'Deliberate bugs' },
   ],
   presets: [
     {
       id: 'cassandra',
       title: 'Cassandra, speculative retry',
-      help: 'A read goes to a second replica when the first has not answered within the 99th percentile.',
+      help: 'A read goes to a second replica when the first has not responded within the 99th percentile.',
       knobs: { 'root.hedge': true, 'root.hedgeBy': 'percentile', 'root.hedgePercentile': 99 },
     },
     {
@@ -119,7 +119,7 @@ export const lab: Lab = {
     {
       id: 'search',
       title: 'A search engine',
-      help: 'A hundred parts, each on its own leaf, and 99 of them are enough for an answer. A leaf pauses once in a hundred requests.',
+      help: 'A hundred shards, each on its own leaf, and 99 of them are enough for a response. A leaf pauses once in a hundred requests.',
       knobs: {
         'root.parts': 100,
         'root.goodEnough': true,
@@ -133,33 +133,33 @@ export const lab: Lab = {
   charts: [
     {
       id: 'whole',
-      title: 'Answer and part',
+      title: 'Root and shard latency',
       unit: 'ms',
-      help: 'Time until the root sends its answer, and until one leaf has answered its part.',
+      help: 'Time until the root sends its response, and until one leaf has served its shard.',
       series: [
-        { label: 'answer p99', metric: 'root.responseTimeMs', stat: 'p99', colour: 'bad' },
-        { label: 'part p99', metric: 'root.partTimeMs', stat: 'p99', colour: 'warn' },
-        { label: 'answer p50', metric: 'root.responseTimeMs', stat: 'p50', colour: 'calm' },
+        { label: 'root p99', metric: 'root.responseTimeMs', stat: 'p99', colour: 'bad' },
+        { label: 'shard p99', metric: 'root.partTimeMs', stat: 'p99', colour: 'warn' },
+        { label: 'root p50', metric: 'root.responseTimeMs', stat: 'p50', colour: 'calm' },
       ],
     },
     {
       id: 'twice',
-      title: 'Copies',
+      title: 'Hedged requests',
       unit: '/s',
-      help: 'Parts that are requested per second, and copies that are sent to a second leaf.',
+      help: 'Shard requests per second, and hedged requests that are sent to a second leaf.',
       series: [
-        { label: 'asked', metric: 'root.asked', stat: 'rate', colour: 'calm' },
-        { label: 'twice', metric: 'root.copies', stat: 'rate', colour: 'warn' },
+        { label: 'requests', metric: 'root.asked', stat: 'rate', colour: 'calm' },
+        { label: 'hedged', metric: 'root.copies', stat: 'rate', colour: 'warn' },
       ],
     },
     {
       id: 'leaves',
       title: 'Load per leaf',
       unit: 'requests',
-      help: 'Requests that all leaves together serve, and requests that wait there.',
+      help: 'Requests that all leaves together serve, and requests queued there.',
       series: [
-        { label: 'served', metric: ofAll('busyWorkers'), stat: 'mean', colour: 'calm' },
-        { label: 'waiting', metric: ofAll('queueLength'), stat: 'mean', colour: 'warn' },
+        { label: 'in progress', metric: ofAll('busyWorkers'), stat: 'mean', colour: 'calm' },
+        { label: 'queued', metric: ofAll('queueLength'), stat: 'mean', colour: 'warn' },
       ],
     },
   ],
@@ -169,15 +169,15 @@ export const lab: Lab = {
   outcomes: [
     {
       id: 'no-answer',
-      title: 'No answer because of one part',
-      help: 'A leaf does not answer in time, and the client does not get the other parts either.',
+      title: 'A timeout because of one shard',
+      help: 'A leaf does not respond in time, and the client does not get the other shards either.',
       when: { metric: 'requests.timedOut', above: 0 },
     },
   ],
   experiments,
   code: [
-    { title: 'When a copy is sent', file: 'patterns/tail-tolerance/hedge.ts' },
-    { title: 'Gathering the parts', file: 'patterns/tail-tolerance/gather.ts' },
+    { title: 'When to hedge', file: 'patterns/tail-tolerance/hedge.ts' },
+    { title: 'Scatter-gather', file: 'patterns/tail-tolerance/gather.ts' },
     { title: 'Tied requests', file: 'patterns/tail-tolerance/tied.ts' },
   ],
 };

@@ -42,15 +42,15 @@ function noteOf({ world }: Watched, all: readonly Vessel[]): Remark | undefined 
   if (empty.every((name) => world.nodes.some(({ id }) => id === name)))
     return remark(
       'warns',
-      `${listed(empty)} runs out of tokens, and only it is refused`,
+      `${listed(empty)} runs out of tokens, and only it is rejected`,
       `only ${listed(empty)} runs out of tokens`,
-      `${listed(empty)} is refused`,
+      `${listed(empty)} is rejected`,
     );
   return remark(
     'hurts',
-    'clients run out of tokens, and are refused',
+    'clients run out of tokens, and are rejected',
     'clients run out of tokens',
-    'clients are refused',
+    'clients are rejected',
   );
 }
 

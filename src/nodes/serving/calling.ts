@@ -24,7 +24,7 @@ const off = (title: string, help: string, more: Partial<SwitchSpec> = {}): Switc
 
 /** Parameters of the policies, each with its switch: `retry`, `deadline`, `throttle`, `limiter`. */
 export const callingParams = {
-  ...policyParams('retry', retryParams, off('Retry', 'Repeats failed requests.')),
+  ...policyParams('retry', retryParams, off('Retry', 'Retries failed requests.')),
   ...policyParams(
     'deadline',
     deadlineParams,
@@ -35,7 +35,7 @@ export const callingParams = {
     throttleParams,
     off('Client throttling', 'Sends fewer requests while only few succeed.'),
   ),
-  ...policyParams('limiter', rateLimitParams, off('Own rate limit', 'Limits the rate of its own requests.')),
+  ...policyParams('limiter', rateLimitParams, off('Client-side rate limit', 'Limits the rate of its own requests.')),
 };
 
 /** The names of the parameters that begin with the name of a switch. */

@@ -10,7 +10,7 @@ import { ASKING } from './step-words';
 export const sessionParams = {
   sessions: int({
     title: 'Sessions',
-    help: 'Number of users. Each user has one session and waits for an answer before the next request.',
+    help: 'Number of users. Each user has one session and waits for a response before the next request.',
     unit: '',
     min: 0,
     max: 1000,
@@ -19,17 +19,17 @@ export const sessionParams = {
   }),
   thinkTimeMs: real({
     title: 'Think time',
-    help: 'Mean pause of a session between an answer and the next operation.',
+    help: 'Mean pause of a session between a response and the next operation.',
     unit: 'ms',
     min: 0,
     max: 600_000,
     default: 200,
     logScale: true,
   }),
-  thinkShape: shapeParam('Think time shape', 'exponential'),
+  thinkShape: shapeParam('Think time distribution', 'exponential'),
   writeRatio: real({
     title: 'Writes',
-    help: 'Share of operations that write.',
+    help: 'Fraction of operations that write.',
     unit: '',
     min: 0,
     max: 1,
@@ -205,7 +205,7 @@ export function byHand<C, S extends Sessions>(
     title,
     help,
     refuse: (state: S) =>
-      state.durable.open[BY_HAND] === null ? null : 'The last operation started by hand has no answer yet.',
+      state.durable.open[BY_HAND] === null ? null : 'The last operation started by hand has no response yet.',
     run: (ctx: C, state: S, arg: string) => {
       begin(ctx, state, BY_HAND, arg);
       return null;

@@ -53,14 +53,14 @@ export const redirects: MetricSpec = counter(
 /** A metric of the run. */
 export const commitLatencyMs: MetricSpec = histogram(
   'ms',
-  'time from a command to its answer, measured at the leader',
+  'latency of a command, measured at the leader',
   'less',
 );
 
 /** A metric of the run. */
 export const serverMessages: MetricSpec = counter(
   'messages',
-  'messages of the protocol that servers have sent to each other',
+  'protocol messages that servers have sent to each other',
   'less',
 );
 
@@ -150,12 +150,12 @@ export function commandLetter(message: Sent<CommandMessages>): MessageDescriptio
   }
   const { status, body } = message;
   if (status === 'completed' && body)
-    return { title: 'Answer', says: `${from} answers ${to}`, fields: [['value', body.value ?? 'empty']] };
+    return { title: 'Response', says: `${from} responds to ${to}`, fields: [['value', body.value ?? 'empty']] };
   if (status !== 'rejected' || !body) return null;
   const leader = body.leader === '' ? 'unknown' : body.leader;
   return {
     title: 'Redirect',
-    says: `${from} tells ${to} that it does not lead`,
+    says: `${from} tells ${to} that it is not the leader`,
     fields: [['leader', leader]],
   };
 }

@@ -4,7 +4,7 @@ import { counter, type Context, type MetricSpec } from '../../kernel/index';
 /** A metric of the run. */
 export const conflicts: MetricSpec = counter(
   'entries',
-  'places of the log at which two servers hold different entries that must be equal',
+  'log indexes at which two servers hold different entries that must be equal',
   'less',
 );
 

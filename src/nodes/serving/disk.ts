@@ -5,7 +5,7 @@
 import { copyPlain, real, US_PER_MS, type Context } from '../../kernel/index';
 
 export const diskParam = real({
-  title: 'Disk time',
+  title: 'Disk write latency',
   help: 'How long a server waits for its disk before it sends messages that depend on the write.',
   unit: 'ms',
   min: 0,
@@ -15,7 +15,7 @@ export const diskParam = real({
 });
 
 /** The end of a write, for `steps.events` of a kind. */
-export const DISK_EVENT = { disk: '{me} has saved its change on disk' };
+export const DISK_EVENT = { disk: '{me} has persisted its change to disk' };
 
 export type Disk<Effect> = {
   writing: boolean;

@@ -42,7 +42,7 @@ export function lackingText(has: number, needs: number, vote = 'vote'): VoteCoun
 /** `3 of 5 are a majority`. A broken rule may ask for fewer. */
 export function majorityText({ needs, voters }: Pick<VoteSeats, 'needs' | 'voters'>): string {
   if (needs === null) return 'Old and new members must agree';
-  if (2 * needs <= voters) return `Broken rule: ${needs}\u00a0of\u00a0${voters} may decide`;
+  if (2 * needs <= voters) return `Deliberate bug: ${needs}\u00a0of\u00a0${voters} may decide`;
   return `${needs} of ${voters} ${needs === 1 ? 'is' : 'are'} a\u00a0majority`;
 }
 

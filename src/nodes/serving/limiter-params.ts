@@ -104,7 +104,7 @@ export function limiterSettings({
 
 /** For the kinds that tell their limits to clients. */
 export const limitFields = choice({
-  title: 'Headers of the limit',
+  title: 'Rate limit headers',
   help: 'The version of the IETF draft whose header fields tell a client its limit.',
   options: [
     {

@@ -5,10 +5,10 @@ import { waitingCount, type Station } from './station';
 
 export const disciplineParam = choice({
   title: 'Queue order',
-  help: 'Which waiting request is processed next.',
+  help: 'Which queued request is processed next.',
   options: [
-    { value: 'fifo', title: 'oldest first', help: 'fair, but under overload all requests are late' },
-    { value: 'lifo', title: 'newest first', help: 'unfair, but under overload some requests are in time' },
+    { value: 'fifo', title: 'oldest first (FIFO)', help: 'fair, but under overload all requests are late' },
+    { value: 'lifo', title: 'newest first (LIFO)', help: 'unfair, but under overload some requests are in time' },
   ],
   default: 'fifo',
 });
@@ -23,7 +23,7 @@ export const slowdownParams = {
   }),
   slowsAbove: int({
     title: 'Full speed up to',
-    help: 'So many requests can be in work or in the queue before the server slows down.',
+    help: 'This many requests can be in progress or queued before the server slows down.',
     unit: 'requests',
     min: 1,
     max: 1_000_000,
@@ -33,7 +33,7 @@ export const slowdownParams = {
   }),
   slowdownRatio: real({
     title: 'Slowdown per request',
-    help: 'Each further request adds this share to the time of work. With 0.05, twenty more requests double it.',
+    help: 'Each further request adds this fraction to the service time. With 0.05, twenty more requests double it.',
     unit: '',
     min: 0,
     max: 10,
@@ -54,7 +54,7 @@ export const overloadParams = {
   ...lateParams,
   dropsCancelled: onOff({
     title: 'Drop cancelled requests',
-    help: 'A waiting request leaves the queue when its caller cancels it. A query that has begun runs to its end.',
+    help: 'A queued request leaves the queue when its caller cancels it. A query that has begun runs to its end.',
     default: false,
   }),
   ...slowdownParams,

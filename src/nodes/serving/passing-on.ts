@@ -9,7 +9,7 @@ import { within } from './traits/timeout';
 export const passingParams = {
   dropsLate: {
     ...overloadParams.dropsLate,
-    help: 'Gives the deadline of each request to the databases, and asks none after it. Set it on them too.',
+    help: 'Propagates the deadline of each request to the databases, and queries none after it. Set it on them too.',
   },
   dropsCancelled: {
     ...overloadParams.dropsCancelled,

@@ -5,12 +5,12 @@ const when = { param: 'standby', is: [true] };
 export const standbyParams = {
   standby: onOff({
     title: 'Standby',
-    help: 'One server does all the work. The others keep a copy of its data, and one takes over when it fails. Without this, each server has other data.',
+    help: 'The primary does all the work. The standbys replicate its data, and one takes over when it fails. Without this, each server has its own data.',
     default: false,
     restarts: true,
   }),
   failoverMs: real({
-    title: 'Failover after',
+    title: 'Failover timeout',
     help: 'A standby takes over when the primary has been silent for this time.',
     unit: 'ms',
     min: 500,
@@ -21,7 +21,7 @@ export const standbyParams = {
     when,
   }),
   copies: ref({
-    title: 'Group of copies',
+    title: 'Replica group',
     help: 'The primary and its standbys. The first member is the primary at the start. Empty means its own group.',
     isOwnGroup: true,
     restarts: true,

@@ -5,7 +5,7 @@ import { cvParam, shapeParam } from './distribution-params';
 export const stationParams = {
   workers: int({
     title: 'Workers',
-    help: 'Number of requests processed at the same time.',
+    help: 'Number of requests processed concurrently.',
     unit: '',
     min: 1,
     max: 1000,
@@ -15,12 +15,12 @@ export const stationParams = {
   }),
   queueCapacity: int({
     title: 'Queue size',
-    help: 'Number of requests that can wait. Further requests are refused.',
+    help: 'Number of requests that can be queued. Further requests are rejected.',
     unit: '',
     min: 0,
     max: 1_000_000,
     default: 20,
-    high: 'a million waiting requests fill the memory.',
+    high: 'a million queued requests fill the memory.',
     logScale: true,
   }),
   serviceTimeMs: real({
@@ -32,6 +32,6 @@ export const stationParams = {
     default: 50,
     logScale: true,
   }),
-  serviceShape: shapeParam('Service time shape', 'exponential'),
+  serviceShape: shapeParam('Service time distribution', 'exponential'),
   serviceCv: cvParam('Service time variation', 'serviceShape'),
 };

@@ -219,7 +219,7 @@ export function probeStation(
 
 /** Gauges of every node that serves with a station. */
 export const stationMetrics = {
-  queueLength: gauge('requests', 'requests that wait', 'less', 'memory'),
+  queueLength: gauge('requests', 'queued requests', 'less', 'memory'),
   busyWorkers: gauge('workers', 'workers that process a request', 'neither', 'memory'),
 };
 
@@ -258,6 +258,6 @@ export function queueSlots(
 /** The impact of a station that cannot keep up. */
 export const QUEUED: Impact = {
   metric: 'queueLength',
-  one: 'request waits in the queue',
-  many: 'requests wait in the queue',
+  one: 'request is queued',
+  many: 'requests are queued',
 };

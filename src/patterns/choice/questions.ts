@@ -29,7 +29,7 @@ function priceOf({ trips, shards, rows }: Cost): number {
 
 function byPrice(task: Task): Pick<Criterion, 'basis' | 'mark'> {
   return {
-    basis: 'Measured: the lowest price divided by its own. A trip costs 1, a further shard 0.1, a row 0.001.',
+    basis: 'Measured: the lowest cost divided by its own. A round trip costs 1, a further shard 0.1, a row 0.001.',
     mark: (one, all) => Math.min(...all.map(({ costs }) => priceOf(costs[task]))) / priceOf(one.costs[task]),
   };
 }
@@ -53,7 +53,7 @@ export const CRITERIA: readonly Criterion[] = [
     asks: 'Queries not known yet',
     answers: [{ text: 'Always', weight: 2 }],
     title: 'unknown queries',
-    basis: 'Measured: the share of the four tasks that take one trip.',
+    basis: 'Measured: the fraction of the four tasks that take one round trip.',
     mark: (one) => meanOver(one, ({ trips }) => Number(trips === 1)),
   },
   {
@@ -61,7 +61,7 @@ export const CRITERIA: readonly Criterion[] = [
     topic: 'Shape',
     asks: 'Do fields vary by record?',
     answers: yesOrNo(3),
-    title: 'free fields',
+    title: 'flexible schema',
     basis: 'Not measured: 1 for a family without a schema, 0.5 for one that needs a column of JSON or a map.',
     mark: ({ family }) => (family === 'document' || family === 'keyValue' ? 1 : 0.5),
   },
@@ -76,7 +76,7 @@ export const CRITERIA: readonly Criterion[] = [
   {
     id: 'orders',
     topic: 'Access',
-    asks: 'Lists of the newest?',
+    asks: 'Lists sorted by time?',
     answers: yesOrNo(2),
     title: 'sorted lists',
     ...byPrice('orders'),
@@ -84,18 +84,18 @@ export const CRITERIA: readonly Criterion[] = [
   {
     id: 'friends',
     topic: 'Access',
-    asks: 'Links between records?',
+    asks: 'Relationships between records?',
     answers: yesOrNo(3),
-    title: 'links',
+    title: 'relationships',
     ...byPrice('friends'),
   },
   {
     id: 'transfer',
     topic: 'Consistency',
-    asks: 'Two writes as one?',
+    asks: 'Atomic multi-writes?',
     answers: yesOrNo(5),
     title: 'transactions',
-    basis: 'Measured: 1 when money moves in one trip, so that no crash can come between two writes.',
+    basis: 'Measured: 1 when money moves in one round trip, so that no crash can come between two writes.',
     mark: ({ costs }) => Number(costs.transfer.trips === 1),
   },
   {
@@ -108,7 +108,7 @@ export const CRITERIA: readonly Criterion[] = [
       { text: '100', weight: 8 },
     ],
     title: 'many machines',
-    basis: 'Measured: the share of trips that need one shard only, as a mean of the four tasks.',
+    basis: 'Measured: the fraction of round trips that need one shard only, as a mean of the four tasks.',
     mark: (one) => meanOver(one, ({ spread }) => 1 - spread),
   },
 ];

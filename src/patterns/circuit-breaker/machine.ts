@@ -52,7 +52,7 @@ export const machine = setup({
     },
     open: {
       meta: { title: 'Open' },
-      description: 'Calls are refused at once, so that the callee can recover and callers need not wait.',
+      description: 'Calls are rejected at once, so that the callee can recover and callers need not wait.',
       on: {
         callArrives: { guard: 'openTimeIsOver', target: 'halfOpen' },
         openTimeEnds: 'halfOpen',
@@ -81,7 +81,7 @@ export const machine = setup({
     },
     forcedOpen: {
       meta: { title: 'Forced open' },
-      description: 'Held open by hand: every call is refused until somebody resets the breaker.',
+      description: 'Forced open manually: every call is rejected until somebody resets the breaker.',
       on: { disable: 'disabled', reset: 'closed' },
     },
     disabled: {
@@ -97,17 +97,17 @@ export type BreakerStateName = StateNameOf<typeof machine>;
 /** The machine as the engine runs it. */
 export const compiled = compileMachine(machine, {
   says: {
-    'callEnds tooFewCalls': 'too few calls to judge',
-    'callEnds tooManyFailures': 'too many calls fail',
-    'callEnds tooManySlowCalls': 'too many calls are slow',
-    'halfOpen: callEnds tooFewCalls': 'too few trials to judge',
+    'callEnds tooFewCalls': 'below minimum calls',
+    'callEnds tooManyFailures': 'failure rate too high',
+    'callEnds tooManySlowCalls': 'slow call rate too high',
+    'halfOpen: callEnds tooFewCalls': 'too few trial results',
     'halfOpen: callEnds tooManyFailures': 'the trials fail',
     'halfOpen: callEnds tooManySlowCalls': 'the trials are slow',
     callEnds: 'the trials succeed',
-    'callArrives openTimeIsOver': 'a call comes after the wait',
+    'callArrives openTimeIsOver': 'a call arrives after the wait',
     'callArrives permitIsFree': 'lets a trial through',
     openTimeEnds: 'the wait is over',
-    halfOpenTimeEnds: 'the trials take too long',
+    halfOpenTimeEnds: 'the trials time out',
     forceOpen: 'is forced open',
     disable: 'is disabled',
     reset: 'is reset',

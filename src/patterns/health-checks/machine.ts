@@ -29,8 +29,8 @@ export const machine = setup({
   initial: 'ready',
   states: {
     ready: {
-      meta: { title: 'In service' },
-      description: 'It says that it can serve, and gets requests.',
+      meta: { title: 'Ready' },
+      description: 'It passes its readiness probes, and gets requests.',
       on: {
         readinessFails: [
           { guard: 'unreadyMeansDead', target: 'doomed' },
@@ -40,8 +40,8 @@ export const machine = setup({
       },
     },
     unready: {
-      meta: { title: 'Taken out' },
-      description: 'It lives and cannot serve now. It gets no requests, and is left alone.',
+      meta: { title: 'Not ready' },
+      description: 'It is alive, but fails its readiness probes. It gets no requests, and is not restarted.',
       on: {
         readinessPasses: { guard: 'enoughPassed', target: 'ready' },
         readinessFails: { guard: 'unreadyMeansDead', target: 'doomed' },
@@ -49,13 +49,13 @@ export const machine = setup({
       },
     },
     doomed: {
-      meta: { title: 'To be restarted' },
-      description: 'It is taken for dead. It is started anew as soon as the back-off is over.',
+      meta: { title: 'Restart pending' },
+      description: 'It has failed its liveness probes. It is restarted as soon as the backoff is over.',
       on: { restart: 'starting' },
     },
     starting: {
       meta: { title: 'Starting' },
-      description: 'It has been started anew. It has a while before its silence counts.',
+      description: 'It has been restarted. Failed probes do not count during a grace period.',
       on: {
         livenessPasses: 'unready',
         readinessPasses: { guard: 'enoughPassed', target: 'ready' },

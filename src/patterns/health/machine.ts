@@ -56,7 +56,7 @@ export const machine = setup({
     },
     unhealthy: {
       meta: { title: 'Unhealthy' },
-      description: 'Its probes fail. It gets no requests until enough of them pass in a row.',
+      description: 'Its health checks fail. It gets no requests until enough of them pass in a row.',
       on: {
         probePasses: [
           { guard: 'tooFewProbesPassed', target: 'unhealthy' },
@@ -68,7 +68,7 @@ export const machine = setup({
     },
     ejected: {
       meta: { title: 'Ejected' },
-      description: 'Requests to it failed too often. It gets none for a while, whatever its probes say.',
+      description: 'Requests to it failed too often. It gets none for a while, even if it passes its health checks.',
       on: {
         probeFails: { guard: 'enoughProbesFailed', target: 'unhealthy' },
         ejectionEnds: [{ guard: 'slowStart', target: 'warming' }, { target: 'healthy' }],
@@ -76,7 +76,7 @@ export const machine = setup({
       },
     },
     warming: {
-      meta: { title: 'Warming' },
+      meta: { title: 'Warming up' },
       description: 'It is back and gets a share of requests that grows to the normal one.',
       on: {
         probeFails: { guard: 'enoughProbesFailed', target: 'unhealthy' },

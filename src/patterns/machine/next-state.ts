@@ -19,7 +19,7 @@ export function nextState<Mode extends string, Event extends MachineEvent>(
 
 function stay<Mode extends string>(machine: CompiledMachine<Mode, never>, mode: Mode): MachineStep<Mode> {
   const step = machine.stays.get(mode);
-  if (step === undefined) throw new Error(`The machine ${machine.chart.id} has no mode called ${mode}.`);
+  if (step === undefined) throw new Error(`The machine ${machine.chart.id} has no state called ${mode}.`);
   return step;
 }
 

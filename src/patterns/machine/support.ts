@@ -32,20 +32,20 @@ export function modesOf({ config }: AnyStateMachine): [string, Mode][] {
 /** Checks that a machine has only states. @throws Error otherwise */
 export function requireFlat(machine: AnyStateMachine): void {
   requireOnly(machine, 'it', machine.config, MACHINE_MAY_HAVE);
-  if (typeof machine.config.initial !== 'string') fail(machine, 'it has no initial mode');
+  if (typeof machine.config.initial !== 'string') fail(machine, 'it has no initial state');
 }
 
 /** Checks that a state has only edges and texts. @throws Error otherwise */
 export function requireBare(machine: AnyStateMachine, name: string, mode: Mode): void {
   const { type = 'atomic', on, description } = mode;
-  requireOnly(machine, `the mode ${name}`, mode, STATE_MAY_HAVE);
-  if (type !== 'atomic' && type !== 'final') fail(machine, `the mode ${name} is of type ${type}`);
+  requireOnly(machine, `the state ${name}`, mode, STATE_MAY_HAVE);
+  if (type !== 'atomic' && type !== 'final') fail(machine, `the state ${name} is of type ${type}`);
   if (type === 'final' && on !== undefined) {
-    fail(machine, `the mode ${name} is final and yet has edges; XState would never follow them`);
+    fail(machine, `the state ${name} is final and yet has transitions; XState would never follow them`);
   }
   const title: unknown = (mode.meta as { title?: unknown } | undefined)?.title;
-  if (typeof title !== 'string' || title === '') fail(machine, `the mode ${name} needs a meta.title`);
-  if (description === undefined || description === '') fail(machine, `the mode ${name} needs a description`);
+  if (typeof title !== 'string' || title === '') fail(machine, `the state ${name} needs a meta.title`);
+  if (description === undefined || description === '') fail(machine, `the state ${name} needs a description`);
 }
 
 /**
@@ -62,10 +62,10 @@ export function readEdge(
   requireOnly(machine, where, edge, EDGE_MAY_HAVE);
   const { target } = edge;
   if (typeof target !== 'string') {
-    fail(machine, `${where} must lead to exactly one mode; write the mode itself to stay in it`);
+    fail(machine, `${where} must lead to exactly one state; write the state itself to stay in it`);
   }
   if (!modesOf(machine).some(([name]) => name === target)) {
-    fail(machine, `${where} leads to ${target}, which is no mode`);
+    fail(machine, `${where} leads to ${target}, which is not a state`);
   }
   return { guard: guardName(machine, where, edge.guard), to: target };
 }
@@ -78,9 +78,9 @@ function guardName(machine: AnyStateMachine, where: string, guard: unknown): str
   const guards = machine.implementations.guards as Readonly<Record<string, unknown>>;
   const implementation = guards[guard];
   if (typeof implementation !== 'function')
-    fail(machine, `${where} asks ${guard}, which setup does not have`);
+    fail(machine, `${where} uses ${guard}, which setup does not have`);
   if ('check' in implementation) {
-    fail(machine, `${where} asks ${guard}, which is made with and, or, not or stateIn; write a function`);
+    fail(machine, `${where} uses ${guard}, which is made with and, or, not or stateIn; write a function`);
   }
   return guard;
 }

@@ -28,7 +28,7 @@ export function withWords(chart: StateChart, { says, options = {}, start }: Char
   const edges = chart.edges.map((edge) => {
     const names = namesOf(edge);
     const worded = names.find((name) => name in says);
-    if (worded === undefined) throw new Error(`The machine ${chart.id} has no words for ${names[0]}.`);
+    if (worded === undefined) throw new Error(`The machine ${chart.id} has no label for ${names[0]}.`);
     return { ...edge, says: says[worded], needs: needs(edge.from, edge.to, ...names) };
   });
   const modes = chart.modes.map((mode) => ({ ...mode, needs: needs(mode.id) }));

@@ -24,5 +24,5 @@ export const invariant = defineInvariant<{ sent: number }>({
       memo.broken ||= `${from} sent item ${number} to ${to}, which had requested ${known.limit}.`;
     }
   },
-  holds: ({ sent }) => `${counted(sent, 'item was', 'items were')} sent on request, none without.`,
+  holds: ({ sent }) => `${counted(sent, 'item was', 'items were')} sent, all within the requested demand.`,
 });

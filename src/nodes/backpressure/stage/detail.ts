@@ -16,9 +16,9 @@ const SETTINGS: Readonly<Record<StageContext['params']['policy'], string>> = {
   block: 'blocks when full',
   dropNewest: 'drops the newest when full',
   dropOldest: 'drops the oldest when full',
-  shed: 'refuses when full',
-  credits: 'asks only for what fits',
-  unbounded: 'takes all that comes',
+  shed: 'rejects when full',
+  credits: 'requests only what fits',
+  unbounded: 'unbounded queue',
 };
 
 function head({ params }: Stage): Pick<CardDetail, 'setting' | 'said'> {
@@ -28,9 +28,9 @@ function head({ params }: Stage): Pick<CardDetail, 'setting' | 'said'> {
 function noteOf({ state, params, count, secondUs }: Stage): Remark {
   const level = buffered(state.buffer);
   const danger =
-    params.itemKb > 0 && params.memoryMb > 0 ? 'if this goes on, it runs out of memory' : 'nobody slows down';
+    params.itemKb > 0 && params.memoryMb > 0 ? 'if this goes on, it runs out of memory' : 'no backpressure';
   if (params.policy === 'unbounded') return level > params.bound ? remark('hurts', danger) : remark('calm');
-  if (count('refused', secondUs) > 0) return remark('warns', 'no room left: new items are refused');
+  if (count('refused', secondUs) > 0) return remark('warns', 'buffer full: new items are rejected');
   const pushesBack = params.policy === 'credits' || params.policy === 'block';
   return pushesBack && level >= 0.7 * params.bound
     ? remark('warns', 'backpressure: its sender must wait')
@@ -40,7 +40,7 @@ function noteOf({ state, params, count, secondUs }: Stage): Remark {
 /** The items that fit into the memory, where they are few enough to be drawn. */
 function brimOf({ memoryMb, itemKb }: StageContext['params']): Vessel['brim'] {
   const level = Math.floor((1000 * memoryMb) / itemKb);
-  return level > 0 && level <= MOST_ITEMS ? { level, says: 'end of its memory' } : undefined;
+  return level > 0 && level <= MOST_ITEMS ? { level, says: 'memory limit' } : undefined;
 }
 
 /** What a stage that is down has lost. */
@@ -80,7 +80,7 @@ function buffer(seen: Stage): Vessel {
     : { value: '', says: `${busy} of ${counted(params.workers, 'worker')} busy` };
   return {
     is: 'vessel',
-    name: 'items waiting',
+    name: 'items queued',
     holds: 'items',
     level: buffered(state.buffer),
     limit: isBounded ? params.bound : null,
@@ -111,7 +111,7 @@ function arrows({ node, world, params, count, secondUs, recent }: Watched<StageC
   const sender = world.nodes.find(({ id }) => id === from);
   if (!node.up || !sender?.up || hasFaultyLink(world, node, sender)) return [];
   const item: Arrow = { from, to: node.id, text: 'items', look: 'asks' };
-  if (count('refused', secondUs) > 0) return [item, { ...back, text: 'refused', look: 'repeat' }];
+  if (count('refused', secondUs) > 0) return [item, { ...back, text: 'rejected', look: 'repeat' }];
   if (sender.kind !== STAGE) return [item, { ...back, text: 'accepted', look: 'answers' }];
   const isHeld = (stateOf(sender, STAGE)?.outgoing.length ?? 0) > 0;
   return isHeld && params.policy !== 'unbounded'

@@ -75,9 +75,9 @@ const POLICY_WORDS = {
   block: 'blocks when full',
   dropNewest: 'drops the newest',
   dropOldest: 'drops the oldest',
-  shed: 'refuses when full',
-  credits: 'takes what fits',
-  unbounded: 'has no limit',
+  shed: 'rejects when full',
+  credits: 'uses credits',
+  unbounded: 'is unbounded',
 };
 
 function summary(state: StageState, params: StageContext['params']): NodeSummary {
@@ -143,7 +143,7 @@ export const kind = defineNode({
   params: stageParams,
   metrics: {
     buffered: gauge('items', 'items in the buffer', 'less', 'memory'),
-    atDoor: gauge('items', 'items offered to the stage that wait for a free place', 'less', 'memory'),
+    atDoor: gauge('items', 'items offered to the stage that wait for a free slot', 'less', 'memory'),
     promised: gauge('items', 'items requested that have not arrived', 'neither', 'memory'),
     busyWorkers: gauge('workers', 'workers that process an item', 'neither', 'memory'),
     blockedWorkers: gauge(
@@ -160,12 +160,12 @@ export const kind = defineNode({
     finished: counter('items', 'items processed by the last stage', 'more'),
     passedOn: counter('items', 'items accepted by the next stage', 'more'),
     dropped: counter('items', 'items dropped because the buffer was full', 'less'),
-    refused: counter('items', 'items refused because the buffer was full', 'less'),
-    refusedDownstream: counter('items', 'processed items that the next stage refused', 'less'),
+    refused: counter('items', 'items rejected because the buffer was full', 'less'),
+    refusedDownstream: counter('items', 'processed items that the next stage rejected', 'less'),
     sentAgain: counter('items', 'items sent again because no acknowledgement came', 'less'),
     requestsSent: counter('requests', 'requests for more items'),
     waitMs: histogram('ms', 'time an item waits in the buffer before processing starts', 'less'),
-    ageMs: histogram('ms', 'time from the source to the end of the last stage', 'less'),
+    ageMs: histogram('ms', 'end-to-end latency, from the source to the end of the last stage', 'less'),
   },
   traits: [timeout(DOWNSTREAM, 'answerTimeoutMs')],
   state: createState,
@@ -206,7 +206,7 @@ export const kind = defineNode({
       count('requests.rejected') > 0 ? 'the buffers have filled up, back to {me}' : null,
     impact: [
       { metric: 'itemsLost', one: 'item was lost', many: 'items were lost', stays: true },
-      { metric: 'buffered', one: 'item waits', many: 'items wait' },
+      { metric: 'buffered', one: 'item is queued', many: 'items are queued' },
     ],
   },
   unaffectedBy: { skew: 'compares no clocks' },

@@ -12,17 +12,17 @@ export const stageParams = {
     restarts: true,
   }),
   policy: choice({
-    title: 'When full',
+    title: 'Overflow strategy',
     help: 'What happens to an item that arrives when the buffer is full.',
     options: [
       { value: 'block', title: 'block', help: 'the item waits, and its sender waits too' },
       { value: 'dropNewest', title: 'drop newest', help: 'the new item is lost; its sender is not told' },
       { value: 'dropOldest', title: 'drop oldest', help: 'the oldest item in the buffer is lost' },
-      { value: 'shed', title: 'shed', help: 'the item is refused, and its sender is told' },
+      { value: 'shed', title: 'shed', help: 'the item is rejected, and its sender is told' },
       {
         value: 'credits',
         title: 'credits',
-        help: 'only requested items arrive; clients that do not know requests are refused',
+        help: 'only requested items arrive; clients that do not support credits are rejected',
       },
       {
         value: 'unbounded',
@@ -33,19 +33,19 @@ export const stageParams = {
     default: 'block',
   }),
   bound: int({
-    title: 'Buffer',
-    help: 'Number of items that can wait.',
+    title: 'Buffer size',
+    help: 'Number of items that can be queued.',
     unit: 'items',
     min: 0,
     max: 1_000_000,
     default: 10,
-    high: 'a million waiting items fill the memory.',
+    high: 'a million queued items fill the memory.',
     logScale: true,
     when: bounded,
     advice: [
       {
         above: 1000,
-        says: 'A longer buffer does not make the stage faster: each place adds a service time of waiting.',
+        says: 'A longer buffer does not make the stage faster: each slot adds a service time of waiting.',
       },
       {
         is: [0],
@@ -55,7 +55,7 @@ export const stageParams = {
   }),
   batch: int({
     title: 'Request at least',
-    help: 'Number of places that must be free before the stage requests more items.',
+    help: 'Number of slots that must be free before the stage requests more items.',
     unit: 'items',
     min: 1,
     max: 1_000_000,
@@ -64,14 +64,14 @@ export const stageParams = {
     when: credits,
     atMost: {
       param: 'bound',
-      why: 'so many places are never free, and the stage would never request an item',
+      why: 'so many slots are never free, and the stage would never request an item',
     },
   }),
   forgetsRequested: onOff({
     title: 'Forget earlier requests',
-    help: 'Each request counts all free places, even those that requested items will take.',
+    help: 'Each request counts all free slots, even those that requested items will take.',
     default: false,
-    breaks: 'the stage requests more items than it has places',
+    breaks: 'the stage requests more items than it has slots',
     when: credits,
   }),
   ignoresDemand: onOff({
@@ -122,7 +122,7 @@ export const stageParams = {
     logScale: true,
   }),
   answerTimeoutMs: real({
-    title: 'Resend after',
+    title: 'Resend timeout',
     help: 'Time to wait for an acknowledgement before the item is sent again. A repeated item is processed only once.',
     unit: 'ms',
     min: 1,

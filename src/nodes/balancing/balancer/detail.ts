@@ -22,7 +22,7 @@ function whyOut({ state: { fleet } }: Balancer, id: string): Remark | undefined 
   if (fleet.lookup && at < 0) return remark('warns', 'not in the list: no requests', 'not in the list');
   const isOut =
     at < 0 || fleet.ready?.includes(id) === false || ['unhealthy', 'ejected'].includes(fleet.health[at].mode);
-  return isOut && !fleet.panic ? remark('warns', 'taken out: no requests', 'taken out') : undefined;
+  return isOut && !fleet.panic ? remark('warns', 'unhealthy: no requests', 'unhealthy') : undefined;
 }
 
 /** @param weight its share beside an even one */
@@ -40,7 +40,7 @@ function noteOf(
   );
   if (errors && looksAtLoad && weight > 1.2)
     return remark('hurts', 'looks idle, so it gets more', 'looks idle: gets more');
-  if (errors || timeouts) return remark('hurts', errors ? 'these requests fail' : 'these get no answer');
+  if (errors || timeouts) return remark('hurts', errors ? 'these requests fail' : 'these time out');
   const open = fleet.servers[fleet.candidates.findIndex((one) => one.id === id)].inFlight;
   const others = (fleet.inFlight - open) / (fleet.servers.length - 1);
   if (open >= Math.max(BEHIND.least, BEHIND.times * others) && weight > 0.8)

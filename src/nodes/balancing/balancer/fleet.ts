@@ -193,9 +193,9 @@ export function loadOf({ candidates, routed, health, servers, panic }: Fleet): L
 }
 
 const REASONS: Readonly<Record<string, string>> = {
-  enoughProbesFailed: 'probes failed',
-  tooManyInARow: 'too many bad answers in a row',
-  ratioTooHigh: 'too many bad answers',
+  enoughProbesFailed: 'health checks failed',
+  tooManyInARow: 'too many consecutive errors',
+  ratioTooHigh: 'error rate too high',
 };
 
 /** Records a step of a server's health machine, and sets the timer that the new state needs. */
@@ -213,7 +213,7 @@ export function noteHealth(
   if (change.from === change.to) return;
   const wasUsable = change.from === 'healthy' || change.from === 'warming';
   if (change.to === 'unhealthy') {
-    ctx.log(`${id} removed: ${counted(health.probesFailed, 'failed probe')}`, { about: id });
+    ctx.log(`${id} marked unhealthy: ${counted(health.probesFailed, 'failed health check')}`, { about: id });
     writeOff(ctx, fleet.servers[index]);
   } else if (change.to === 'ejected')
     ctx.log(`${id} ejected: ${REASONS[change.guard] ?? change.event}`, { about: id });

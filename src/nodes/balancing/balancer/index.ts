@@ -327,25 +327,25 @@ export const kind = defineNode({
     explains: ({ state, it, isGone }) => {
       if (state?.fleet.lookup) return staleCopy(state.fleet.lookup, it, isGone);
       return !isGone && state && isHealthy(state.fleet, it)
-        ? '{it} still passes its health checks, so {me} goes on asking it'
+        ? '{it} still passes its health checks, so {me} keeps routing to it'
         : null;
     },
     answers: {
       ...LOOKUP_ANSWERS,
-      unhealthy: '{me} stopped asking {it}, which failed the health checks',
-      ejected: '{me} stopped asking {it}, which failed too often',
-      healthy: '{me} asks {it} now',
-      warming: '{me} asks {it} now, a little at first',
+      unhealthy: '{me} stopped routing to {it}, which failed the health checks',
+      ejected: '{me} stopped routing to {it}, which failed too often',
+      healthy: '{me} routes to {it} now',
+      warming: '{me} routes to {it} now, a little at first',
     },
     until: { mode: 'healthy', says: '{me} does not count {it} as healthy yet' },
   },
   unaffectedBy: { slow: 'forwards requests and does no processing of its own', skew: 'compares no clocks' },
   steps: {
     events: {
-      probe: 'it is time for {me} to probe its servers',
-      turn: 'it is time for {me} to probe one of its servers',
+      probe: 'it is time for {me} to health-check its servers',
+      turn: 'it is time for {me} to health-check one of its servers',
       health: '{me} checks which of its servers may get requests',
-      lost: '{me} gives up a trial request',
+      lost: '{me} times out a trial request',
     },
   },
 });

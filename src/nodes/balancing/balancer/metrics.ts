@@ -10,8 +10,8 @@ export const balancerMetrics = {
     'requests sent to any server because too few servers were healthy',
     'less',
   ),
-  queueLength: gauge('requests', 'requests waiting at the balancer', 'less', 'memory'),
-  responseTimeMs: histogram('ms', 'time from the arrival of a request at the balancer to its answer', 'less'),
+  queueLength: gauge('requests', 'requests queued at the balancer', 'less', 'memory'),
+  responseTimeMs: histogram('ms', 'latency at the balancer, from request to response', 'less'),
   stayedClients: counter(
     'requests',
     'requests that a sticky strategy sent to the last server of their client',

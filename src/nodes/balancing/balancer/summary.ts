@@ -38,7 +38,7 @@ export function summary(
 
 function waitingMeter(line: WaitingLine): NodeSummary['meters'][number] {
   const waiting = lineLength(line);
-  return { label: 'waiting', text: String(waiting), tone: waiting > 0 ? 'warn' : 'calm' };
+  return { label: 'queued', text: String(waiting), tone: waiting > 0 ? 'warn' : 'calm' };
 }
 
 export function machinesOf({ fleet: { candidates, health, servers } }: BalancerView): MachineView[] {

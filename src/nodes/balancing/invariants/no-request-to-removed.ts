@@ -9,7 +9,8 @@ export const invariant = defineInvariant<{ sent: number; trail: Trail }>({
   id: 'no-request-to-removed',
   title: 'No request to a removed server',
   explain:
-    'A server that the balancer has taken out gets no request until it is let in again. The exception: when too few servers are left, requests go to all of them.',
+    'A server that the balancer has marked unhealthy or ejected gets no request until it returns. The ' +
+'exception is panic mode: when too few servers are left, requests go to all of them.',
   on: ['send', 'mode'],
   init: () => ({ sent: 0, trail: createTrail() }),
   observe: (memo, entry, world) => {
@@ -23,9 +24,9 @@ export const invariant = defineInvariant<{ sent: number; trail: Trail }>({
     memo.sent++;
     const health = fleet.health[fleet.candidates.findIndex(({ id }) => id === message.to)];
     if (getsRequests(health, fleet.panic)) return;
-    memo.broken ||= `${message.from} sent a request to ${message.to}, which it held for ${health.mode}.`;
+    memo.broken ||= `${message.from} sent a request to ${message.to}, which it had marked ${health.mode}.`;
     blame(memo.trail, world, message.to);
   },
   blames,
-  holds: ({ sent }) => `${counted(sent, 'request')} went to servers believed well.`,
+  holds: ({ sent }) => `${counted(sent, 'request')} went to servers considered healthy.`,
 });

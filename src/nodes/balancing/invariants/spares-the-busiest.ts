@@ -7,7 +7,7 @@ export const invariant = defineInvariant<{ picks: number }>({
   id: 'spares-the-busiest',
   title: 'Two choices avoid the busiest server',
   explain:
-    'With the power of two choices, no request goes to a server that is busier than all others. The other strategies do not promise this.',
+    'With the power of two choices, no request goes to a server that is busier than all others. The other strategies do not guarantee this.',
   on: ['send'],
   init: () => ({ picks: 0 }),
   observe: (memo, entry, world) => {

@@ -18,7 +18,7 @@ export const invariant = defineInvariant<Memo>({
   id: 'sticky-clients',
   title: 'A client stays on its server',
   explain:
-    'With IP hash, a client changes its server only when that server is taken out, or to return to one that is back. The other strategies do not promise this.',
+    'With IP hash, a client changes its server only when that server is removed, or to return to one that is back. The other strategies do not guarantee this.',
   on: ['send'],
   init: () => ({
     servedBy: new Map(),
@@ -45,7 +45,7 @@ export const invariant = defineInvariant<Memo>({
     const hasStayed = standingOf(dispatcher, before).inServiceSinceUs <= lastUs;
     const hasReturned = standingOf(dispatcher, message.to).fullSinceUs > lastUs;
     if (hasStayed && !hasReturned) {
-      memo.broken = `Client ${client} was moved from ${before}, which is well, to ${message.to}.`;
+      memo.broken = `Client ${client} was moved from ${before}, which is healthy, to ${message.to}.`;
       blameTimes(memo.trail, lastUs);
     }
   },
@@ -54,6 +54,6 @@ export const invariant = defineInvariant<Memo>({
 });
 
 function saysOf(clients: number): string {
-  if (clients === 0) return 'No strategy in use ties clients to servers.';
-  return `Clients tied to servers: ${clients}. None was moved without need.`;
+  if (clients === 0) return 'No sticky strategy is in use.';
+  return `Sticky clients: ${clients}. None was moved needlessly.`;
 }

@@ -133,9 +133,9 @@ export const kind = defineNode({
   glyph: 'server',
   params: checkedServiceParams,
   metrics: {
-    responseTimeMs: histogram('ms', 'time that a request spends in this node', 'less'),
+    responseTimeMs: histogram('ms', 'server latency: time that a request spends in this node', 'less'),
     failedChecks: counter('checks', 'failed health checks of dependencies', 'less'),
-    hung: counter('requests', 'requests that never got an answer', 'less'),
+    hung: counter('requests', 'requests that never got a response', 'less'),
   },
   traits: [timeout('call', 'callTimeoutMs'), timeout('check', 'checkTimeoutMs'), ownPool],
   state: createState,
@@ -147,7 +147,7 @@ export const kind = defineNode({
   actions: {
     deadlock: {
       title: 'Deadlock',
-      help: 'The process hangs: it answers no requests until it is restarted.',
+      help: 'The process hangs: it serves no requests until it is restarted.',
       refuse: ({ process }: CheckedServiceState) =>
         process === 'stuck' ? 'The process hangs already.' : null,
       run: (ctx, state) => {
@@ -169,8 +169,8 @@ export const kind = defineNode({
   }),
   narration: {
     explains: ({ params, it, isGone }) =>
-      isGone && it === params.uses ? 'servers wait for {it}, and then answer without it' : null,
+      isGone && it === params.uses ? 'servers wait for {it}, and then respond without it' : null,
   },
   unaffectedBy: { skew: 'compares no clocks' },
-  steps: { events: { ...SERVING, start: '{me} is through with its start' } },
+  steps: { events: { ...SERVING, start: '{me} finishes starting' } },
 });

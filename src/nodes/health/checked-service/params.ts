@@ -5,12 +5,12 @@ export const checkedServiceParams = {
   ...stationParams,
   needs: ref({
     title: 'Critical dependency',
-    help: 'The node or group that the service needs for every answer. Its health check is critical.',
+    help: 'The node or group that the service needs for every request. Its health check is critical.',
     restarts: true,
   }),
   uses: ref({
     title: 'Optional dependency',
-    help: 'The node or group that only improves answers. Its health check is not critical.',
+    help: 'The node or group that only improves responses. Its health check is not critical.',
     restarts: true,
   }),
   callTimeoutMs: real({
@@ -24,7 +24,7 @@ export const checkedServiceParams = {
   }),
   checkTimeoutMs: real({
     title: 'Check timeout',
-    help: 'How long a health check waits for a dependency. The endpoint answers when all checks have ended.',
+    help: 'How long a health check waits for a dependency. The endpoint responds when all checks have ended.',
     unit: 'ms',
     min: 1,
     max: 600_000,
@@ -33,7 +33,7 @@ export const checkedServiceParams = {
   }),
   startMs: real({
     title: 'Start-up time',
-    help: 'Time that a new process needs before it can answer requests.',
+    help: 'Time that a new process needs before it can serve requests.',
     unit: 'ms',
     min: 0,
     max: 600_000,
@@ -42,7 +42,7 @@ export const checkedServiceParams = {
   }),
   hangRatio: real({
     title: 'Hanging requests',
-    help: 'Share of requests that never get an answer. Health checks always get one.',
+    help: 'Fraction of requests that never get a response. Health checks always get one.',
     unit: '',
     min: 0,
     max: 1,
@@ -50,7 +50,7 @@ export const checkedServiceParams = {
   }),
   deepLiveness: onOff({
     title: 'Deep liveness',
-    help: 'The liveness check also asks the critical dependencies.',
+    help: 'The liveness check also checks the critical dependencies.',
     default: false,
     breaks: 'when a shared dependency is down, all servers are restarted at once',
   }),
@@ -58,7 +58,7 @@ export const checkedServiceParams = {
     title: 'All checks are critical',
     help: 'Health checks treat an optional dependency like a critical one.',
     default: false,
-    breaks: 'servers that could still answer get no requests',
+    breaks: 'servers that could still serve get no requests',
   }),
   probesQueue: onOff({
     title: 'Health checks in the queue',

@@ -11,8 +11,8 @@ export function summary(state: CheckedServiceState, params: CheckedContext['para
   return {
     headline: {
       value: { metric: 'requests.completed', stat: 'rate' },
-      unit: 'answers/s',
-      help: 'successful answers per second',
+      unit: 'req/s',
+      help: 'throughput: successful requests per second',
     },
     chip: chipOf(state),
     meters: [busyMeter(station, params.workers), ...(report?.checks ?? []).slice(0, 2).map(checkMeter)],
@@ -40,5 +40,5 @@ function checkMeter({ name, critical, outcome, tookUs }: CheckResult): NodeSumma
 
 function noteOf({ process }: CheckedServiceState): string | undefined {
   if (process === 'starting') return 'a new process starts';
-  return process === 'stuck' ? 'answers no requests until it is restarted' : undefined;
+  return process === 'stuck' ? 'serves no requests until it is restarted' : undefined;
 }

@@ -46,5 +46,5 @@ export const invariant = defineInvariant<{ sent: number; trail: Trail }>({
     blameTimes(memo.trail, sinceUs);
   },
   blames,
-  holds: ({ sent }) => `${counted(sent, 'request')} went to nodes that could serve, or had just ceased to.`,
+  holds: ({ sent }) => `${counted(sent, 'request')} went to nodes that could serve, or had only just failed.`,
 });

@@ -7,7 +7,7 @@ export const invariant = defineInvariant<{ doomed: number }>({
   id: 'only-dead-restarted',
   title: 'Only dead servers are restarted',
   explain:
-    'No server is restarted that still answers its liveness probes. A server that is only not ready is not restarted.',
+    'No server is restarted that still passes its liveness probes. A server that is only not ready is not restarted.',
   on: ['mode'],
   init: () => ({ doomed: 0 }),
   observe: (memo, entry, world) => {
@@ -18,8 +18,8 @@ export const invariant = defineInvariant<{ doomed: number }>({
     if (!supervisor || !server) return;
     memo.doomed++;
     if (server.known.livenessFailed >= Number(supervisor.node.params.livenessFailures)) return;
-    memo.broken ||= `${supervisor.node.id} had ${machine} restarted, which answered as alive.`;
+    memo.broken ||= `${supervisor.node.id} had ${machine} restarted, which passed its liveness probe.`;
   },
   holds: ({ doomed }) =>
-    `${counted(doomed, 'server was', 'servers were')} restarted, and all had ceased to answer.`,
+    `${counted(doomed, 'server was', 'servers were')} restarted, and all had stopped responding.`,
 });

@@ -19,7 +19,7 @@ function noteOf(
   mode: SupervisionStateName,
   isKept: boolean,
 ): Remark {
-  if (mode === 'ready') return remark('calm', 'answers its probes', 'ready');
+  if (mode === 'ready') return remark('calm', 'passes its probes', 'ready');
   if (isKept) return remark('hurts', 'fails its probes, but stays in use', 'stays in use');
   const server = world.nodes.find((one) => one.id === id);
   if (server?.up && hasFaultyLink(world, node, server))
@@ -37,7 +37,7 @@ function probes(seen: Orchestrator): Lanes {
   const rows = state.watched.map(({ id, known: { mode, restarts, startedAtUs, sinceUs } }) => {
     const action = [
       ...(restarts > 0 ? [{ atUs: startedAtUs, says: 'restart' }] : []),
-      ...(mode === 'unready' && !isKept ? [{ atUs: sinceUs, says: 'taken out' }] : []),
+      ...(mode === 'unready' && !isKept ? [{ atUs: sinceUs, says: 'removed' }] : []),
     ].findLast(({ atUs }) => atUs > nowUs - spanUs);
     const signs = sent.flatMap(({ bar: { to, fromUs, end } }) =>
       to === id && end ? [{ atUs: fromUs, hasFailed: end !== 'answer' }] : [],
@@ -45,12 +45,12 @@ function probes(seen: Orchestrator): Lanes {
     return { name: id, signs, note: noteOf(seen, id, mode, isKept), action };
   });
   const actions = [
-    ...(params.keepsUnready ? [] : ['take out']),
+    ...(params.keepsUnready ? [] : ['remove']),
     ...(params.restarts ? ['restart'] : []),
   ].join(' or ');
   const says = actions
-    ? [`health checks: ${actions} a server that fails`, `${actions} who fails`]
-    : ['nobody acts on failed probes', 'nobody acts'];
+    ? [`health checks: ${actions} a server that fails`, `${actions} on failure`]
+    : ['failed probes are ignored', 'no action'];
   return {
     is: 'attempts',
     form: 'lanes',

@@ -102,7 +102,7 @@ function restartDue(ctx: OrchestratorContext, state: OrchestratorState): void {
 const WORDS: Readonly<Record<SupervisionStateName, string>> = {
   ready: 'is ready and gets requests',
   unready: 'is not ready and gets no requests',
-  doomed: 'does not answer liveness probes',
+  doomed: 'fails its liveness probes',
   starting: 'is restarted',
 };
 
@@ -118,7 +118,7 @@ function note(
   server.lastChange = ctx.changeState(change, id);
   if (change.from === change.to) return;
   ctx.log(
-    `${id} ${change.from === 'starting' && known.mode === 'unready' ? 'lives again' : WORDS[known.mode]}`,
+    `${id} ${change.from === 'starting' && known.mode === 'unready' ? 'is alive again' : WORDS[known.mode]}`,
     { about: id },
   );
   if (known.mode === 'doomed' && known.restartAtUs > ctx.nowUs) {
@@ -165,7 +165,7 @@ function summary(state: OrchestratorState, params: OrchestratorContext['params']
     headline: {
       value: `${ready} of ${watched.length}`,
       unit: 'ready',
-      help: 'servers that report to be ready',
+      help: 'servers that report ready',
     },
     chip: doubts(state, params) ? { text: 'distrusts its probes', tone: 'warn' } : undefined,
     meters: [
@@ -193,7 +193,7 @@ export const kind = defineNode({
   glyph: 'gateway',
   params: orchestratorParams,
   metrics: {
-    readyServers: gauge('servers', 'servers that report to be ready', 'more', 'knowledge'),
+    readyServers: gauge('servers', 'servers that report ready', 'more', 'knowledge'),
     removals: counter('times', 'times a server was removed from service', 'less'),
     restarts: counter('times', 'times a server was restarted', 'less'),
   },
@@ -225,9 +225,9 @@ export const kind = defineNode({
   narration: {
     explains: ({ me, it, count }) =>
       it === me && count('restarts') > 0
-        ? 'its probes get no answer, so {me} restarts healthy servers'
+        ? 'its probes time out, so {me} restarts healthy servers'
         : null,
-    answers: { unready: '{me} took {it} out', doomed: '{me} restarted {it}', ready: '{me} lets {it} serve' },
+    answers: { unready: '{me} marked {it} not ready', doomed: '{me} restarted {it}', ready: '{me} lets {it} serve' },
     until: { mode: 'ready', says: '{me} does not count {it} as ready yet' },
     neededOnly: 'when a server fails',
   },
@@ -236,7 +236,7 @@ export const kind = defineNode({
     messages: { live: 'liveness probe', ready: 'readiness probe' },
     events: {
       probe: '{me} probes its servers',
-      'back-off': '{me} has waited long enough to restart a server',
+      'back-off': 'the restart backoff of {me} ends',
     },
   },
 });

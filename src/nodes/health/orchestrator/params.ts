@@ -27,7 +27,7 @@ export const orchestratorParams = {
   }),
   probeTimeoutMs: real({
     title: 'Probe timeout',
-    help: 'A probe that has no answer after this time has failed.',
+    help: 'A probe with no response after this time has failed.',
     unit: 'ms',
     min: 1,
     max: 600_000,
@@ -42,8 +42,8 @@ export const orchestratorParams = {
     breaks: 'servers that report that they are not ready get requests',
   }),
   readinessFailures: int({
-    title: 'Failures to remove',
-    help: 'After this number of failed readiness probes in a row, a server gets no more requests.',
+    title: 'Readiness failure threshold',
+    help: 'After this many consecutive failed readiness probes, a server gets no more requests.',
     unit: 'probes',
     min: 1,
     max: 100,
@@ -52,8 +52,8 @@ export const orchestratorParams = {
     when: removing,
   }),
   readinessSuccesses: int({
-    title: 'Successes to return',
-    help: 'After this number of successful readiness probes in a row, a server gets requests again.',
+    title: 'Readiness success threshold',
+    help: 'After this many consecutive successful readiness probes, a server gets requests again.',
     unit: 'probes',
     min: 1,
     max: 100,
@@ -67,8 +67,8 @@ export const orchestratorParams = {
     default: true,
   }),
   livenessFailures: int({
-    title: 'Failures to restart',
-    help: 'After this number of failed liveness probes in a row, a server is restarted.',
+    title: 'Liveness failure threshold',
+    help: 'After this many consecutive failed liveness probes, a server is restarted.',
     unit: 'probes',
     min: 1,
     max: 100,
@@ -77,7 +77,7 @@ export const orchestratorParams = {
     when: restarting,
   }),
   startUpMs: real({
-    title: 'Start-up time allowed',
+    title: 'Start-up grace period',
     help: 'How long a restarted server may take before its failed probes count.',
     unit: 'ms',
     min: 0,
@@ -87,7 +87,7 @@ export const orchestratorParams = {
     when: restarting,
   }),
   backOffMs: real({
-    title: 'Back-off',
+    title: 'Restart backoff',
     help: 'Wait before the second restart in a row. It doubles with each further restart, up to eight times.',
     unit: 'ms',
     min: 0,
@@ -97,8 +97,8 @@ export const orchestratorParams = {
     when: restarting,
   }),
   doubtsBelow: real({
-    title: 'Distrust probes below',
-    help: 'When a smaller share of the servers is ready, the orchestrator assumes that its probes are wrong: all servers get requests and none is restarted. 0 switches this off.',
+    title: 'Panic threshold',
+    help: 'When a smaller fraction of the servers is ready, the orchestrator assumes that its probes are wrong: all servers get requests and none is restarted. 0 switches this off.',
     unit: '',
     min: 0,
     max: 1,

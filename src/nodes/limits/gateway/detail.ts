@@ -39,7 +39,7 @@ function buckets(seen: Gateways): Vessel {
 
 function head(seen: Gateways): Omit<CardDetail, 'widgets'> {
   const { params, node, members } = seen;
-  if (!params.limiter) return { setting: 'let everybody in', said: NO_NUMBER };
+  if (!params.limiter) return { setting: 'allow all requests', said: NO_NUMBER };
   const isOne = countsAlone(params) && members.length > 1;
   return { setting: isOne ? `the buckets of ${node.id}` : 'a request costs a token', said: NO_NUMBER };
 }
@@ -73,8 +73,8 @@ function arrows(seen: Watched<Params>): Arrow[] {
     const all: (Arrow | false)[] = [
       came.length > 0 && { ...asks, from: id, to: node.id, isHeavy: isHeavy(came) },
       hasNoToken
-        ? { from: node.id, to: id, text: 'refused: no token|no token', look: 'repeat' }
-        : isFull && { ...full, from: node.id, to: id, text: 'refused' },
+        ? { from: node.id, to: id, text: 'rejected: no token|no token', look: 'repeat' }
+        : isFull && { ...full, from: node.id, to: id, text: 'rejected' },
       passed.length > 0 && { ...asks, from: node.id, to: params.to, isHeavy: isHeavy(passed), at: on },
       isFull && { ...full, from: params.to, to: node.id, at: back },
     ];
@@ -90,9 +90,9 @@ function gate(seen: Watched): Lent {
   const retries = sentOf(seen).filter(
     ({ message }) => message.to === node.id && message.attempt > 1 && message.sentAtUs > nowUs - US_PER_S,
   ).length;
-  const lanes: GateLane[] = [{ who: `${passed}/s`, perSec: 4 * passed, passed: 1, ends: ['go in', 'in'] }];
-  if (held > 0) lanes.push({ who: `${held}/s`, perSec: 4 * held, passed: 0, ends: ['held back', 'held'] });
-  const name = limiter ? `limit: ${Number(limiterLimit)}/s` : 'open gate';
+  const lanes: GateLane[] = [{ who: `${passed}/s`, perSec: 4 * passed, passed: 1, ends: ['allowed', 'in'] }];
+  if (held > 0) lanes.push({ who: `${held}/s`, perSec: 4 * held, passed: 0, ends: ['limited', 'held'] });
+  const name = limiter ? `limit: ${Number(limiterLimit)}/s` : 'no limit';
   return {
     said: retries > 0 && !limiter ? { value: retries, says: 'retries/s', stress: 'warns' } : NO_NUMBER,
     widgets: [{ is: 'gates', gates: [{ name, isOff: !limiter }], lanes }],

@@ -217,13 +217,13 @@ function summary(
   return {
     headline: {
       value: { metric: 'letIn', stat: 'rate' },
-      unit: 'let in/s',
+      unit: 'allowed/s',
       help: 'requests accepted per second',
     },
     chip: { text: limiter ? title : 'no limit', tone: limiter ? 'muted' : 'chosen' },
     meters: [
-      { label: 'refused', text: { metric: 'refused', stat: 'rate' }, unit: '/s' },
-      ...(queues ? [{ label: 'held', text: String(held) }] : []),
+      { label: 'rejected', text: { metric: 'refused', stat: 'rate' }, unit: '/s' },
+      ...(queues ? [{ label: 'delayed', text: String(held) }] : []),
       ...(limiter && !countsAlone(params)
         ? [{ label: 'without the store', text: { metric: 'undecided', stat: 'rate' as const }, unit: '/s' }]
         : []),
@@ -241,9 +241,9 @@ export const kind = defineNode({
   metrics: {
     letIn: counter('requests', 'requests forwarded'),
     refused: counter('requests', 'requests above the limit'),
-    undecided: counter('requests', 'requests accepted or refused without an answer of the store', 'less'),
+    undecided: counter('requests', 'requests accepted or rejected without a response from the store', 'less'),
     held: gauge('requests', 'requests that wait in the leaky bucket', 'less', 'memory'),
-    storeTimeMs: histogram('ms', 'time until the store answers', 'less'),
+    storeTimeMs: histogram('ms', 'time until the store responds', 'less'),
   },
   traits: [timeout('to', 'toTimeoutMs'), timeout('store', 'storeTimeoutMs'), skippingDead],
   state: (ctx: GatewayContext): GatewayState => ({
@@ -266,9 +266,9 @@ export const kind = defineNode({
     explains: ({ count, params, isGone }) => {
       if (count('undecided') > 0)
         return params.storeDown === 'open'
-          ? 'the gateways fail open: they let everybody in, without a limit'
-          : 'the gateways fail closed: they refuse everybody';
-      return !isGone && count('refused') > 0 ? 'gateways refuse only those who are over their limit' : null;
+          ? 'the gateways fail open: they allow every request, without a limit'
+          : 'the gateways fail closed: they reject every request';
+      return !isGone && count('refused') > 0 ? 'gateways reject only clients that are over their limit' : null;
     },
     impact: [
       {

@@ -12,8 +12,8 @@ export const gatewayParams = {
     help: 'The node that gets the accepted requests.',
   }),
   toTimeoutMs: real({
-    title: 'Answer timeout',
-    help: 'How long the gateway waits for the answer of that node.',
+    title: 'Upstream timeout',
+    help: 'How long the gateway waits for a response from that node.',
     unit: 'ms',
     min: 1,
     max: 600_000,
@@ -21,14 +21,14 @@ export const gatewayParams = {
     logScale: true,
   }),
   stamps: onOff({
-    title: 'Stamp the time',
+    title: 'Add a timestamp',
     help: 'Each request that the gateway forwards gets the time of its clock.',
     default: false,
   }),
   ...policyParams('limiter', limiterParams, {
     type: 'switch',
     title: 'Rate limit',
-    help: 'Refuses requests above the limit.',
+    help: 'Rejects requests above the limit.',
     default: true,
   }),
   limitFields: { ...limitFields, when: limiting },
@@ -70,7 +70,7 @@ export const gatewayParams = {
   }),
   readsThenWrites: onOff({
     title: 'Read, then write',
-    help: 'The gateway reads the counter, decides and writes it back. Normally the store does this in one step.',
+    help: 'The gateway reads the counter, decides and writes it back. Normally the store does this atomically.',
     default: false,
     breaks: 'gateways that read the same counter all accept a request',
     when: shared,
@@ -87,7 +87,7 @@ export const gatewayParams = {
   }),
   storeDown: choice({
     title: 'If the store fails',
-    help: 'What happens to a request when the store does not answer.',
+    help: 'What happens to a request when the store does not respond.',
     options: [
       {
         value: 'open',
@@ -97,7 +97,7 @@ export const gatewayParams = {
       {
         value: 'closed',
         title: 'fail closed',
-        help: 'requests are refused: there is no service while the store is down',
+        help: 'requests are rejected: there is no service while the store is down',
       },
     ],
     default: 'open',

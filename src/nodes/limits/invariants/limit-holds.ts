@@ -25,7 +25,7 @@ export const invariant = defineInvariant<LimitMemo>({
       const settings = sound(verdict.settings);
       const waitUs = idealWaitUs(memo, verdict, settings);
       if (waitUs > 0) {
-        memo.broken ||= `Client ${verdict.key} was let in ${seconds(waitUs)} before its limit allows.`;
+        memo.broken ||= `Client ${verdict.key} was admitted ${seconds(waitUs)} before its limit allows.`;
         blame(memo.trail, world, verdict.key);
       }
       chargeIdeal(memo, verdict, settings);
@@ -33,5 +33,5 @@ export const invariant = defineInvariant<LimitMemo>({
   },
   blames,
   holds: ({ verdicts }) =>
-    `${counted(verdicts, 'request was', 'requests were')} judged, none let in beyond its limit.`,
+    `${counted(verdicts, 'request was', 'requests were')} checked, none admitted beyond its limit.`,
 });

@@ -32,7 +32,7 @@ export const invariant = defineInvariant<LimitMemo>({
       const limit = mostOf(verdict.settings);
       const log: LimiterSettings = { ...verdict.settings, algorithm: 'slidingLog', limit };
       if (idealWaitUs(memo, verdict, log) > 0) {
-        memo.broken ||= `Client ${verdict.key} got more than ${counted(limit, 'request')} into one stretch.`;
+        memo.broken ||= `Client ${verdict.key} got more than ${counted(limit, 'request')} in one window.`;
         blame(memo.trail, world, verdict.key);
       }
       chargeIdeal(memo, verdict, log);
@@ -40,5 +40,5 @@ export const invariant = defineInvariant<LimitMemo>({
   },
   blames,
   holds: ({ verdicts }) =>
-    `${counted(verdicts, 'request was', 'requests were')} judged, no stretch held too many.`,
+    `${counted(verdicts, 'request was', 'requests were')} checked, no window held too many.`,
 });

@@ -13,8 +13,8 @@ import {
 /** Clients within their limit get service. */
 export const invariant = defineInvariant<LimitMemo>({
   id: 'no-needless-refusal',
-  title: 'No request is refused without need',
-  explain: 'A request is refused only if a single limiter that sees every request would refuse it.',
+  title: 'No request is rejected needlessly',
+  explain: 'A request is rejected only if a single limiter that sees every request would reject it.',
   on: DECIDING_ENTRIES,
   init: limitMemo,
   check: (memo, world, only) => {
@@ -23,10 +23,10 @@ export const invariant = defineInvariant<LimitMemo>({
       if (verdict.allowed) {
         if (!memo.letIn.includes(verdict.request)) chargeIdeal(memo, verdict, settings);
       } else if (idealWaitUs(memo, verdict, settings) === 0) {
-        memo.broken ||= `Client ${verdict.key} was refused although it was within its limit.`;
+        memo.broken ||= `Client ${verdict.key} was rejected although it was within its limit.`;
       }
     }
   },
   holds: ({ verdicts }) =>
-    `${counted(verdicts, 'request was', 'requests were')} judged, none refused without need.`,
+    `${counted(verdicts, 'request was', 'requests were')} checked, none rejected needlessly.`,
 });

@@ -21,9 +21,9 @@ const BETWEEN_SEARCHES_US = US_PER_S;
 /** A search looks at all open orders. So it is made only after a crash or a loss, until all of them are safe. */
 export const invariant = defineInvariant<Memo>({
   id: 'accepted-ends',
-  title: 'Every accepted order ends',
+  title: 'Every accepted order completes',
   explain:
-    'An order that got 202 Accepted is done, is declined, or is still on a list: in an outbox, in a queue, or among its dead messages.',
+    'An order that got 202 Accepted is done, is declined, or is still stored: in an outbox, in a queue, or in its dead-letter queue.',
   on: ['node', 'timer'],
   init: () => ({
     searchAtUs: Infinity,
@@ -52,7 +52,7 @@ function search(memo: Memo, world: SeenWorld): void {
   memo.searchAtUs = unlisted.length > 0 ? world.nowUs + BETWEEN_SEARCHES_US : Infinity;
   if (lost.length === 0) return;
   const will = lost.length === 1 ? 'it will' : 'they will';
-  memo.broken = `No list has ${counted(lost.length, 'accepted order')} any more, so ${will} never be done.`;
+  memo.broken = `Nothing stores ${counted(lost.length, 'accepted order')} any more, so ${will} never be done.`;
   blameTimes(memo.trail, lost[0].sinceUs);
 }
 

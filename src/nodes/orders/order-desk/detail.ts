@@ -24,11 +24,11 @@ function direct({ node, world, count, nowUs, secondUs }: Watched): CardDetail {
     entries: [
       { at: 1, text: '1. Make each call|1. Call', state: 'settled' },
       down
-        ? { at: 2, text: `2. Wait for ${down.id}, in vain|2. Wait in vain`, state: 'waits' }
-        : { at: 2, text: '2. Wait for the answer|2. Wait', state: 'settled' },
+        ? { at: 2, text: `2. Wait for ${down.id}, time out|2. Time out`, state: 'waits' }
+        : { at: 2, text: '2. Wait for the response|2. Wait', state: 'settled' },
       failed(2 * secondUs) > 0
-        ? { at: 3, text: '3. Answer “failed”', state: 'harm' }
-        : { at: 3, text: '3. Answer “done”', state: 'settled' },
+        ? { at: 3, text: '3. Return “failed”', state: 'harm' }
+        : { at: 3, text: '3. Return “done”', state: 'settled' },
     ],
   };
   const level = failed(nowUs);
@@ -52,7 +52,7 @@ function direct({ node, world, count, nowUs, secondUs }: Watched): CardDetail {
 
 export const detail = defineDetail<DeskState, DeskContext['params']>({
   kind: ORDER_DESK,
-  head: () => ({ noun: 'shop', setting: 'answers at once', said: NO_NUMBER }),
+  head: () => ({ noun: 'shop', setting: 'responds at once', said: NO_NUMBER }),
   parts: {
     steps: ({ params: { outbox, queue } }) => ({
       is: 'log',
@@ -64,8 +64,8 @@ export const detail = defineDetail<DeskState, DeskContext['params']>({
           text: `1. Put the order into ${outbox ? 'the outbox' : queue}|1. Store the order`,
           state: 'settled',
         },
-        { at: 2, text: '2. Answer “accepted”', state: 'settled' },
-        { at: 3, text: '3. Tell the result later', state: 'settled' },
+        { at: 2, text: '2. Return “accepted”', state: 'settled' },
+        { at: 3, text: '3. Report the result later', state: 'settled' },
       ],
     }),
   },

@@ -93,7 +93,7 @@ function chipOf({ durable, hasFailed }: DeskState, hasOutbox: boolean): NodeSumm
   if (hasFailed || held >= PILE) return { text: `${held} in outbox`, tone: 'warn' };
   if (durable.declined > 0) return { text: `${durable.declined} declined late`, tone: 'warn' };
   if (durable.open >= PILE) return { text: 'has a backlog', tone: 'warn' };
-  return { text: hasOutbox ? 'has an outbox' : 'answers at once', tone: 'muted' };
+  return { text: hasOutbox ? 'has an outbox' : 'responds at once', tone: 'muted' };
 }
 
 export const kind = defineNode({
@@ -102,12 +102,12 @@ export const kind = defineNode({
   glyph: 'service',
   params: deskParams,
   metrics: {
-    accepted: counter('orders', 'orders answered with 202 Accepted', 'more'),
-    notQueued: counter('orders', 'orders that failed for want of the queue', 'less'),
+    accepted: counter('orders', 'orders that got 202 Accepted', 'more'),
+    notQueued: counter('orders', 'orders that failed because the queue was unavailable', 'less'),
     ended: counter('orders', 'orders that are done or declined', 'more'),
     open: gauge('orders', 'orders accepted and not done', 'less', 'disk'),
     outbox: gauge('orders', 'orders in the outbox', 'less', 'disk'),
-    openForMs: histogram('ms', 'time from accepting an order to its end', 'less'),
+    openForMs: histogram('ms', 'end-to-end latency, from accepting an order to its completion', 'less'),
   },
   traits: [timeout(TO_QUEUE)],
   disk: () => ({ records: new Map(), open: 0, declined: 0, store: createOutboxStore() }),
@@ -121,13 +121,13 @@ export const kind = defineNode({
   summary: (state, { outbox }) => ({
     headline: {
       value: state.durable.open,
-      unit: 'not done yet',
+      unit: 'pending',
       help: 'orders that are accepted and not done',
     },
     chip: chipOf(state, outbox),
     meters: [
       { label: 'accepted', text: { metric: 'accepted', stat: 'rate' }, unit: '/s' },
-      { label: 'ended', text: { metric: 'ended', stat: 'rate' }, unit: '/s' },
+      { label: 'completed', text: { metric: 'ended', stat: 'rate' }, unit: '/s' },
     ],
   }),
   inspect: ({ durable: { open, declined, store } }) => ({ open, declined, inOutbox: store.outbox.size }),
@@ -147,7 +147,7 @@ export const kind = defineNode({
   },
   unaffectedBy: { skew: 'compares no clocks' },
   steps: {
-    messages: { status: 'question about an order' },
-    events: { checking: '{me} has checked an order', again: '{me} sends the orders of its outbox again' },
+    messages: { status: 'status request' },
+    events: { checking: '{me} has checked an order', again: '{me} resends the orders in its outbox' },
   },
 });

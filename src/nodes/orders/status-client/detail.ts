@@ -90,7 +90,7 @@ function arrowsOf({ world }: Clients, sent: Sent): Arrow[] {
     look,
     text: isCall ? 'call' : 'order',
     ...(world.nodes.some(({ id, params }) => id === from && params.queue === to) && { across: 0.5 }),
-    ...(fate === 'lost' && { note: 'no answer' }),
+    ...(fate === 'lost' && { note: 'timed out' }),
   };
   const answer = isCall ? answerOf(sent) : undefined;
   if (!answer) return [arrow];

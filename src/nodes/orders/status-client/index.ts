@@ -121,9 +121,9 @@ export const kind = defineNode({
   summary: ({ open }) => ({
     headline: { value: { metric: 'requests.arrived', stat: 'rate' }, unit: '/s', help: 'orders per second' },
     meters: [
-      { label: 'answered after', text: { metric: 'answeredMs', stat: 'mean' }, unit: 'ms' },
-      { label: 'done after', text: { metric: 'doneMs', stat: 'mean' }, unit: 'ms' },
-      { label: 'end unknown', text: String(open) },
+      { label: 'response in', text: { metric: 'answeredMs', stat: 'mean' }, unit: 'ms' },
+      { label: 'done in', text: { metric: 'doneMs', stat: 'mean' }, unit: 'ms' },
+      { label: 'result unknown', text: String(open) },
     ],
   }),
   inspect: ({ rate, open }) => ({ ratePerSec: rate, endUnknown: open }),
@@ -138,5 +138,5 @@ export const kind = defineNode({
     ],
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
-  steps: { events: { check: '{me} asks for the status of an order' } },
+  steps: { events: { check: '{me} polls the status of an order' } },
 });

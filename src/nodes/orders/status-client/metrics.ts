@@ -1,18 +1,18 @@
 import { counter, histogram, type MetricSpec } from '../../../kernel/index';
 
 export const statusClientMetrics: Readonly<Record<string, MetricSpec>> = {
-  answeredMs: histogram('ms', 'time until an order has a good answer', 'less'),
+  answeredMs: histogram('ms', 'latency until an order has a successful response', 'less'),
   doneMs: histogram('ms', 'time until an order is done, counted when the client learns of it', 'less'),
-  failures: counter('orders', 'orders without a good answer', 'less'),
+  failures: counter('orders', 'orders without a successful response', 'less'),
   failuresWithoutPart: counter(
     'orders',
-    'orders without a good answer among those that need one part less',
+    'orders without a successful response among those that skip one step',
     'less',
   ),
-  accepted: counter('orders', 'orders answered with 202 Accepted'),
+  accepted: counter('orders', 'orders that got 202 Accepted'),
   done: counter('orders', 'orders known to be done', 'more'),
-  declinedAtOnce: counter('orders', 'orders declined in their answer'),
+  declinedAtOnce: counter('orders', 'orders declined in their response'),
   declinedLater: counter('orders', 'orders declined after they were accepted', 'less'),
   wronglyDone: counter('orders', 'orders shown as done, and declined later', 'less'),
-  neverHeardOf: counter('orders', 'accepted orders whose end the client never learns', 'less'),
+  neverHeardOf: counter('orders', 'accepted orders whose result the client never learns', 'less'),
 };

@@ -4,28 +4,28 @@ import { sourceParams } from '../../serving/traffic-source/params';
 const { ratePerSec, arrivals, timeoutMs } = sourceParams;
 
 export const statusClientParams = {
-  to: ref({ title: 'Sends to', help: 'The node that gets the orders, and is asked for their status.' }),
+  to: ref({ title: 'Sends to', help: 'The node that gets the orders, and is polled for their status.' }),
   ratePerSec: { ...ratePerSec, title: 'Orders', help: 'Number of orders per second.', when: undefined },
   arrivals: { ...arrivals, when: undefined },
   timeoutMs: {
     ...timeoutMs,
-    help: 'How long a client waits for an answer. It gives slow orders up when this is short.',
+    help: 'How long a client waits for a response. Slow orders time out when this is short.',
     min: 1,
     atMost: undefined,
     advice: undefined,
   },
-  without: ref({ title: 'Needless part', help: 'The part that some orders do not need.', talks: false }),
+  without: ref({ title: 'Optional step', help: 'The service that some orders do not need.', talks: false }),
   withoutRatio: real({
-    title: 'Orders without that part',
-    help: 'Share of orders that do without the needless part, as a download needs no stock.',
+    title: 'Orders that skip it',
+    help: 'Fraction of orders that skip the optional step, as a download needs no stock.',
     unit: '',
     min: 0,
     max: 1,
     default: 0,
   }),
   pollMs: real({
-    title: 'First status check',
-    help: 'Wait after 202 Accepted until the client asks for the status. The wait doubles each time, up to eight times this.',
+    title: 'First status poll',
+    help: 'Wait after 202 Accepted until the client polls the status. The wait doubles each time, up to eight times this.',
     unit: 'ms',
     min: 10,
     max: 60_000,
@@ -34,8 +34,8 @@ export const statusClientParams = {
     logScale: true,
   }),
   patienceSec: real({
-    title: 'Patience',
-    help: 'How long a client asks for the status of an order.',
+    title: 'Polling timeout',
+    help: 'How long a client polls the status of an order.',
     unit: 's',
     min: 1,
     max: 3600,

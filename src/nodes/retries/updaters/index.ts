@@ -101,7 +101,7 @@ function nextRound(ctx: UpdatersContext, state: UpdatersState): void {
 
 function summary(state: UpdatersState, params: UpdatersContext['params']): NodeSummary {
   return {
-    headline: { value: state.left, unit: 'to go', help: 'updaters whose write was not accepted yet' },
+    headline: { value: state.left, unit: 'pending', help: 'updaters whose write was not accepted yet' },
     chip: { text: `round ${state.round}`, tone: 'muted' },
     meters: [
       {
@@ -110,7 +110,7 @@ function summary(state: UpdatersState, params: UpdatersContext['params']): NodeS
         ratio: state.updaters.length > 0 ? 1 - state.left / state.updaters.length : 0,
       },
       { label: 'writes', text: String(state.writes) },
-      { label: 'refused', text: { metric: 'conflicts', stat: 'rate' }, unit: '/s' },
+      { label: 'conflicts', text: { metric: 'conflicts', stat: 'rate' }, unit: '/s' },
     ],
     note:
       state.note === ''
@@ -127,7 +127,7 @@ export const kind = defineNode({
   params: updatersParams,
   metrics: {
     unfinished: gauge('updaters', 'updaters that have not finished their update', 'less', 'knowledge'),
-    conflicts: counter('writes', 'writes refused because another write came first', 'less'),
+    conflicts: counter('writes', 'writes rejected because another write came first', 'less'),
     noAnswers: counter('calls', 'calls to the store that failed for another reason', 'less'),
     roundTimeMs: histogram('ms', 'time from the start of a round to its last update', 'less'),
     roundWrites: histogram('writes', 'writes sent in one round', 'less'),
@@ -163,7 +163,7 @@ export const kind = defineNode({
   roots: [ROUND],
   steps: {
     events: {
-      again: 'a writer of {me} tries again',
+      again: 'a writer of {me} retries',
       round: 'it is time for the next round of the writers of {me}',
     },
   },

@@ -19,7 +19,7 @@ function slotOf(node: SeenNode, nowUs: number): Slot {
     id: node.id,
     title: node.id,
     state: late > 0 ? 'stale' : length >= LONG ? 'warns' : 'held',
-    note: length > 0 ? [`${length} waiting`] : [station ? 'no queue' : 'down'],
+    note: length > 0 ? [`${length} queued`] : [station ? 'no queue' : 'down'],
     dots: [{ look: 'repeat', count: length }],
     dotRoom: Number(node.params.queueCapacity),
   };
@@ -32,17 +32,17 @@ export function shards(seen: Watched): Lent {
   const failed = rate('requests.timedOut') + rate('requests.rejected');
   const isFailing = failed > rate('requests.completed');
   const isCrowded = slots.some(({ state }) => state !== 'held');
-  const asks = asked.length > 1 ? `asks all ${slots.length} shards` : 'asks only one shard';
+  const asks = asked.length > 1 ? `queries all ${slots.length} shards` : 'queries only one shard';
   const words = [`each ${names.words?.read ?? 'read'} ${asks}`, asks];
   const caller = sentOf(seen).findLast(({ message }) => message.to === node.id)?.message.from;
   const back: Pick<Arrow, 'text' | 'look'> = isFailing
     ? { text: 'errors', look: 'wrong' }
-    : { text: 'answers', look: 'answers' };
+    : { text: 'results', look: 'answers' };
   return {
     setting: 'the database',
     said: isFailing
       ? { value: Math.round(failed), says: 'queries/s fail', stress: 'hurts' }
-      : { value: Math.round(rate('requests.completed')), says: 'answers/s' },
+      : { value: Math.round(rate('requests.completed')), says: 'req/s' },
     widgets: [{ is: 'slots', slots, more: 0, caption: { words, stress: isCrowded ? 'warns' : 'calm' } }],
     arrows: caller
       ? [

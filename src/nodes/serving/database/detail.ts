@@ -83,7 +83,7 @@ function failures(seen: Database): Slots | null {
     is: 'slots',
     slots: [],
     more: 0,
-    lists: [{ title: `${refused} refused: no room`, stress: 'hurts', items }],
+    lists: [{ title: `${refused} rejected: no room`, stress: 'hurts', items }],
   };
 }
 
@@ -122,7 +122,7 @@ function values(seen: Watched<Params>): Slots {
       id: key,
       title: keyWord(seen, key),
       state: isOld ? 'dim' : 'held',
-      note: isOld ? [`the old ${seen.names.words?.thing ?? 'value'}`, 'old'] : [],
+      note: isOld ? [`stale ${seen.names.words?.thing ?? 'value'}`, 'stale'] : [],
       value: valueWord(seen, key, value),
     };
   });

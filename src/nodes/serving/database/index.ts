@@ -143,7 +143,7 @@ function summary(state: DatabaseState, params: DatabaseContext['params']): NodeS
     headline: {
       value: { metric: 'responseTimeMs', stat: 'mean' },
       unit: 'ms per query',
-      help: 'mean time per query',
+      help: 'mean query latency',
     },
     chip: rows > 0 ? { text: counted(rows, 'row'), tone: 'muted' } : undefined,
     meters: [
@@ -166,14 +166,14 @@ export const kind = defineNode({
   takes: 'data',
   params: databaseParams,
   metrics: {
-    queueLength: gauge('queries', 'queries that wait', 'less', 'memory'),
+    queueLength: gauge('queries', 'queued queries', 'less', 'memory'),
     busyWorkers: gauge('workers', 'workers that process a query', 'neither', 'memory'),
-    responseTimeMs: histogram('ms', 'time that a query spends in this node', 'less'),
+    responseTimeMs: histogram('ms', 'server latency of a query', 'less'),
     reads: counter('reads', 'reads served', 'less'),
-    writes: counter('writes', 'writes that took effect; each write in a batch counts'),
+    writes: counter('writes', 'writes applied; each write in a batch counts'),
     conflicts: counter(
       'writes',
-      'writes refused because the row had changed since their writer read it',
+      'writes rejected because the row had changed since their writer read it',
       'less',
     ),
   },

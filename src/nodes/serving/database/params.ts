@@ -33,8 +33,8 @@ export const databaseParams = {
     logScale: true,
   }),
   writeFailureRatio: real({
-    title: 'Failing writes',
-    help: 'Share of writes that fail with an error. A batch fails as a whole.',
+    title: 'Write error rate',
+    help: 'Fraction of writes that fail with an error. A batch fails as a whole.',
     unit: '',
     min: 0,
     max: 1,
@@ -48,7 +48,7 @@ export const databaseParams = {
   }),
   ...overloadParams,
   answerKb: {
-    ...sizeParam('Answer size', 'Size of its answer to a read. With 0 the clients say it.'),
+    ...sizeParam('Response size', 'Size of its response to a read. With 0 the clients set it.'),
     restarts: true,
   },
 };

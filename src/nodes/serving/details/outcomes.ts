@@ -19,7 +19,7 @@ export function outcomesOf({ count }: Watched, older = 0): List {
     );
   const [answered, failed] = [ended('completed'), ended('timedOut') + ended('rejected') + ended('failed')];
   return {
-    title: failed > 0 ? `${failed} of ${answered + failed} failed` : `${answered} answered`,
+    title: failed > 0 ? `${failed} of ${answered + failed} failed` : `${answered} succeeded`,
     note: older > 0 ? `${older} s earlier` : 'last second',
     stress: failed > 0 ? 'hurts' : 'calm',
     items: [...itemsOf(failed, 'failed'), ...itemsOf(answered, 'asks')],

@@ -26,11 +26,11 @@ export const invariant = defineInvariant<Memo>({
     const out = callsOut(node, key, bulkhead);
     const { size } = bulkhead.pool;
     if (out > size) {
-      memo.broken ||= `${from} had ${counted(out, 'call')} out to ${to}, and has ${counted(size, 'permit')} for it.`;
+      memo.broken ||= `${from} had ${counted(out, 'call')} in flight to ${to}, and has ${counted(size, 'permit')} for it.`;
       const others = node.calls.filter((call, slot) => call.id > 0 && call.key === key && slot !== callSlot);
       blameTimes(memo.trail, ...others.map(({ startedAtUs }) => startedAtUs));
     } else if (out > memo.most) memo.most = out;
   },
   blames,
-  holds: ({ most }) => `At most ${counted(most, 'call was', 'calls were')} out behind one bulkhead.`,
+  holds: ({ most }) => `At most ${counted(most, 'call was', 'calls were')} in flight behind one bulkhead.`,
 });

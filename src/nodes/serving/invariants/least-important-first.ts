@@ -16,9 +16,9 @@ interface Memo {
 /** The guarantee of load shedding by priority for important requests. */
 export const invariant = defineInvariant<Memo>({
   id: 'least-important-first',
-  title: 'The least important requests are refused first',
+  title: 'Lowest priority is shed first',
   explain:
-    'A service that sheds load by priority refuses no new request while a less important one waits inside.',
+    'A service that sheds load by priority rejects no new request while a less important one is queued.',
   on: ['deliver', 'send'],
   init: () => ({ event: 0, refused: 0, trail: createTrail() }),
   observe: (memo, entry, world) => {
@@ -39,11 +39,11 @@ export const invariant = defineInvariant<Memo>({
     const refused = rankOf(call.payload);
     const lesser = service.station.queue.find((job) => job !== null && rankOf(job.message) < refused);
     if (!lesser) return;
-    memo.broken ||= `${node.id} refused a request of ${RANKS[refused]} priority while one of ${RANKS[rankOf(lesser.message)]} priority waited.`;
+    memo.broken ||= `${node.id} rejected a request of ${RANKS[refused]} priority while one of ${RANKS[rankOf(lesser.message)]} priority waited.`;
     blameTimes(memo.trail, lesser.message.sentAtUs);
   },
   blames,
-  holds: ({ refused }) => `${refused} were refused at a door, nobody before the less important.`,
+  holds: ({ refused }) => `${refused} were shed, none before a request of lower priority.`,
 });
 
 const RANKS = ['low', 'normal', 'high'];

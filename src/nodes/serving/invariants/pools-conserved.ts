@@ -7,7 +7,7 @@ import { bulkheadOf, callsOut } from './support/bulkhead';
 /** The condition for every pool: everything that was taken is in use, and everything else has been returned. */
 export const invariant = defineInvariant<{ checks: number }>({
   id: 'pools-conserved',
-  title: 'Everything taken is returned',
+  title: 'No resource leaks',
   explain:
     'In every service, as many connections and permits are taken as calls are in flight, and as many threads as requests are served. Memory is held only for the requests inside.',
   on: ['deliver', 'work', 'timer', 'call', 'input'],
@@ -20,7 +20,7 @@ export const invariant = defineInvariant<{ checks: number }>({
       memo.broken ||= leakOf(node, service);
     }
   },
-  holds: ({ checks }) => `Looked into the pools ${counted(checks, 'time')}: nothing was missing.`,
+  holds: ({ checks }) => `Checked the pools ${counted(checks, 'time')}: nothing leaked.`,
 });
 
 /** The missing resources in words, or empty. The resources in use are counted with the kernel's own records. */
@@ -31,7 +31,7 @@ function leakOf(node: SeenNode, { connections, dependencies, station }: ServiceS
   const bytes = node.openRequests * Math.round(Number(node.params.requestMb) * 1e6);
   let leak =
     compare('connections', connections.taken, node.calls.length - node.freeCalls.length) ||
-    compare('threads and places in the queue', inside, node.openRequests) ||
+    compare('threads and queue slots', inside, node.openRequests) ||
     compare('bytes', node.memoryBytes, bytes);
   for (const to of dependencies) {
     const key = dependencies.length > 1 ? to : 'downstream';

@@ -72,7 +72,7 @@ function act(ctx: ServiceContext, dependencies: readonly string[], action: strin
 export const serviceActions: Readonly<Record<string, ServiceAction>> = {
   shutDown: {
     title: 'Shut down',
-    help: 'Leaves the registry, answers for the drain time, and stops.',
+    help: 'Deregisters, keeps serving for the drain time, and stops.',
     offered: ({ registersAt }) => registersAt !== '',
     run: (ctx, state) => {
       shutDown(ctx, state);
@@ -95,7 +95,7 @@ export const serviceActions: Readonly<Record<string, ServiceAction>> = {
   ),
   scaleOut: {
     title: 'Add capacity',
-    help: 'Asks the group that it loads from to start its spare members. The request waits in the queue there, and can time out.',
+    help: 'Asks the group that it loads from to start its spare instances. The request waits in the queue there, and can time out.',
     done: '{me} asked for more capacity',
     offered: ({ loadsFrom }) => loadsFrom !== '',
     isUnsearched: true,

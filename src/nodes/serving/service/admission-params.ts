@@ -6,27 +6,27 @@ const adapting = { param: 'adaptive', is: [true] };
 
 export const admissionParams = {
   sheds: onOff({
-    title: 'Priorities',
-    help: 'Important requests are handled first. When the queue is full, the least important request is refused.',
+    title: 'Priority load shedding',
+    help: 'High-priority requests are served first. When the queue is full, the lowest-priority request is rejected.',
     default: false,
   }),
   shedsBlindly: onOff({
-    title: 'Refuse new requests first',
-    help: 'When the queue is full, the new request is refused, even if it is important.',
+    title: 'Reject new requests first',
+    help: 'When the queue is full, the new request is rejected, even if it is important.',
     default: false,
-    breaks: 'an important request is refused while a less important one waits',
+    breaks: 'an important request is rejected while a less important one waits',
     when: shedding,
   }),
   adaptive: onOff({
-    title: 'Adaptive limit',
-    help: 'Adapts the number of requests in the service to their measured response time.',
+    title: 'Adaptive concurrency limit',
+    help: 'Adapts the number of concurrent requests in the service to their measured latency.',
     default: false,
   }),
   adaptiveBy: choice({
     title: 'Limit algorithm',
     help: 'How the limit is adapted.',
     options: [
-      { value: 'gradient', title: 'gradient', help: 'usual response time divided by current response time' },
+      { value: 'gradient', title: 'gradient', help: 'usual latency divided by current latency' },
       {
         value: 'aimd',
         title: 'AIMD',
@@ -58,14 +58,14 @@ export const admissionParams = {
     when: adapting,
   }),
   adaptiveSlowMs: real({
-    title: 'Slow after',
+    title: 'Latency threshold',
     help: 'A request that takes longer than this reduces the limit.',
     unit: 'ms',
     min: 1,
     max: 600_000,
     default: 1000,
     low: 'every request would be slow.',
-    high: 'callers would give up long before.',
+    high: 'callers would time out long before.',
     logScale: true,
     when: [adapting, { param: 'adaptiveBy', is: ['aimd'] }],
   }),

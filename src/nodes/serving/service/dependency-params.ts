@@ -11,30 +11,31 @@ export const dependencyParams = {
   downstream: ref({
     title: 'Calls',
     port: { type: 'requests' },
-    help: 'The node that the service calls before it answers. In a group, the route of the request or chance determines the member. Empty means none.',
+    help: 'The node that the service calls before it responds. In a group, the route of the request picks the ' +
+'instance, or else a random one is used. Empty means none.',
   }),
   calls: ref({
     title: 'Also calls',
     port: { type: 'requests' },
-    help: 'Further parts that every request is passed to, one after the other.',
+    help: 'Further components that every request is passed to, one after the other.',
     many: true,
   }),
   callsOnRead: ref({
     title: 'Calls for reads',
     port: { type: 'requests' },
-    help: 'Parts that only reads are passed to.',
+    help: 'Components that only reads are passed to.',
     many: true,
   }),
   callsOnWrite: ref({
     title: 'Calls for writes',
     port: { type: 'requests' },
-    help: 'Parts that only writes are passed to.',
+    help: 'Components that only writes are passed to.',
     many: true,
   }),
   data: ref({
     title: 'Data',
     port: { type: 'data' },
-    help: 'The stores that it reads and writes. A cache among them is asked first, filled after a miss, and cleared after a write.',
+    help: 'The stores that it reads and writes. A cache among them is read first, filled after a miss, and invalidated after a write.',
     many: true,
   }),
   events: ref({
@@ -44,20 +45,20 @@ export const dependencyParams = {
     many: true,
   }),
   takesFrom: ref({
-    title: 'Takes from',
+    title: 'Consumes from',
     port: { type: 'events', reversed: true },
-    help: 'Queues and topics whose messages the service handles like writes.',
+    help: 'Queues and topics whose messages the service processes like writes.',
     many: true,
   }),
   sharesTopics: onOff({
-    title: 'Share a topic',
-    help: 'Each message of a topic goes to one server of this group, and not to all: a consumer group.',
+    title: 'Consumer group',
+    help: 'Each message of a topic goes to one instance of this group, and not to all: a consumer group.',
     default: false,
     restarts: true,
   }),
   downstreamRatio: real({
     title: 'Requests with a call',
-    help: 'Share of requests that need the node under Calls. The service answers the others without it.',
+    help: 'Fraction of requests that need the node under Calls. The service serves the others without it.',
     unit: '',
     min: 0,
     max: 1,
@@ -65,7 +66,7 @@ export const dependencyParams = {
   }),
   downstreamTimeout: onOff({
     title: 'Timeout',
-    help: 'A call without an answer in time is given up.',
+    help: 'A call that gets no response in time fails with a timeout.',
     default: true,
   }),
   downstreamTimeoutMs: real({
@@ -82,7 +83,7 @@ export const dependencyParams = {
   downstreamCancels: { ...cancelsParam, when: downstreamOnly },
   fallback: onOff({
     title: 'Fallback',
-    help: 'Answers with a cached value when the call fails. Such answers count as degraded.',
+    help: 'Responds with a cached value when the call fails. Such responses count as degraded.',
     default: false,
   }),
   optional: ref({
@@ -91,12 +92,12 @@ export const dependencyParams = {
   }),
   feature: onOff({
     title: 'Feature flag',
-    help: 'Calls the optional dependency. When switched off, the fallback answers at once.',
+    help: 'Calls the optional dependency. When switched off, the fallback responds at once.',
     default: true,
   }),
   connections: int({
-    title: 'Connections',
-    help: 'Number of calls that can run at the same time, to all dependencies together. 0 sets no limit.',
+    title: 'Connection pool size',
+    help: 'Number of calls that can run concurrently, to all dependencies together. 0 sets no limit.',
     unit: '',
     min: 0,
     max: 100_000,
@@ -113,7 +114,7 @@ export const dependencyParams = {
     logScale: true,
   }),
   connectionsLeak: onOff({
-    title: 'Connections leak',
+    title: 'Connection leak',
     help: 'A failed call does not return its connection to the pool.',
     default: false,
     breaks: 'the connections of failed calls are lost',
@@ -121,7 +122,7 @@ export const dependencyParams = {
   ...policyParams('bulkhead', bulkheadParams, {
     type: 'switch',
     title: 'Bulkheads',
-    help: 'Reserves a part of the connections for each dependency and refuses further calls.',
+    help: 'Reserves a part of the connections for each dependency and rejects further calls.',
     default: false,
   }),
   ...policyParams('breaker', breakerParams, {

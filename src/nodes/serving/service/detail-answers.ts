@@ -53,7 +53,7 @@ function arrowOf({ kind, tookUs, reply }: End, { node, secondUs }: Watched): Arr
     {
       from: reply.from,
       to: node.id,
-      text: isRefused ? 'refused' : text,
+      text: isRefused ? 'rejected' : text,
       look,
       ...(kind > 0 && !isRefused && { note }),
     },
@@ -81,7 +81,7 @@ export function answers(seen: Watched): Lent {
       : [];
   return {
     widgets: [{ ...screen, items: [...rest, item], verdict }],
-    follows: 'the user with the worst answer',
+    follows: 'the user with the worst response',
     arrows: [{ from: node.id, to, text: 'request', look: 'asks' }, ...arrowOf(worst, seen)],
   };
 }

@@ -16,7 +16,7 @@ const MODES: Readonly<Record<BreakerStateName, LabelledValue>> = {
   closed: { value: 'closed', says: '' },
   open: { value: 'open', says: '', stress: 'hurts' },
   halfOpen: { value: 'half-open', says: '', stress: 'warns' },
-  forcedOpen: { value: 'held open', says: '', stress: 'hurts' },
+  forcedOpen: { value: 'forced open', says: '', stress: 'hurts' },
   disabled: { value: 'disabled', says: '', stress: 'warns' },
 };
 const MOST_CALLS = 40;
@@ -42,12 +42,12 @@ function breakerNote({ params, named, world, node }: Service, to: string, mode: 
   if (mode === 'halfOpen') return remark('warns', 'a few trial calls go through');
   if (mode === 'closed' || mode === 'disabled') return remark('calm', 'calls go through');
   if (named(to).every((callee) => isWell(callee) && !hasFaultyLink(world, node, callee)))
-    return remark('warns', `it has not noticed that ${to} is well again`, 'still no calls');
+    return remark('warns', `it has not noticed that ${to} has recovered`, 'still no calls');
   return remark(
     'warns',
     params.fallback
-      ? 'no call waits: users get a fallback answer at once'
-      : 'no call waits: each one is refused at once',
+      ? 'no call waits: users get a fallback at once'
+      : 'no call waits: each one is rejected at once',
     'no call waits',
   );
 }

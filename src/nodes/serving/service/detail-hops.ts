@@ -83,7 +83,7 @@ function notesOf({ hops }: Trip): string[] {
   if (good) return [`${bad[0].to} failed, the retry went to ${good.to}`, `${good.to} took the retry`];
   return bad.length === 1
     ? [`the error of ${bad[0].to} goes all the way back`, `error from ${bad[0].to}`]
-    : ['each sidecar repeats all calls below it', 'retries multiply'];
+    : ['each sidecar retries all calls below it', 'retries multiply'];
 }
 
 /** The servers at the end of the chain, with what each did for the request. */
@@ -93,8 +93,8 @@ function servers({ members }: Watched, trip?: Trip): Slots {
     const [tile, errors] = [{ id: server.id, title: server.id, column }, bars.filter(hasFailed).length];
     if (errors > 0)
       return { ...tile, state: 'stale', note: [errors > 1 ? `fails ${errors} times` : 'fails'] };
-    if (!isWell(server)) return { ...tile, state: 'off', note: [server.up ? 'in trouble' : 'down'] };
-    return bars.length > 0 ? { ...tile, state: 'hit', note: ['answers'] } : { ...tile, state: 'dim' };
+    if (!isWell(server)) return { ...tile, state: 'off', note: [server.up ? 'degraded' : 'down'] };
+    return bars.length > 0 ? { ...tile, state: 'hit', note: ['responds'] } : { ...tile, state: 'dim' };
   });
   return { is: 'slots', slots, more: 0, columns: slots.length };
 }
@@ -121,7 +121,7 @@ export function hops(seen: Service): Parts | Slots | null {
   const own = all.flat().filter(({ message }) => members.some(({ id }) => id === message.from));
   const bars = own.map((one): Bar => {
     const { to, try: number } = one.bar;
-    if (own.length > 3) return { ...one.bar, says: `try ${number}|${number}` };
+    if (own.length > 3) return { ...one.bar, says: `attempt ${number}|${number}` };
     const callee = all.at(-1)?.includes(one) ? to : serviceOf(to, seen);
     return { ...one.bar, says: number === 1 ? `calls ${callee}` : callee === to ? `retry: ${to}` : 'retry' };
   });
@@ -158,7 +158,7 @@ function pairOf(from: string, to: string, tries: readonly Try[], first: string):
     {
       from: to,
       to: from,
-      text: isGood ? 'answer' : errors > 1 ? `${errors} errors` : 'error',
+      text: isGood ? 'response' : errors > 1 ? `${errors} errors` : 'error',
       look: isGood ? 'answers' : 'wrong',
     },
   ];

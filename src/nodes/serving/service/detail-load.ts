@@ -97,11 +97,11 @@ function refusedByWall({ named }: Service, all: Seats, wall: Wall): Remark {
   const sender = wall.sender?.text ?? 'call';
   const isHealthy = named(wall.around).every(isWell);
   if (!isHealthy && boundFor(all, wall).length >= wall.seats)
-    return remark('warns', `the bulkhead refuses further ${sender}s at once`, `more ${sender}s are refused`);
+    return remark('warns', `the bulkhead rejects further ${sender}s at once`, `more ${sender}s are rejected`);
   const free = all.count - all.taken;
   const idle =
-    free > 1 ? [`the full bulkhead refused ${sender}s, though ${free} ${all.word}s were free`] : [];
-  return remark('warns', ...idle, `the full bulkhead refused ${sender}s`, `${sender}s were refused`);
+    free > 1 ? [`the full bulkhead rejected ${sender}s, though ${free} ${all.word}s were free`] : [];
+  return remark('warns', ...idle, `the full bulkhead rejected ${sender}s`, `${sender}s were rejected`);
 }
 
 function crowded({ count, secondUs }: Service, { seats, queue, word }: Seats): Remark {
@@ -110,9 +110,9 @@ function crowded({ count, secondUs }: Service, { seats, queue, word }: Seats): R
     return isRefusing
       ? remark(
           'hurts',
-          `out of ${word}s: new requests are refused`,
-          `out of ${word}s: it refuses`,
-          'requests are refused',
+          `out of ${word}s: new requests are rejected`,
+          `out of ${word}s: it rejects`,
+          'requests are rejected',
         )
       : remark('calm');
   const senders = [...seats, ...queue.oldest].flatMap((item) => (item?.who === undefined ? [] : item.text));
@@ -120,7 +120,7 @@ function crowded({ count, secondUs }: Service, { seats, queue, word }: Seats): R
   const other = senders.find((name) => name !== most);
   if (!isLong || most === '' || other === undefined) return remark('calm');
   return isRefusing && queue.length > 0.8 * (queue.limit ?? Infinity)
-    ? remark('hurts', `${most} requests crowd in: ${other}s are refused too`, `${other}s are refused too`)
+    ? remark('hurts', `${most} requests crowd in: ${other}s are rejected too`, `${other}s are rejected too`)
     : remark('hurts', `${other}s are stuck behind ${most}s`, `${other}s are stuck`);
 }
 
@@ -133,7 +133,7 @@ export function loadNote(seen: Service, all: Seats): Remark {
   const callee = mostOf(seats.flatMap((seat) => seat?.waitsFor ?? []));
   if (named(callee).some(({ up }) => !up))
     return params.retry
-      ? remark('warns', `tries again until ${callee} is back`, 'tries again')
+      ? remark('warns', `retries until ${callee} is back`, 'retries')
       : remark('hurts', `each call waits for ${callee}, and fails`, 'calls fail');
   return crowded(seen, all);
 }
@@ -151,7 +151,7 @@ export function health({ node, params, shows, count, secondUs }: Service): Slots
     ? { id: 'health', title: 'It is healthy.', state: 'held', note: [calls] }
     : {
         id: 'health',
-        title: params.hangRatio === 1 ? 'It never answers.' : 'It is in trouble.',
+        title: params.hangRatio === 1 ? 'It never responds.' : 'It is degraded.',
         state: 'off',
         note: [calls],
       };
@@ -171,7 +171,7 @@ export function loadWires({ node, world, named, recent, count, nowUs, secondUs }
   const look = count('refusedByBulkhead', secondUs) > 0 ? 'repeat' : 'wrong';
   const back = [...refused]
     .slice(0, 1)
-    .map((to): Wire => ({ from: node.id, to, items: [{ id: 'back', text: 'refused', look }] }));
+    .map((to): Wire => ({ from: node.id, to, items: [{ id: 'back', text: 'rejected', look }] }));
   const state = stateOf(node, SERVICE);
   const on = (state?.dependencies ?? []).flatMap((to): Wire[] => {
     const held =

@@ -42,7 +42,7 @@ function callerArrows(seen: Watched): Arrow[] {
   const back = { from: last.to, to: last.from };
   const arrows: Arrow[] = [{ from: last.from, to: last.to, text: 'requests', look: 'asks' }];
   if (asked.some((one) => answerOf(one) && !hasFailed(seen, one)))
-    arrows.push({ ...back, text: 'answers', look: 'answers' });
+    arrows.push({ ...back, text: 'responses', look: 'answers' });
   if (asked.some((one) => hasFailed(seen, one))) arrows.push({ ...back, text: 'errors', look: 'wrong' });
   return arrows;
 }
@@ -98,8 +98,8 @@ export function renewals(seen: Watched): Lent {
   const pause = pauseSteps(seen);
   const limit = lasting(loadTimeoutMs * US_PER_MS);
   const rule = [
-    `no answer in ${limit}: stop serving, ask again`,
-    `no answer in ${limit}: stop, retry`,
+    `${limit} timeout: stop serving, retry`,
+    `${limit} timeout: stop, retry`,
     `over ${limit}: stop, retry`,
   ];
   return {
@@ -124,8 +124,8 @@ function startStrip({ node }: Watched): Strip {
       says: [`throttled: ${loadsPerSec} starts a second`, `${loadsPerSec} starts a second`],
     };
   return loadBacksOff
-    ? { is: 'on', says: ['retries with random backoff', 'random backoff'] }
-    : { is: 'off', says: ['no backoff between tries', 'no backoff'] };
+    ? { is: 'on', says: ['retries with backoff, jitter', 'jittered backoff'] }
+    : { is: 'off', says: ['retries without backoff', 'no backoff'] };
 }
 
 /** The members as dots on their way from a crash to serving. */
@@ -223,11 +223,11 @@ const SCALE_OUTS: Readonly<Partial<Record<string, Strip>>> = {
 /** One count of all ghosts, in the queue and at the workers. */
 function withGhosts(all: Seats): Seats {
   const gone = all.queue.gone + all.seats.filter((seat) => seat?.look === 'gone').length;
-  const ghosts = counted(gone, 'ghost');
+  const ghosts = `${gone} wasted`;
   const words =
     gone === 1
-      ? ['1 ghost: its caller has given up']
-      : [`${ghosts} in all: their callers have given up`, `${ghosts}: callers gave up`];
+      ? ['1 wasted: its caller timed out']
+      : [`${ghosts}: their callers timed out`, `${ghosts}: callers timed out`];
   return { ...all, notesGone: true, note: remark('hurts', ...(gone > 0 ? words : [])) };
 }
 
@@ -236,7 +236,7 @@ export function loads(seen: Watched): Lent {
   const { count, secondUs, world } = seen;
   const { slowsDown, serviceTimeMs } = paramsOf(seen.node);
   const speed = slowsDown
-    ? 'slower when crowded'
+    ? 'slower under load'
     : `${lasting(serviceTimeMs * US_PER_MS)} a ${wordsOf(seen).load}`;
   const perSec = (metric: string): number => (count(metric, secondUs) * US_PER_S) / secondUs;
   const late = Math.round(perSec('servedLate'));
@@ -246,8 +246,8 @@ export function loads(seen: Watched): Lent {
     setting: speed,
     said:
       late > inTime
-        ? { value: late, says: 'answers/s too late', stress: 'hurts' }
-        : { value: inTime, says: 'answers/s' },
+        ? { value: late, says: 'req/s too late', stress: 'hurts' }
+        : { value: inTime, says: 'req/s' },
     strip: world.nodes.map((one) => SCALE_OUTS[loadingOf(one)?.scaleOut ?? '']).find(Boolean),
     widgets: seatsOfAll(seen).map(withGhosts),
     arrows: loadArrows(seen, late > 0, inTime > 0),

@@ -30,21 +30,21 @@ function settingOf({ params, state, shows }: Service): string {
   if (params.calls !== '' && state.dependencies.length <= 4) return `calls ${listed(state.dependencies)}`;
   if (state.routes.length > 0)
     return `calls ${state.routes.length > 2 ? params.downstream : state.routes.join(' or ')}`;
-  return shows.includes('load') ? '' : `${lasting(params.serviceTimeMs * US_PER_MS)} of work a request`;
+  return shows.includes('load') ? '' : `${lasting(params.serviceTimeMs * US_PER_MS)} of work per request`;
 }
 
 /** What its guards refuse, or else the way in which most requests end. */
 function labelledValueOf({ rate }: Service): LabelledValue {
   const late = rate('servedLate');
   const [byBreaker, byBulkhead] = [rate('refusedByBreaker'), rate('refusedByBulkhead')].map(Math.round);
-  if (byBreaker > 0) return { value: byBreaker, says: 'refusals/s, at once', stress: 'warns' };
-  if (byBulkhead > 0) return { value: byBulkhead, says: 'refusals/s by the bulkhead', stress: 'warns' };
+  if (byBreaker > 0) return { value: byBreaker, says: 'rejected/s, at once', stress: 'warns' };
+  if (byBulkhead > 0) return { value: byBulkhead, says: 'rejected/s by the bulkhead', stress: 'warns' };
   const ways: (LabelledValue & { value: number })[] = [
-    { value: rate('requests.completed') - late, says: late > 0 ? 'answers/s in time' : 'answers/s' },
-    { value: late, says: 'answers/s for nobody', stress: 'hurts' },
+    { value: rate('requests.completed') - late, says: late > 0 ? 'req/s in time' : 'req/s' },
+    { value: late, says: 'req/s wasted', stress: 'hurts' },
     { value: rate('requests.failed'), says: 'errors/s', stress: 'hurts' },
     { value: rate('requests.timedOut'), says: 'timeouts/s', stress: 'hurts' },
-    { value: rate('requests.rejected'), says: 'refusals/s', stress: 'hurts' },
+    { value: rate('requests.rejected'), says: 'rejected/s', stress: 'hurts' },
   ];
   const most = ways.reduce((best, one) => (one.value > best.value ? one : best));
   return { ...most, value: Math.max(0, Math.round(most.value)) };

@@ -48,7 +48,7 @@ const withSidecar: ServiceTrait = {
   groups: { Sidecar: ['controlPlane', 'isEdge'] },
   events: {
     [REPORT]: 'the sidecar of {me} reports to the control plane',
-    [HELD]: 'the sidecar of {me} looks at a request that it has held back',
+    [HELD]: 'the sidecar of {me} rechecks a request that it has delayed',
   },
   onStart: startSidecar,
   timers: {
@@ -163,5 +163,5 @@ export const kind = defineNode({
   },
   unaffectedBy: ({ controlPlane, exportsTo }): Unaffected =>
     controlPlane === '' && exportsTo === '' ? { skew: 'compares no clocks' } : {},
-  steps: { events: { [STOP]: '{me} has had its time to finish, and shuts down' } },
+  steps: { events: { [STOP]: '{me} reaches the end of its drain time and shuts down' } },
 });

@@ -10,12 +10,12 @@ import type { ServiceState, ServiceTrait } from './state';
 export const loadingParams = {
   loadsFrom: ref({
     title: 'Loads from',
-    help: 'The part that the service must read after a start. It refuses requests until it has an answer.',
+    help: 'The component that the service must read after a start. It rejects requests until it has a response.',
     restarts: true,
   }),
   loadTimeoutMs: real({
     title: 'Load timeout',
-    help: 'How long one try can take. The next try begins after this time.',
+    help: 'How long one attempt can take. The next attempt begins after this time.',
     unit: 'ms',
     min: 10,
     max: 600_000,
@@ -24,12 +24,12 @@ export const loadingParams = {
   }),
   loadBacksOff: onOff({
     title: 'Load with backoff',
-    help: 'The time between tries is random, and its limit doubles up to eight timeouts.',
+    help: 'The time between attempts is random, and its limit doubles up to eight timeouts.',
     default: false,
   }),
   loadsPerSec: real({
     title: 'Throttle loads',
-    help: 'Members that do not serve yet take turns, at this rate for the whole group. 0 sets no limit.',
+    help: 'Instances that do not serve yet take turns, at this rate for the whole group. 0 sets no limit.',
     unit: '/s',
     min: 0,
     max: 1000,
@@ -49,7 +49,7 @@ export const loadingParams = {
     default: 0,
   }),
   keepsLastLoad: onOff({
-    title: 'Keep the last load',
+    title: 'Keep last known good',
     help: 'The service goes on serving after a failed renewal.',
     default: false,
   }),
@@ -161,5 +161,5 @@ function endScaleOut(ctx: ServiceContext, state: ServiceState, { status }: CallE
   if (isGood(status)) {
     state.loading.scaledAtUs = ctx.nowUs;
     for (const id of ctx.places(loadsFrom)) ctx.join(id);
-  } else ctx.log(`${ctx.id} cannot add capacity: ${loadsFrom} has not answered in time`);
+  } else ctx.log(`${ctx.id} cannot add capacity: ${loadsFrom} has not responded in time`);
 }

@@ -1,34 +1,34 @@
 import { counter, gauge, histogram } from '../../../kernel/index';
 
 export const serviceMetrics = {
-  responseTimeMs: histogram('ms', 'time that a request spends in this node', 'less'),
-  downstreamTimeMs: histogram('ms', 'time of calls to dependencies, successful or failed', 'less'),
-  servedLate: counter('requests', 'requests processed although their caller had given up', 'less'),
-  droppedLate: counter('requests', 'requests not processed because they were too late'),
+  responseTimeMs: histogram('ms', 'server latency: time that a request spends in this node', 'less'),
+  downstreamTimeMs: histogram('ms', 'latency of calls to dependencies, successful or failed', 'less'),
+  servedLate: counter('requests', 'wasted work: requests processed after their caller had timed out', 'less'),
+  droppedLate: counter('requests', 'requests dropped because they had expired'),
   retries: counter(
     'attempts',
-    'repeated attempts of calls to dependencies, counted when the call ends',
+    'retries of calls to dependencies, counted when the call ends',
     'less',
   ),
-  refusedByBreaker: counter('calls', 'calls refused by the circuit breaker'),
+  refusedByBreaker: counter('calls', 'calls rejected by the circuit breaker'),
   refusedTimeMs: histogram(
     'ms',
-    'time in this node of requests whose call was refused by the circuit breaker',
+    'server latency of requests whose call was rejected by the circuit breaker',
     'less',
   ),
-  refusedByBulkhead: counter('calls', 'calls refused because the bulkhead had no free permit'),
+  refusedByBulkhead: counter('calls', 'calls rejected because the bulkhead had no free permit'),
   withoutConnection: counter('calls', 'calls not made because no connection was free in time', 'less'),
-  displaced: counter('requests', 'waiting requests refused in favour of a more important one'),
+  displaced: counter('requests', 'queued requests shed in favour of a more important one'),
   connectionsTaken: gauge('connections', 'connections in use, if they are limited', 'neither', 'memory'),
   certificateLeftSec: gauge(
     's',
-    'time until the certificate of its sidecar runs out, if it has a sidecar',
+    'time until the certificate of its sidecar expires, if it has a sidecar',
     'more',
     ({ controlPlane }) => (controlPlane === '' ? 'memory' : 'measurement'),
   ),
   failedHandshakes: counter(
     'requests',
-    'requests that its sidecar refused because a certificate was missing or had run out',
+    'requests that its sidecar rejected because a certificate was missing or had expired',
     'less',
   ),
   untracedErrors: counter(
@@ -36,10 +36,10 @@ export const serviceMetrics = {
     'failed requests whose trace began here and was left out by head sampling',
     'less',
   ),
-  refusedFiles: counter('files', 'rule files that its sidecar refused', 'less'),
+  refusedFiles: counter('files', 'rule files that its sidecar rejected', 'less'),
   concurrencyLimit: gauge(
     'requests',
-    'current limit for requests in the service, if it is adaptive',
+    'current concurrency limit of the service, if it is adaptive',
     'neither',
     'knowledge',
   ),

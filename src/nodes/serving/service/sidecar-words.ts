@@ -5,7 +5,7 @@ import { canServe, type Sidecar } from './sidecar';
 /** Why requests fail here: a chip, and a sentence. */
 function troubleOf(sidecar: Sidecar | null): readonly [chip: string, says: string] | null {
   if (!sidecar) return null;
-  if (!sidecar.routes) return ['no routes', 'the sidecar of {me} has got no routes since its start'];
+  if (!sidecar.routes) return ['no routes', 'the sidecar of {me} has received no routes since its start'];
   if (!sidecar.file)
     return ['no rule file', 'the sidecar of {me} has no rule file, so it fails every request'];
   if (!canServe(sidecar))
@@ -13,14 +13,14 @@ function troubleOf(sidecar: Sidecar | null): readonly [chip: string, says: strin
       'file too large',
       'the rule file is too large for the sidecar of {me}, so it fails every request',
     ];
-  return sidecar.leftUs === 0 ? ['no certificate', 'the certificate of {me} has run out'] : null;
+  return sidecar.leftUs === 0 ? ['no certificate', 'the certificate of {me} has expired'] : null;
 }
 
 export function sidecarChip(sidecar: Sidecar | null): NodeSummary['chip'] {
   const trouble = troubleOf(sidecar);
   if (trouble) return { text: trouble[0], tone: 'bad' };
   if (sidecar?.isAlone) return { text: `${Math.ceil(sidecar.leftUs / US_PER_S)} s left`, tone: 'warn' };
-  return sidecar?.refused ? { text: 'refused a file', tone: 'warn' } : undefined;
+  return sidecar?.refused ? { text: 'rejected a file', tone: 'warn' } : undefined;
 }
 
 export function sidecarImpact(sidecar: Sidecar | null): string | null {
@@ -35,8 +35,8 @@ export const SIDECAR_IMPACTS: readonly Impact[] = [
   },
   {
     metric: 'refusedFiles',
-    one: 'sidecar refused the rule file as too large',
-    many: 'sidecars refused the rule file as too large',
+    one: 'sidecar rejected the rule file as too large',
+    many: 'sidecars rejected the rule file as too large',
   },
 ];
 

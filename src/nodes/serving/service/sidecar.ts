@@ -102,7 +102,7 @@ function takeFile(ctx: ServiceContext, sidecar: Sidecar, file: RuleFile, loadsUn
   if (rules > MOST_RULES && !loadsUnchecked) {
     sidecar.refused = version;
     ctx.count('refusedFiles');
-    ctx.log(`refuses rule file v${version}, which is too large`);
+    ctx.log(`rejects rule file v${version}, which is too large`);
   } else {
     sidecar.file = file;
     // Earlier requests say nothing about the new file.

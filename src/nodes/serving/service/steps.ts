@@ -43,7 +43,7 @@ export const callingOthers: ServiceTrait = {
   policies: [breakerPolicy, bulkheadPolicy, ...callingPolicies],
   events: {
     connection: 'a worker of {me} has waited too long for a connection',
-    travel: 'a call of {me} has had its time to travel',
+    travel: 'a call of {me} has waited out its network delay',
   },
   onStart: useDependencies,
   onParams: (ctx, state) => {

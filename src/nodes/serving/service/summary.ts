@@ -16,18 +16,18 @@ type Meter = NodeSummary['meters'][number];
 
 const TIME_INSIDE: NodeSummary['headline'] = {
   value: { metric: 'responseTimeMs', stat: 'mean' },
-  unit: 'ms inside',
-  help: 'mean time in this node',
+  unit: 'ms latency',
+  help: 'mean server latency',
 };
 
 /** Where lists decide who is asked, it matters most whether requests arrive. */
 const ARRIVALS: NodeSummary['headline'] = {
   value: { metric: 'requests.arrived', stat: 'rate' },
-  unit: 'requests/s',
-  help: 'requests that arrive in a second',
+  unit: 'req/s',
+  help: 'requests that arrive per second',
 };
 
-const JOBS: NodeSummary['headline'] = { ...ARRIVALS, unit: 'jobs/s', help: 'jobs that arrive in a second' };
+const JOBS: NodeSummary['headline'] = { ...ARRIVALS, unit: 'jobs/s', help: 'jobs that arrive per second' };
 
 function headlineOf({ lookup, sidecar }: ServiceState, params: Params): NodeSummary['headline'] {
   if (params.showsRate) return params.takesFrom === '' ? ARRIVALS : JOBS;

@@ -19,7 +19,7 @@ import type { ServiceContext } from './context';
 export const telemetryParams = {
   measures: onOff({
     title: 'Metrics',
-    help: 'Counts requests, errors and durations, and gives the counts to a metrics store that asks.',
+    help: 'Counts requests, errors and durations, and exposes them for a metrics store to scrape.',
     default: false,
   }),
   exportsTo: ref({
@@ -28,7 +28,7 @@ export const telemetryParams = {
   }),
   sampleRatio: real({
     title: 'Head sampling',
-    help: 'Share of the traces that are recorded, among those that begin here. A small share is cheap, and misses most errors.',
+    help: 'Fraction of the traces that are recorded, among those that begin here. A small fraction is cheap, and misses most errors.',
     unit: '',
     min: 0,
     max: 1,

@@ -20,11 +20,11 @@ const MANY_TRIES = 1.5;
 
 function head({ params, rate }: Clients): Pick<CardDetail, 'setting' | 'said'> {
   const ended = ENDS.reduce((sum, how) => sum + rate(`requests.${how}`), 0);
-  const setting = params.timeoutMs > 0 ? `wait ${lasting(params.timeoutMs * US_PER_MS)} for an answer` : '';
+  const setting = params.timeoutMs > 0 ? `timeout: ${lasting(params.timeoutMs * US_PER_MS)}` : '';
   if (!params.retry || !(ended > 0))
     return { setting, said: { value: Math.round(rate('requests.arrived')), says: 'offered/s' } };
   const tries = Math.round(10 * (1 + rate('retries') / ended)) / 10;
-  const says = `${tries === 1 ? 'try' : 'tries'} per request`;
+  const says = `${tries === 1 ? 'attempt' : 'attempts'} per call`;
   return { setting, said: { value: tries, says, stress: tries >= MANY_TRIES ? 'warns' : 'calm' } };
 }
 
@@ -83,7 +83,7 @@ function labelledValueOf(
     .filter((sent) => sent.from === from && sent.to === to && sent.role === 'request');
   const isMany = tries.length >= MANY_TRIES * tries.filter(({ attempt }) => attempt === 1).length;
   const value = Math.round((tries.length * US_PER_S) / (nowUs - fromUs));
-  return { value, says: 'tries/s', stress: isMany ? 'warns' : 'calm' };
+  return { value, says: 'attempts/s', stress: isMany ? 'warns' : 'calm' };
 }
 
 export const detail = defineDetail<SourceState, SourceContext['params']>({

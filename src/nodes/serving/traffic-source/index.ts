@@ -252,7 +252,7 @@ function summary(state: SourceState, params: SourceContext['params']): NodeSumma
     meters: [
       { label: 'in flight', text: String(state.inFlight) },
       {
-        label: 'answered',
+        label: 'succeeded',
         text: { metric: 'requests.completed', stat: 'rate' },
         unit: '/s',
       },
@@ -270,13 +270,13 @@ export const kind = defineNode({
   data: READS_AND_WRITES,
   params: sourceParams,
   metrics: {
-    inFlight: gauge('requests', 'requests that wait for an answer', 'less', 'memory'),
-    retries: counter('attempts', 'repeated attempts, counted when their request ends', 'less'),
+    inFlight: gauge('requests', 'requests in flight', 'less', 'memory'),
+    retries: counter('attempts', 'retries, counted when their request ends', 'less'),
     retryTokens: gauge('tokens', 'retries available in the retry budget', 'neither', 'memory'),
-    responseTimeMs: histogram('ms', 'time from a request of these clients to its successful answer', 'less'),
+    responseTimeMs: histogram('ms', 'latency of the successful requests of these clients', 'less'),
   },
   runMetrics: {
-    reads: counter('reads', 'reads answered with data'),
+    reads: counter('reads', 'reads that returned data'),
     staleReads: counter(
       'reads',
       'reads that returned data older than a write acknowledged before the read started',
@@ -306,7 +306,7 @@ export const kind = defineNode({
         : null,
     impact: [
       { metric: 'staleReads', one: 'read was stale', many: 'reads were stale' },
-      { metric: 'retries', one: 'request was sent again', many: 'requests were sent again' },
+      { metric: 'retries', one: 'request was retried', many: 'requests were retried' },
     ],
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },

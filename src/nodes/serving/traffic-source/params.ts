@@ -15,8 +15,8 @@ export const sourceParams = {
     help: 'The node that gets the requests, or a group whose members share them.',
   }),
   triesOthers: onOff({
-    title: 'Try another member',
-    help: 'When a member of the group is silent, the request goes to another one. Retries go to the others too.',
+    title: 'Retry on another instance',
+    help: 'When an instance does not respond, the request goes to another one. Retries go to the others too.',
     default: false,
   }),
   route: ref({
@@ -26,27 +26,27 @@ export const sourceParams = {
   }),
   priority: choice({
     title: 'Priority',
-    help: 'Importance of the requests for services that refuse some of them.',
+    help: 'Importance of the requests for services that shed load.',
     options: [
-      { value: 'low', title: 'low', help: 'refused first' },
+      { value: 'low', title: 'low', help: 'shed first' },
       { value: 'normal', title: 'normal', help: 'the usual priority' },
-      { value: 'high', title: 'high', help: 'refused last' },
+      { value: 'high', title: 'high', help: 'shed last' },
     ],
     default: 'normal',
   }),
   mode: choice({
     title: 'Workload',
-    help: 'Whether new requests wait for earlier answers.',
+    help: 'Whether new requests wait for earlier responses.',
     options: [
       {
         value: 'open',
         title: 'open loop',
-        help: 'requests arrive whether or not earlier ones were answered',
+        help: 'requests arrive whether or not earlier ones have completed',
       },
       {
         value: 'closed',
         title: 'closed loop',
-        help: 'each user waits for the answer, pauses, and sends the next request',
+        help: 'each user waits for the response, pauses, and sends the next request',
       },
     ],
     default: 'open',
@@ -68,13 +68,13 @@ export const sourceParams = {
     help: 'How the time between two requests varies.',
     options: [
       { value: 'poisson', title: 'Poisson', help: 'random times, as with many independent clients' },
-      { value: 'even', title: 'even', help: 'always the same time between requests' },
+      { value: 'even', title: 'constant', help: 'always the same time between requests' },
     ],
     default: 'poisson',
     when: open,
   }),
   shape: choice({
-    title: 'Shape',
+    title: 'Traffic pattern',
     help: 'How the arrival rate changes over time.',
     options: [
       { value: 'steady', title: 'steady', help: 'always the base rate' },
@@ -118,7 +118,7 @@ export const sourceParams = {
   }),
   thinkTimeMs: real({
     title: 'Think time',
-    help: 'Mean pause of a user between an answer and the next request.',
+    help: 'Mean pause of a user between a response and the next request.',
     unit: 'ms',
     min: 0,
     max: 600_000,
@@ -126,7 +126,7 @@ export const sourceParams = {
     logScale: true,
     when: closed,
   }),
-  thinkShape: { ...shapeParam('Think time shape', 'exponential'), when: closed },
+  thinkShape: { ...shapeParam('Think time distribution', 'exponential'), when: closed },
   clients: int({
     title: 'Clients',
     help: 'Number of different clients that send requests.',
@@ -242,7 +242,7 @@ export const sourceParams = {
   }),
   hotRatio: real({
     title: 'Hot key',
-    help: 'Share of requests that always use key 0.',
+    help: 'Fraction of requests that always use key 0.',
     unit: '',
     min: 0,
     max: 1,
@@ -250,7 +250,7 @@ export const sourceParams = {
   }),
   writeRatio: real({
     title: 'Writes',
-    help: 'Share of requests that are writes.',
+    help: 'Fraction of requests that are writes.',
     unit: '',
     min: 0,
     max: 1,
@@ -258,7 +258,7 @@ export const sourceParams = {
   }),
   timeoutMs: real({
     title: 'Client timeout',
-    help: 'How long a client waits for the answer to one attempt. 0 sets no limit.',
+    help: 'How long a client waits for the response to one attempt. 0 sets no limit.',
     unit: 'ms',
     min: 0,
     max: 600_000,
@@ -269,7 +269,7 @@ export const sourceParams = {
       {
         is: [0],
         when: { param: 'retry', is: [true] },
-        says: 'An attempt without an answer never ends, so it is never repeated.',
+        says: 'An attempt without a response never ends, so it is never retried.',
       },
     ],
   }),
@@ -278,12 +278,12 @@ export const sourceParams = {
   operation: {
     type: 'name',
     title: 'Operation',
-    help: 'The operation that services are asked for. Empty means a plain read or write.',
+    help: 'The operation to call. Empty means a plain read or write.',
     default: '',
   } as const,
   requestKb: sizeParam('Request size', 'Size of a write, on its whole way. 0 means 200 bytes.'),
   answerKb: sizeParam(
-    'Answer size',
-    'Size of the answer to a read, on its whole way. With 0 the store says it, or it has 200 bytes.',
+    'Response size',
+    'Size of the response to a read, on its whole way. With 0 the store sets it, or it has 200 bytes.',
   ),
 };

@@ -4,7 +4,7 @@ import { ASKING } from '../step-words';
 
 const ratePerSec = real({
   title: 'Request rate',
-  help: 'Mean number of new requests in a second.',
+  help: 'Mean number of new requests per second.',
   unit: '/s',
   min: 0,
   max: 100_000,

@@ -18,12 +18,12 @@ import { within } from './timeout';
 
 export const lookupParams = {
   looksUpAt: ref({
-    title: 'Looks up at',
-    help: 'The registry that lists the members of the group that this node calls. Empty means that the node knows them by itself.',
+    title: 'Service registry',
+    help: 'The registry that lists the instances of the group that this node calls. Empty means that the node knows them by itself.',
   }),
   fetchMs: real({
     title: 'Fetch interval',
-    help: 'Time between two fetches of the list. A longer time spares the registry, and keeps old lists in use.',
+    help: 'Time between two fetches of the list. A longer time spares the registry, and keeps stale lists in use.',
     unit: 'ms',
     min: 10,
     max: 600_000,
@@ -33,13 +33,13 @@ export const lookupParams = {
   }),
   keepsLastList: onOff({
     title: 'Keep the last list',
-    help: 'When the registry answers with an empty list, the caller goes on with its last one.',
+    help: 'When the registry returns an empty list, the caller goes on with its last one.',
     default: false,
   }),
 };
 
 export const lookupMetrics = {
-  listed: gauge('instances', 'instances in its copy of the list', 'neither', 'memory'),
+  listed: gauge('instances', 'instances in its cached list', 'neither', 'memory'),
 };
 
 type LookupContext = Pick<
@@ -106,7 +106,7 @@ export function fetchingLists<C extends LookupContext, S>(
     groups: { Discovery: Object.keys(lookupParams) },
     metrics: lookupMetrics,
     policies: [timeoutPolicy],
-    events: { [LOOKUP]: 'it is time for {me} to ask the registry for its servers' },
+    events: { [LOOKUP]: 'it is time for {me} to query the registry for its servers' },
     timers: {
       [LOOKUP]: (ctx, state, timer) => {
         onLookupTimer(ctx, lookupOf(state), timer);
@@ -188,7 +188,7 @@ export function lookupChip(lookup: Lookup | null, nodes: readonly SeenNode[]): N
   if (!instances?.length) return { text: instances ? 'empty list' : 'no list', tone: 'bad' };
   const dead = nodes.find(({ id, up }) => !up && instances.includes(id));
   if (dead) return { text: `still lists ${dead.id}`, tone: 'bad' };
-  return lastFetch === 'taken' ? { text: 'has the list', tone: 'muted' } : { text: 'old list', tone: 'warn' };
+  return lastFetch === 'taken' ? { text: 'has the list', tone: 'muted' } : { text: 'stale list', tone: 'warn' };
 }
 
 export function inspectLookup(lookup: Lookup | null): {
@@ -201,9 +201,9 @@ export function inspectLookup(lookup: Lookup | null): {
 /** How a caller's cached list of instances contributes to failures, for `narration.explains`. */
 export function staleCopy(lookup: Lookup | null, it: string, isGone: boolean): string | null {
   if (!lookup) return null;
-  if (!lookup.instances) return '{me} has no list, so it can ask nobody';
-  if (lookup.instances.length === 0) return '{me} has fetched an empty list, so it asks nobody';
-  return isGone && lookup.instances.includes(it) ? '{me} still has {it} in its copy of the list' : null;
+  if (!lookup.instances) return '{me} has no list, so it can call nobody';
+  if (lookup.instances.length === 0) return '{me} has fetched an empty list, so it calls nobody';
+  return isGone && lookup.instances.includes(it) ? '{me} still has {it} in its cached list' : null;
 }
 
 export const LOOKUP_ANSWERS: FaultReactions = {

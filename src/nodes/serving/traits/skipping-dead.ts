@@ -10,8 +10,8 @@ function follow(ctx: Caller): void {
 export const skippingDead: Trait<Caller, unknown> = {
   params: {
     skipsDead: onOff({
-      title: 'Skip dead servers',
-      help: 'A server of a group that does not answer gets no more calls, until it answers a health probe.',
+      title: 'Health checks',
+      help: 'An instance that does not respond is marked unhealthy, and gets no calls until it passes a health check.',
       default: false,
     }),
   },

@@ -90,7 +90,7 @@ export function roleChip({ standby }: Copying): NodeSummary['chip'] {
 
 export function standbyHeadline(state: Copying, held: number): NodeSummary['headline'] | undefined {
   return standsBy(state)
-    ? { value: held, unit: 'on standby', help: 'what it has copied from the primary' }
+    ? { value: held, unit: 'on standby', help: 'what it has replicated from the primary' }
     : undefined;
 }
 
@@ -217,7 +217,7 @@ export function withStandby<C extends Own, S extends Copying, Change, All extend
   return {
     groups: { Standby: Object.keys(standbyParams) },
     policies: [timeoutPolicy],
-    events: { [BEAT]: '{me} sends a heartbeat to its copies' },
+    events: { [BEAT]: '{me} sends a heartbeat to its replicas' },
     roots: [BEAT],
     onStart: (own, { standby }) => {
       if (!standby) return;
@@ -241,8 +241,8 @@ export function withStandby<C extends Own, S extends Copying, Change, All extend
 /** For `steps.messages` of the kind. */
 export const STANDBY_MESSAGES = {
   [BEAT]: 'heartbeat',
-  resync: 'request for all data',
-  fullCopy: 'copy of all data',
+  resync: 'full resync request',
+  fullCopy: 'full snapshot',
 };
 
 export const standbyNote = ({ type }: Message): NoteMeaning =>

@@ -10,7 +10,7 @@ import { ASKING } from '../step-words';
 export const userParams = {
   users: int({
     title: 'Users',
-    help: 'Number of users. Each sends a request, waits for the answer, pauses, and sends the next one.',
+    help: 'Number of users. Each sends a request, waits for the response, pauses, and sends the next one.',
     unit: '',
     min: 0,
     max: 10_000,
@@ -20,14 +20,14 @@ export const userParams = {
   }),
   thinkTimeMs: real({
     title: 'Think time',
-    help: 'Mean pause of a user between an answer and the next request.',
+    help: 'Mean pause of a user between a response and the next request.',
     unit: 'ms',
     min: 0,
     max: 600_000,
     default: 1200,
     logScale: true,
   }),
-  thinkShape: shapeParam('Think time shape', 'exponential'),
+  thinkShape: shapeParam('Think time distribution', 'exponential'),
 };
 
 type UsersContext = Pick<
@@ -59,7 +59,7 @@ export function users<C extends UsersContext, S extends Users>(
     isSource: true,
     params: userParams,
     groups: { Traffic: Object.keys(userParams) },
-    metrics: { inFlight: gauge('requests', 'requests that wait for an answer', 'less', 'memory') },
+    metrics: { inFlight: gauge('requests', 'requests in flight', 'less', 'memory') },
     roots: ['think'],
     events: { think: ASKING.think },
     onStart: callUsers,

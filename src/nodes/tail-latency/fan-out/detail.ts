@@ -24,12 +24,12 @@ function notesOf(parts: readonly Bar[][], last: readonly Bar[], isLate: boolean)
   const wasted = copied.filter(([first]) => first.end === 'answer').length;
   if (wasted > 0)
     return [
-      `${counted(wasted, 'copy was', 'copies were')} work for nothing`,
-      counted(wasted, 'needless copy', 'needless copies'),
+      `${counted(wasted, 'hedge was', 'hedges were')} wasted work`,
+      counted(wasted, 'wasted hedge', 'wasted hedges'),
     ];
   const copy = last.find((bar) => bar.try > 1 && bar.end === 'answer');
-  if (copy) return [`${last[0].to} was late, ${copy.to} answered the copy`, `${copy.to} answered the copy`];
-  return isLate ? [`all parts wait for the one from ${last[0].to}`, `waits for ${last[0].to}`] : [];
+  if (copy) return [`${last[0].to} was late, ${copy.to} served the hedge`, `${copy.to} served the hedge`];
+  return isLate ? [`the response waits for ${last[0].to}`, `waits for ${last[0].to}`] : [];
 }
 
 /** @param asked the try of its user */
@@ -49,11 +49,11 @@ function rowOf(tries: readonly Try[], asked: Bar, nowUs: number): Row {
     name: bar.to,
     bars: [
       bar.try > 1
-        ? { ...bar, says: bar.end === 'cancelled' ? 'wasted copy' : 'copy' }
+        ? { ...bar, says: bar.end === 'cancelled' ? 'wasted hedge' : 'hedge' }
         : bar.end === 'cancelled'
           ? { ...bar, says: 'cancelled' }
           : isLate && bar === last[0] && bar.end !== 'answer'
-            ? { ...bar, says: 'still no answer' }
+            ? { ...bar, says: 'still pending' }
             : bar,
     ],
     isLate: isLate && bar === last[0],
@@ -91,8 +91,8 @@ function requests(seen: FanOut): Parts {
   const spanUs = limitUs === undefined ? SPAN_SEC * secondUs : 1.1 * limitUs;
   const isOff = !policyStateOf(node, 'part', HEDGE);
   const says = isOff
-    ? ['no hedging: each part is asked of one server only', 'no hedging']
-    : ['hedging: a late part is also asked of a second server', 'hedging'];
+    ? ['no hedging: each shard is queried on one replica only', 'no hedging']
+    : ['hedging: a late shard is also queried on a second replica', 'hedging'];
   const old = rows.filter(({ fromUs }) => fromUs <= nowUs - spanUs);
   return {
     is: 'attempts',
@@ -109,8 +109,8 @@ export const detail = defineDetail<FanOutState, FanOutContext['params']>({
   head: ({ params: { parts, goodEnough, enough } }) => ({
     setting:
       goodEnough && enough < parts
-        ? `an answer needs ${enough} of ${parts} parts`
-        : `an answer needs ${parts > 1 ? 'all ' : ''}${counted(parts, 'part')}`,
+        ? `a response needs ${enough} of ${parts} shards`
+        : `a response needs ${parts > 1 ? 'all ' : ''}${counted(parts, 'shard')}`,
     said: NO_NUMBER,
   }),
   parts: { requests },

@@ -156,11 +156,11 @@ function summary({ asked }: FanOutState, params: FanOutContext['params']): NodeS
     headline: {
       value: { metric: 'responseTimeMs', stat: 'p99' },
       unit: 'ms, p99',
-      help: '99 % of all answers took at most this time',
+      help: 'p99 latency: 99 % of all requests took at most this time',
     },
     chip: way === '' ? undefined : { text: way, tone: 'calm' },
     meters: [
-      { label: 'parts needed', text: `${wanted} of ${parts}` },
+      { label: 'shards needed', text: `${wanted} of ${parts}` },
       { label: 'in flight', text: String(asked.size) },
       ...(hedge ? [COPIES_METER] : []),
     ],
@@ -180,11 +180,11 @@ export const kind = defineNode({
   policies: [hedgePolicy, timeoutPolicy],
   params: fanOutParams,
   metrics: {
-    responseTimeMs: histogram('ms', 'time until an answer is sent', 'less'),
-    partTimeMs: histogram('ms', 'time until a part is answered', 'less'),
-    asked: counter('parts', 'parts requested'),
-    copies: counter('parts', 'parts requested from two leaves', 'less'),
-    inFlight: gauge('requests', 'requests whose parts are being collected', 'less', 'memory'),
+    responseTimeMs: histogram('ms', 'end-to-end latency at the root', 'less'),
+    partTimeMs: histogram('ms', 'latency of one shard', 'less'),
+    asked: counter('parts', 'shards queried'),
+    copies: counter('parts', 'shards queried on two leaves', 'less'),
+    inFlight: gauge('requests', 'requests whose shard responses are being collected', 'less', 'memory'),
   },
   calls: { [PART]: policiesOf },
   state: (ctx): FanOutState => ({ asked: new Map(), begun: 0, holders: holdersOf(ctx), copies: 0 }),
@@ -209,7 +209,7 @@ export const kind = defineNode({
   narration: {
     explains: ({ me, it, count, params }) =>
       it !== '' && it !== me && count('asked') > 0
-        ? `{me} needs every part${params.hedge ? '' : ', and asks no other server for it'}`
+        ? `{me} needs every shard${params.hedge ? '' : ', and does not hedge'}`
         : null,
   },
   unaffectedBy: { slow: 'forwards requests and does no processing of its own', skew: 'compares no clocks' },

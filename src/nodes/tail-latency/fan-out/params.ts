@@ -10,7 +10,7 @@ const copyParams = { by, delayMs, percentile, limit, limitRatio };
 export const fanOutParams = {
   leaves: ref({
     title: 'Leaves',
-    help: 'The group of nodes that answer the parts, or a load balancer in front of them.',
+    help: 'The group of nodes that serve the shards, or a load balancer in front of them.',
     restarts: true,
     // Tied leaves tell each other what they have begun.
     meet: {
@@ -23,8 +23,8 @@ export const fanOutParams = {
   }),
   parts: int({
     title: 'Fan-out',
-    help: 'Number of parts in an answer. Each part comes from a different leaf, if there are enough leaves.',
-    unit: 'parts',
+    help: 'Number of shards that each request queries. Each shard is on a different leaf, if there are enough leaves.',
+    unit: 'shards',
     min: 1,
     max: 2000,
     default: 4,
@@ -33,7 +33,7 @@ export const fanOutParams = {
   }),
   replicas: int({
     title: 'Replicas',
-    help: 'Number of leaves that have the same part. One of them is chosen at random.',
+    help: 'Number of leaves that have the same shard. One of them is chosen at random.',
     unit: 'leaves',
     min: 1,
     max: 1000,
@@ -44,14 +44,14 @@ export const fanOutParams = {
       {
         below: 2,
         when: { param: 'hedge', is: [true] },
-        says: 'The second request goes to the same leaf, which is already late.',
+        says: 'The hedged request goes to the same leaf, which is already late.',
       },
     ],
   }),
   ...policyParams('hedge', copyParams, {
     type: 'switch',
     title: 'Hedged requests',
-    help: 'When a part is late, a second leaf is asked too. The first answer counts.',
+    help: 'When a shard is late, the request also goes to a second replica. The first response wins.',
     default: false,
   }),
   tied: onOff({
@@ -62,18 +62,18 @@ export const fanOutParams = {
   }),
   cancels: onOff({
     title: 'Cancel unneeded work',
-    help: 'Tells leaves to stop when an answer has arrived or the caller has given up.',
+    help: 'Tells leaves to stop when a response has arrived or the caller has timed out.',
     default: true,
   }),
   goodEnough: onOff({
-    title: 'Partial answers',
-    help: 'Answers as soon as enough parts have arrived. Such answers count as degraded.',
+    title: 'Partial results',
+    help: 'Responds as soon as enough shards have responded. Such responses count as degraded.',
     default: false,
   }),
   enough: int({
-    title: 'Parts needed',
-    help: 'Number of parts that are enough for an answer. If there are fewer parts, all of them are needed.',
-    unit: 'parts',
+    title: 'Shards needed',
+    help: 'Number of shards that are enough for a response. If there are fewer shards, all of them are needed.',
+    unit: 'shards',
     min: 1,
     max: 2000,
     default: 3,
@@ -81,7 +81,7 @@ export const fanOutParams = {
     when: { param: 'goodEnough', is: [true] },
   }),
   partTimeoutMs: real({
-    title: 'Part timeout',
+    title: 'Shard timeout',
     help: 'How long to wait for each request to a leaf. 0 sets no limit.',
     unit: 'ms',
     min: 0,
@@ -90,13 +90,13 @@ export const fanOutParams = {
     logScale: true,
   }),
   workShape: {
-    ...shapeParam('Work of a part', 'constant'),
-    help: 'How much the work differs between parts. It is the same on every leaf, so a second request takes as long.',
+    ...shapeParam('Work per shard', 'constant'),
+    help: 'How much the work differs between shards. It is the same on every leaf, so a hedged request takes as long.',
   },
   countsErrors: onOff({
-    title: 'Count errors as answers',
-    help: 'Waits until all parts have ended, but does not check whether they succeeded.',
+    title: 'Count errors as successes',
+    help: 'Waits until all shards have ended, but does not check whether they succeeded.',
     default: false,
-    breaks: 'an answer lacks parts without any warning',
+    breaks: 'a response lacks shards without any warning',
   }),
 };

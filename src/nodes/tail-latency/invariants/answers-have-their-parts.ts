@@ -18,8 +18,8 @@ function keyOf(caller: string, { call, attempt }: Pick<Message, 'call' | 'attemp
 /** An answer has as many parts as it says. Each part comes from a leaf that has the part, and counts once. */
 export const invariant = defineInvariant<Memo>({
   id: 'answers-have-their-parts',
-  title: 'Answers are complete',
-  explain: 'An answer has all its parts, or as many as the settings accept, and it says how many.',
+  title: 'Responses are complete',
+  explain: 'A response covers all shards, or as many as the settings accept, and it says how many.',
   on: ['deliver', 'send'],
   init: () => ({ parts: new Map(), answers: 0 }),
   observe: (memo, { kind, subject }, { nodes, links }) => {
@@ -47,7 +47,7 @@ export const invariant = defineInvariant<Memo>({
     memo.answers++;
     const { parts, of } = message.body;
     if (there === parts && there >= wanted) return;
-    memo.broken ||= `The answer to request ${message.request} has ${there} of ${counted(of, 'part')}, and nobody was told.`;
+    memo.broken ||= `The response to request ${message.request} has ${there} of ${counted(of, 'shard')}, and nobody was told.`;
   },
-  holds: ({ answers }) => `${counted(answers, 'answer')} had all they must have.`,
+  holds: ({ answers }) => `${counted(answers, 'response')} had all the required shards.`,
 });

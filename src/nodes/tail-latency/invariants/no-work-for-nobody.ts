@@ -25,8 +25,8 @@ function stillThere(node: SeenNode, { from, call, attempt }: Message): Job | nul
 /** A cancellation stops the work at each node that receives it. */
 export const invariant = defineInvariant<Memo>({
   id: 'no-work-for-nobody',
-  title: 'No work without a caller',
-  explain: 'A node that is told that nobody waits for an answer any more stops the work at once.',
+  title: 'Cancelled work stops',
+  explain: 'A node stops work on a request as soon as it is told that the request is cancelled.',
   on: ['deliver'],
   init: () => ({ told: 0, last: null, trail: createTrail() }),
   observe: (memo, { subject, node }) => {
@@ -41,11 +41,11 @@ export const invariant = defineInvariant<Memo>({
     const node = nodes[last.node];
     const job = stillThere(node, last.note);
     if (job !== null) {
-      memo.broken ||= `${node.id} was told to leave request ${job.message.request}, and works on.`;
+      memo.broken ||= `${node.id} was told to cancel request ${job.message.request}, and keeps processing it.`;
       blameTimes(memo.trail, job.message.sentAtUs);
     }
   },
   blames,
   holds: ({ told }) =>
-    `${counted(told, 'request was', 'requests were')} taken back, and nobody works on them.`,
+    `${counted(told, 'request was', 'requests were')} cancelled, and none is still being processed.`,
 });

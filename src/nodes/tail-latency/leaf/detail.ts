@@ -10,7 +10,7 @@ const RECENT_SEC = 2;
 function slotOf({ id, up, slow }: SeenNode, copies: readonly string[]): Slot {
   const place = { id, title: id };
   if (!up) return { ...place, state: 'off', note: ['down'] };
-  if (copies.includes(id)) return { ...place, state: 'warns', note: ['+ copies', 'copies'] };
+  if (copies.includes(id)) return { ...place, state: 'warns', note: ['+ hedges', 'hedges'] };
   return slow > 1 ? { ...place, state: 'off', note: [`slow ×${slow}`, 'slow'] } : { ...place, state: 'held' };
 }
 

@@ -137,8 +137,8 @@ function summary(
   return {
     headline: {
       value: { metric: 'responseTimeMs', stat: 'mean' },
-      unit: 'ms per part',
-      help: 'mean time in this node',
+      unit: 'ms per shard',
+      help: 'mean server latency',
     },
     chip: slow.size > 0 ? { text: 'a random pause', tone: 'warn' } : undefined,
     meters: [busyMeter(station, workers)],
@@ -152,8 +152,8 @@ export const kind = defineNode({
   glyph: 'server',
   params: leafParams,
   metrics: {
-    responseTimeMs: histogram('ms', 'time that a processed request spent in this node', 'less'),
-    spared: counter('requests', 'requests dropped because the leaf with the other copy had started'),
+    responseTimeMs: histogram('ms', 'server latency: time that a processed request spent in this node', 'less'),
+    spared: counter('requests', 'requests dropped because the leaf with the tied request had started'),
   },
   traits: [ownPool],
   state: (): LeafState => ({ station: createStation(), works: [], slow: new Set(), begun: new Set() }),

@@ -5,7 +5,7 @@ export const leafParams = {
   ...stationParams,
   slowRatio: real({
     title: 'Slow requests',
-    help: 'Share of requests that take much longer, for example because of a garbage collection or a busy neighbour.',
+    help: 'Fraction of requests that take much longer, for example because of a garbage collection or a noisy neighbour.',
     unit: '',
     min: 0,
     max: 1,

@@ -44,7 +44,7 @@ export function linearizability(id: string, clients: KindName<{ durable: ClientH
     id,
     title: 'The history is linearizable',
     explain:
-      'Every operation of a client could have taken effect at one instant between its call and its answer, in one order for all. Checked four times a second, for each key.',
+      'Every operation of a client could have taken effect at one instant between its invocation and its response, in one order for all. Checked four times a second, for each key.',
     on: ['reply', 'node'],
     init: () => ({
       settled: new Map<string, Settled>(),

@@ -3,7 +3,7 @@ import { int, onOff, real } from '../../../../kernel/index';
 export const bulkheadParams = {
   permits: int({
     title: 'Permits',
-    help: 'Number of calls to one dependency that can run at the same time.',
+    help: 'Number of calls to one dependency that can run concurrently.',
     unit: 'calls',
     min: 1,
     max: 100_000,
@@ -12,7 +12,7 @@ export const bulkheadParams = {
   }),
   waitMs: real({
     title: 'Permit timeout',
-    help: 'How long a call waits for a free permit. 0 refuses the call at once.',
+    help: 'How long a call waits for a free permit. 0 rejects the call at once.',
     unit: 'ms',
     min: 0,
     max: 600_000,

@@ -97,7 +97,7 @@ export const policy = definePolicy({
     const { ignored, change } = countResult(breaker, attempt.memo, !isGood(status), tookUs, ctx.nowUs);
     if (before) ctx.step(sayResult, { breaker, before, ignored, change, to: attempt.to, status, tookUs });
     if (ignored)
-      ctx.log(`call ${attempt.call} does not count: sent before the last mode change`, {
+      ctx.log(`call ${attempt.call} does not count: sent before the last state transition`, {
         detail: true,
       });
     show(ctx, state, change);
@@ -110,7 +110,7 @@ export const policy = definePolicy({
     if (changeSettings(state.breaker, breakerSettings(ctx.params), ctx.nowUs)) setModeTimer(ctx, state);
   },
   actions: {
-    forceOpen: byHand('Force open', 'Refuses all calls until the breaker is reset.', forceOpen),
+    forceOpen: byHand('Force open', 'Rejects all calls until the breaker is reset.', forceOpen),
     disable: byHand('Disable', 'Allows all calls until the breaker is reset.', disable),
     reset: byHand('Reset', 'Closes the breaker and clears its window.', reset),
   },
@@ -124,8 +124,8 @@ export const policy = definePolicy({
     options: optionsOn({ [halfOpenBy]: true, timeLimit: maxHalfOpenMs > 0, slowCalls: countSlowCalls }),
   }),
   answers: {
-    open: '{me} stopped asking {it}: its breaker opened',
-    closed: '{me} asks {it} again: its breaker has closed',
+    open: '{me} stopped calling {it}: its breaker opened',
+    closed: '{me} calls {it} again: its breaker has closed',
   },
   until: { mode: 'closed', says: '{me} has not closed its breaker yet' },
   events: TIMER_EVENTS,

@@ -16,8 +16,8 @@ import { counted, downAmong, lasting } from '../../phrases';
 const STEPS_TO_OPEN = 20;
 
 export const TIMER_EVENTS = {
-  openTime: 'the open time of the breaker in {me} ends',
-  halfOpenTime: 'the time for the trial calls of {me} runs out',
+  openTime: 'the open duration of the breaker in {me} ends',
+  halfOpenTime: 'the max half-open duration of the breaker in {me} expires',
 };
 
 function percent(ratio: number): string {
@@ -30,8 +30,8 @@ export const sayChanged: StepFormatter<{ breaker: Breaker; change: Change }> = (
   const its = `The breaker of {${me}}`;
   const says: Readonly<Record<string, string>> = {
     openTimeEnds: `${its} has been open long enough. It is half-open now: the next call is a trial.`,
-    halfOpenTimeEnds: `${its} has no verdict from its trial calls after ${lasting(maxHalfOpenUs)}. It opens again for ${lasting(openTimeUs)}.`,
-    forceOpen: `${its} is held open: it refuses every call until you reset it.`,
+    halfOpenTimeEnds: `${its} has no result from its trial calls after ${lasting(maxHalfOpenUs)}. It opens again for ${lasting(openTimeUs)}.`,
+    forceOpen: `${its} is forced open: it rejects every call until you reset it.`,
     disable: `${its} is disabled: it lets every call through, and counts nothing.`,
     reset: `${its} is closed, and counts from zero.`,
   };
@@ -70,11 +70,11 @@ export const sayAdmission: StepFormatter<Asked> = (asked, me) => {
 function refusal({ breaker, to, last }: Asked, its: string): ProtocolStep {
   if (breaker.mode === 'halfOpen')
     return {
-      says: `${its} refuses other calls while it waits for the results of its trial.`,
+      says: `${its} rejects other calls while it waits for the results of its trial.`,
       isMinor: last?.event !== 'callArrives' || last.refused.length > 0,
     };
   return {
-    says: `${its} is open, so it refuses a call at once. Nobody waits, and {${to}} gets no request.`,
+    says: `${its} is open, so it rejects a call at once. Nobody waits, and {${to}} gets no request.`,
     isMinor: breaker.mode !== 'open' || last?.from === 'open',
   };
 }
@@ -97,7 +97,7 @@ export const sayResult: StepFormatter<Result> = (result, me, nodes) => {
   const call = `A ${isTrial ? 'trial ' : ''}call from {${me}} to {${to}} ${ends}.`;
   if (ignored)
     return {
-      says: `${call} It does not count: it left before the breaker changed its state.`,
+      says: `${call} It does not count: it was sent before the breaker changed its state.`,
       isMinor: true,
     };
   if (before.mode === 'disabled') return null;
@@ -139,7 +139,7 @@ function counting({ breaker, before, change, status }: Result, isFine: boolean):
   const { has, limit } = tallyOf(view, settings, bySlow);
   if (isOpen)
     return {
-      says: `${has}. The limit is ${limit}, so the breaker opens for ${lasting(settings.openTimeUs)}.`,
+      says: `${has}. The threshold is ${limit}, so the breaker opens for ${lasting(settings.openTimeUs)}.`,
       notices: true,
     };
   const [was, is] = [before, view].map((one) => badCalls(one, settings, bySlow));

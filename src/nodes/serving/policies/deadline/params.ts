@@ -11,14 +11,14 @@ export const deadlineParams = {
     logScale: true,
   }),
   inherits: onOff({
-    title: 'Inherit deadlines',
-    help: 'A call made for a request ends with that request, so no node works for a caller that has given up.',
+    title: 'Propagate deadlines',
+    help: 'A call made for a request ends with that request, so no node works for a caller that has timed out.',
     default: true,
   }),
   restarts: onOff({
     title: 'Deadline per attempt',
     help: 'Every attempt gets the full time again.',
     default: false,
-    breaks: 'a call with several attempts takes several times as long, and its caller gives up long before',
+    breaks: 'a call with several attempts takes several times as long, and its caller times out long before',
   }),
 };

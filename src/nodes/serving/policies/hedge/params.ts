@@ -6,20 +6,20 @@ const limited = { param: 'limit', is: [true] };
 export const hedgeParams = {
   by: choice({
     title: 'Hedging delay',
-    help: 'How long to wait for an answer before a second request is sent.',
+    help: 'How long to wait for a response before a hedged request is sent.',
     options: [
       { value: 'delay', title: 'a fixed delay', help: 'always the same delay' },
       {
         value: 'percentile',
         title: 'a percentile',
-        help: 'the time in which the given share of answers arrives; it adapts to the load',
+        help: 'the time in which the given fraction of responses arrives; it adapts to the load',
       },
     ],
     default: 'delay',
   }),
   delayMs: real({
     title: 'Delay',
-    help: 'A second request is sent when there is no answer after this time. A usual value is near the 95th percentile.',
+    help: 'A hedged request is sent when there is no response after this time. A usual value is near the 95th percentile.',
     unit: 'ms',
     min: 0,
     max: 600_000,
@@ -29,7 +29,7 @@ export const hedgeParams = {
   }),
   percentile: real({
     title: 'Percentile',
-    help: 'Share of the answers that arrive before a second request is sent. The other requests are sent twice.',
+    help: 'Fraction of the responses that arrive before a hedged request is sent. The other requests are sent twice.',
     unit: '%',
     min: 1,
     max: 99.9,
@@ -40,13 +40,13 @@ export const hedgeParams = {
     advice: [{ below: 80, says: 'More than a fifth of all requests are sent twice.' }],
   }),
   limit: onOff({
-    title: 'Limit second requests',
-    help: 'Limits the share of requests that are sent twice, even if many answers are late.',
+    title: 'Limit hedged requests',
+    help: 'Limits the fraction of requests that are sent twice, even if many responses are late.',
     default: false,
   }),
   limitRatio: real({
     title: 'Hedging limit',
-    help: 'Highest number of second requests per request, averaged over time.',
+    help: 'Highest number of hedged requests per request, averaged over time.',
     unit: '',
     min: 0,
     max: 1,
@@ -55,7 +55,7 @@ export const hedgeParams = {
   }),
   tellsCallee: onOff({
     title: 'Cancel the slower request',
-    help: 'Tells the other callee to stop when the first answer has arrived.',
+    help: 'Tells the other callee to stop when the first response has arrived.',
     default: true,
   }),
 };

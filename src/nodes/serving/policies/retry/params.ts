@@ -6,8 +6,8 @@ const budgeted = { param: 'budget', is: [true] };
 
 export const retryParams = {
   attempts: int({
-    title: 'Attempts',
-    help: 'Largest number of attempts per call, including the first one.',
+    title: 'Max attempts',
+    help: 'Maximum number of attempts per call, including the first one.',
     unit: '',
     min: 1,
     max: 1000,
@@ -25,8 +25,8 @@ export const retryParams = {
   }),
   ...backoffParams,
   refused: onOff({
-    title: 'Retry refusals',
-    help: 'Also retries requests that were refused by a full queue, a rate limit, a circuit breaker or throttling.',
+    title: 'Retry rejections',
+    help: 'Also retries requests that were rejected by a full queue, a rate limit, a circuit breaker or throttling.',
     default: true,
   }),
   budget: onOff({
@@ -35,8 +35,8 @@ export const retryParams = {
     default: false,
   }),
   budgetRatio: real({
-    title: 'Budget',
-    help: 'Number of tokens that each request earns. This is the share of requests that can be retried.',
+    title: 'Budget ratio',
+    help: 'Number of tokens that each request earns. This is the fraction of requests that can be retried.',
     unit: '',
     min: 0,
     max: 10,
@@ -46,8 +46,8 @@ export const retryParams = {
     advice: [{ above: 0.5, says: 'Such a large budget does not prevent a retry storm.' }],
   }),
   budgetTokens: int({
-    title: 'Saved tokens',
-    help: 'Largest number of tokens that can be saved, and so the largest number of retries at once.',
+    title: 'Max tokens',
+    help: 'Maximum number of tokens that can be saved, and so the largest burst of retries.',
     unit: '',
     min: 1,
     max: 1_000_000,

@@ -3,7 +3,7 @@ import { real } from '../../../../kernel/index';
 export const throttleParams = {
   ratio: real({
     title: 'Requests per success',
-    help: 'Number of requests sent for each successful answer. Above this ratio, some requests are held back.',
+    help: 'Number of requests sent for each successful response. Above this ratio, some requests are throttled.',
     unit: '×',
     min: 1,
     max: 100,
@@ -17,7 +17,7 @@ export const throttleParams = {
   }),
   windowSec: real({
     title: 'Window',
-    help: 'Period over which requests and successful answers are counted.',
+    help: 'Period over which requests and successful responses are counted.',
     unit: 's',
     min: 1,
     max: 3600,

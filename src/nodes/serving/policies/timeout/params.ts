@@ -11,7 +11,7 @@ export const timeoutParams = {
     logScale: true,
   }),
   tellsCallee: onOff({
-    title: 'Cancel late work',
+    title: 'Cancel on timeout',
     help: 'Tells the callee to stop working on an attempt that has timed out.',
     default: false,
   }),
