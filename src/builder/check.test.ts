@@ -26,12 +26,12 @@ describe('the line', () => {
   it('says what is missing in its order, and draws it', () => {
     expect(check(kinds, emptyScenario()).says).toBe('Nothing is here yet.');
     expect(doneForMe(draw('database queue service')).said).toEqual([
-      'Nothing flows yet: nobody sends requests.',
+      'Nothing flows yet: no client sends requests.',
       'The requests of {clients} have nowhere to go, and would fail.',
-      'Nobody takes the messages of {jobs}.',
+      'No consumer reads from {jobs}.',
       'It runs, and {db} has nothing to do.',
       'It runs, and {jobs} has nothing to do.',
-      '{api} would be full first: it gets 60 requests a second, and can do about 76.',
+      '{api} would be the bottleneck: it gets 60 req/s, and its capacity is about 76.',
     ]);
   });
 
@@ -48,18 +48,18 @@ describe('the line', () => {
 
   it.each([
     ['2 separate databases', setCount(kinds, shop, 'db', 2)],
-    ['confirm writes that were never stored', setParam(kinds, shop, 'api', 'fallback', true)],
+    ['acknowledge writes that were never stored', setParam(kinds, shop, 'api', 'fallback', true)],
     [
-      'would go on asking it',
+      'would keep calling it',
       setParam(kinds, draw('clients service*2 clients>api'), 'clients', 'triesOthers', false),
     ],
-    ['a circle of calls', setParam(kinds, shop, 'api', 'calls', 'lb')],
+    ['a cycle of calls', setParam(kinds, shop, 'api', 'calls', 'lb')],
     [
       'the work never ends',
       connect(kinds, draw('queue worker api>jobs jobs>worker', shop), 'worker', null, 'lb'),
     ],
     [
-      '{limiter} would refuse requests: one client sends 60 a second, and the limit allows 20',
+      '{limiter} would reject requests: one client sends 60 req/s, and the limit allows 20',
       connect(
         kinds,
         draw('clients topic worker limiter service clients>news news>worker limiter>api'),
@@ -83,11 +83,11 @@ describe('the line', () => {
   });
 
   it.each([
-    ['push', 'news>push', '{push} would fall behind: it gets 60 requests a second, and can do about 40.'],
+    ['push', 'news>push', '{push} would fall behind: it gets 60 req/s, and its capacity is about 40.'],
     [
       'worker',
       'news>worker',
-      '{worker} would be overloaded: it gets 60 requests a second, and can do about 40.',
+      '{worker} would be overloaded: it gets 60 req/s, and its capacity is about 40.',
     ],
   ])('helps a slow %s to keep up with its topic', (name, link, says) => {
     const slow = tuned(draw(`clients topic ${name} clients>news ${link}`), {
@@ -107,7 +107,7 @@ describe('the line', () => {
   it('knows that each write of a key-value store takes three disks for 2 ms', () => {
     const values = { 'clients.ratePerSec': 1200, 'clients.writeRatio': 1 };
     expect(check(kinds, tuned(draw('clients key-value*6 clients>store'), values)).says).toBe(
-      '{store} would be overloaded: it gets 1,200 requests a second, and can do about 1,000.',
+      '{store} would be overloaded: it gets 1,200 req/s, and its capacity is about 1,000.',
     );
   });
 

@@ -41,9 +41,9 @@ describe('links', () => {
   });
 
   it('are refused in one sentence; only events may go in a circle', () => {
-    expect(() => draw('api>lb', shop)).toThrow('a circle of calls answers nobody');
+    expect(() => draw('api>lb', shop)).toThrow('a cycle of calls never completes');
     expect(() => draw('api>clients', shop)).toThrow('clients only sends requests');
-    expect(() => draw('db>api', shop)).toThrow('Draw the link from the part that asks');
+    expect(() => draw('db>api', shop)).toThrow('Draw the link from the caller');
     expect(() => draw('api>db', shop)).toThrow('already linked');
     expect(apiOf(draw('queue api>jobs jobs>api', shop))?.params).toMatchObject({
       events: 'jobs',
@@ -90,7 +90,7 @@ describe('links', () => {
     const item = [{ steps: [{ workMs: 19, calls: [{ to: 'db' }, { to: 'partner' }] }, { workMs: 14 }] }];
     const plain = draw('service database partner');
     const own = changed(plain, plain.nodes.slice(0, 1), (node) => ({ ...node, operations: { item } }));
-    expect(sentencesOf(item)).toEqual(['19 ms, then db and partner side by side, then 14 ms']);
+    expect(sentencesOf(item)).toEqual(['19 ms, then db and partner in parallel, then 14 ms']);
     expect(linksOf(made(rename(kinds, own, 'db', 'stock')))).toEqual([
       'api data stock',
       'api requests partner',

@@ -164,7 +164,7 @@ function growing(one: Case, links: readonly DrawnLink[]): Idea[] {
   const [unit, skips] = [part.unit?.[1] ?? 'servers', skippingSteps(one, links)];
   return counts.map((all) => ({
     says: `Run ${all} ${unit === 'servers' ? 'instances' : unit} of ${name}${skips.length > 0 ? ', with health checks' : ''}`,
-    means: `more ${unit}`,
+    means: `more ${unit === 'servers' ? 'instances' : unit}`,
     why: whyMore(one),
     ...(part.family === 'Messages' && { catch: 'The messages of a dead server wait until it is back.' }),
     steps: [sized(all), ...skips],

@@ -71,7 +71,7 @@ describe.each([
     ];
     expect(edits.map(({ ok }) => ok)).toEqual([false, false, false]);
     expect(lacksOf(buildModel(kinds, made(naming('pay'))))).toEqual([
-      expect.stringContaining('Nobody asks for the operation pay'),
+      expect.stringContaining('Nothing calls the operation pay'),
     ]);
   });
 });

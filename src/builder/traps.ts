@@ -40,7 +40,7 @@ const blindFallback: Trap = (kinds, scenario, { name, front }) => {
   const off = setParam(kinds, scenario, name, 'fallback', false);
   return {
     says: `The fallback of {${name}} covers {${store.link.to}}: it would acknowledge writes that were never stored.`,
-    hint: 'Switch it off, and choose “Can do without” on single links.',
+    hint: 'Switch it off, and choose “Optional” on single links.',
     fixes: forMe(
       spared.reduce(
         (edit, { link }) => andThen(edit, (one) => setCall(kinds, one, link, { optional: true })),

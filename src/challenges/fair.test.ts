@@ -78,13 +78,13 @@ it('a fault comes at another moment in each seed', () => {
 }, 60_000);
 
 it.each([
-  ['failover', 'wait for nobody', 0, /confirms a write before any copy has it/],
-  ['keep', 'one is enough', 0, /waits for 1 of the 5 copies in db, and a read for 1/],
-  ['keep', 'write to all, read from one', 1, /db reaches too few copies/],
-  ['tide', 'always two', 2, /api is (full|overloaded)/],
+  ['failover', 'wait for nobody', 0, /acknowledges a write before any replica has it/],
+  ['keep', 'one is enough', 0, /waits for 1 of the 5 replicas in db, and a read for 1/],
+  ['keep', 'write to all, read from one', 1, /db reaches too few replicas/],
+  ['tide', 'always two', 2, /api is (saturated|overloaded)/],
   ['fresh', 'two CDN nodes that know nothing of each other', 0, /passes one server of cdn/],
   ['votes', 'a queue in memory', 1, /votes loses .* only in memory/],
-  ['flaky', 'three attempts', 2, /api repeats calls/],
+  ['flaky', 'three attempts', 2, /api retries calls/],
   ['greedy', 'one limit for everyone', 0, /rate limit of door/],
   ['sick-bank', 'four servers for all', 2, /bank is 1,000 times slower, .* from api/],
 ])('%s with "%s" is told its cause', { timeout: 60_000 }, async (id, design, target, cause) => {

@@ -53,7 +53,7 @@ function meansOf(kinds: Kinds, challenge: Challenge, scenario: Scenario): Map<st
 
 function callMeansOf({ callSettings = {} }: ScenarioNode): string[] {
   return Object.entries(callSettings).flatMap(([to, { optional, attempts = 1, connections }]) => [
-    ...(optional ? [`Can do without ${to}`] : []),
+    ...(optional ? [`Optional call to ${to}`] : []),
     ...(attempts > 1 ? [`${attempts} attempts at ${to}`] : []),
     ...(connections ? [`${counted(connections, 'connection')} to ${to}`] : []),
   ]);

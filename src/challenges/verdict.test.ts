@@ -36,7 +36,7 @@ describe('a text editor wins nothing', () => {
     ['api', { params: { cores: 1 } }, 'cores must be 0'],
     ['api', { operations: { read: [{ steps: [{ workMs: 0 }] }] } }, 'operations must be left out'],
     ['api', { callSettings: { db: { share: 0.1 } } }, 'share'],
-    ['api', { params: { workers: 8, serviceTimeMs: 5 } }, 'a worker only takes messages'],
+    ['api', { params: { workers: 8, serviceTimeMs: 5 } }, 'a worker only consumes messages'],
     ['api', { params: { workers: 64, serviceTimeMs: 20, queueCapacity: 100 } }, 'not the Service on offer'],
     ['api', { present: false }, 'spare members'],
     ['clients', { params: { ratePerSec: 1 } }, 'ratePerSec must be 100'],

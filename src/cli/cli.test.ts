@@ -55,7 +55,7 @@ describe('run', () => {
       told: string;
     };
     expect(sentence).toMatch(
-      /^relay crashed\. Nobody is served because database is still down: \d+ requests/,
+      /^relay crashed\. No request is served because database is still down: \d+ requests/,
     );
     expect(sim(...words).out).toMatch(new RegExp(`hash ${traceHash}[^]*\n\n${sentence}\n$`));
     expect(summary()).toHaveProperty('told', null);

@@ -146,7 +146,7 @@ describe('test', () => {
         '--wait=10s',
         ...without,
       );
-      expect(out).toMatch(/^No failure in 3 runs\. Left out: crashes.* had 10 s to agree/);
+      expect(out).toMatch(/^No failure in 3 runs\. Left out: crashes.* had 10 s to converge/);
       expect(code).toBe(0);
     },
   );
@@ -171,7 +171,7 @@ describe('no verdict', () => {
     const [text, json] = [sim(...words), sim(...words, '--json')];
     const { verdict, says, seed, doubted } = resultIn(json);
     expect([text.code, json.code, verdict, seed]).toEqual([1, 1, 'unsure', null]);
-    expect(says).toContain(`No verdict after 10 runs. Seed ${String(doubted?.seed)}: n1 answered only`);
+    expect(says).toContain(`Inconclusive after 10 runs. Seed ${String(doubted?.seed)}: n1 served only`);
     for (const part of [says, doubted?.link]) expect(text.out).toContain(part);
     const again = sim('run', doubted?.link ?? '', '--json');
     expect([again.err, JSON.parse(again.out)]).toMatchObject(['', { seed: doubted?.seed }]);

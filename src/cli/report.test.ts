@@ -13,10 +13,10 @@ it('prints the weakest part, and a command for its run', () => {
   const file = fileOf('weak.scenario.json', JSON.stringify(system));
   const { code, out } = sim('report', file, '--limit', '2s', '--seed', '4', '--workers', '2');
   expect(code).toBe(0);
-  expect(out).toMatch(/^The weakest part is api: .*within 2000 ms.*Tips over at .*full: api\./s);
+  expect(out).toMatch(/^The weakest component is api: .*within 2000 ms.*Capacity: .*Bottleneck: api\./s);
   expect(out).toMatch(/^ {2}Fault +Failed or slow.*\n {2}api crashes silently +100 %/m);
   expect(out).toContain('--seed 4 --until 41s --input "11s crash api"');
-  expect(out).toMatch(/Mend it for me.*\n- Give api 2 servers, not 1.* 100 % → \d+.*\+40 € a month\./);
+  expect(out).toMatch(/Fix it for me.*\n- Run 2 instances of api.* 100 % → \d+.*\+40 € a month\./);
 });
 
 it('gives fixes whose scenarios run, with new kinds and in any thread', () => {

@@ -80,7 +80,7 @@ describe('search', () => {
     const { out } = sim('run', 'cache-patterns', '--help');
     expect(out).toContain('Outcomes (search cache-patterns --outcome <id>)');
     expect(out).toMatch(/lost-write +A lost write\. /);
-    expect(out).toMatch(/invariant:no-stale-read +“No stale read” breaks\. /);
+    expect(out).toMatch(/invariant:no-stale-read +“No stale read” is violated\. /);
   });
 });
 

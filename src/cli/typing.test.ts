@@ -124,6 +124,6 @@ it('merge refuses a file without line ends before it has read it all', () => {
 it('a part of an own file that cannot work is named on standard error', () => {
   const system = systemOf(part('clients', 'traffic-source', { to: 'jobs' }), part('jobs', 'queue'));
   const { out, err } = sim('run', fileOf('alone.json', JSON.stringify(system)), '--until', '1s', '--json');
-  expect(err).toBe('Nobody takes the messages of jobs. Name it in takesFrom of a service.\n');
+  expect(err).toBe('Nothing consumes the messages of jobs. Name it in takesFrom of a service.\n');
   expect((JSON.parse(out) as RunSummary).events).toBeGreaterThan(0);
 });

@@ -60,7 +60,7 @@ describe('a check', { timeout: 60_000 }, () => {
     const { verdict, says } = await checked('ids', js(sulks));
     expect([verdict, says]).toEqual([
       'unsure',
-      expect.stringMatching(/^No verdict .* n\d answered only \d+ of \d+ requests/),
+      expect.stringMatching(/^Inconclusive .* n\d served only \d+ of \d+ requests/),
     ]);
   });
 
@@ -68,7 +68,7 @@ describe('a check', { timeout: 60_000 }, () => {
     const run = await runnerFor('ids', rightSolution('ids'));
     const thread: CheckThread = (job) => Promise.resolve({ ...run(job), answered: job.seed > 2 ? 0 : 1 });
     expect((await check(plan, [thread], { seeds: 3 })).says).toBe(
-      'No failure in 3 runs. In 1 of them, hardly any request was answered.',
+      'No failure in 3 runs. In 1 of them, hardly any request succeeded.',
     );
     expect((await check(plan, [thread], { seeds: 5 })).verdict).toBe('unsure');
   });

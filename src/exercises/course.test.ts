@@ -20,12 +20,12 @@ const TOLD: Record<ExerciseId, RegExp> = {
   broadcast:
     /^n\d lacks the value (\d+) at the end, .* sent \1 to n\d, once\. It was lost in the partition\./,
   thrift:
-    /^Your nodes need 2\d\.\d messages for an operation\. The limit is 20\. .* 24 messages and 24 answers/,
+    /^Your nodes need 2\d\.\d messages per operation\. The limit is 20\. .* 24 messages and 24 responses/,
   counter: /but the adds come to [^.]*\. At .* n\d sent “more.* because /,
-  cas: /but the adds come to [^.]*\. .* It replaced a write of n\d/,
-  register: /^A client (read|found) .* under key \d.*, but .* had .* still on its way/,
+  cas: /but the adds come to [^.]*\. .* It overwrote a write of n\d/,
+  register: /^A client (read|found) .* under key \d.*, but .* had .* still in flight/,
   election: /^Term \d+ has two leaders: .* crashed, .* became leader too/,
-  raft: /^A client (read|found) .* under key \d.*, but .* off from the majority\. It still answered as the leader/,
+  raft: /^A client (read|found) .* under key \d.*, but .* from the majority\. It still responded as the leader/,
   limiter: /^From .* your nodes allowed \d+ requests\. The bucket has only \d+ tokens for that time\./,
   payment: /^The bank charged order \d+ twice: /,
 };

@@ -54,7 +54,7 @@ describe('stores', { timeout: 60_000 }, () => {
   it('a stale read is the cause, at the line that asked', async () => {
     expect((await checked('cas', counterOn('seq-kv'), { seeds: 6 })).failure?.cause).toMatchObject({
       says: expect.stringMatching(
-        /seq-kv sent \d+ to n\d for the key sum, although it had confirmed \d+/,
+        /seq-kv sent \d+ to n\d for the key sum, although it had acknowledged \d+/,
       ) as string,
       line: 1,
     });

@@ -85,7 +85,7 @@ it.each([
     changed('payment', CHARGE, `${CHARGE}.catch(() => ${CHARGE.slice(6)})`),
     /charged order \d+ twice/,
   ],
-  ['a receipt that is not stored', changed('payment', KEEP, ''), /answers “pay” for order \d+ with error 11/],
+  ['a receipt that is not stored', changed('payment', KEEP, ''), /responds to “pay” for order \d+ with error 11/],
   [
     'a charge after a claim that timed out',
     changed('payment', 'if (error.code !== 22) throw error;', `if (error.code !== 22) return ${CHARGE};`),
@@ -94,12 +94,12 @@ it.each([
   [
     'a late receipt that the store has not got',
     changed('payment', KEEP, KEEP.replace(';', '.catch(() => {});')),
-    /answers “pay” for order \d+ with error 11/,
+    /responds to “pay” for order \d+ with error 11/,
   ],
   [
     'a late “not done” after the charge',
     changed('payment', KEEP, KEEP.replace(';', '.catch(() => Promise.reject(node.error(14)));')),
-    /every try got an error/,
+    /every attempt got an error/,
   ],
   ['an invented receipt', "node.on('pay', () => ({ receipt: 'r1' }));", /the bank has not charged it/],
   [
@@ -115,7 +115,7 @@ it.each([
   [
     '“not done” after the charge',
     changed('payment', 'return { receipt };', 'throw node.error(11);'),
-    /every try got an error/,
+    /every attempt got an error/,
   ],
 ])('the payment finds %s', { timeout: 60_000 }, async (_, source, says) => {
   expect((await firstFailure('payment', js(source)))?.says).toMatch(says);

@@ -183,7 +183,7 @@ describe('a lost value', () => {
     run.session.seekEvent(event);
     const steps = explainWhy(run.session, { about: 'event', event })?.steps ?? [];
     expect(steps.map(({ text }) => text).join('\n')).toMatch(
-      /^n4 was cut off for 1 s\..*, once\..*\(line \d+\) to n\d is lost.*read_ok.*lacks the value[^\n]*$/s,
+      /^n4 was isolated for 1 s\..*, once\..*\(line \d+\) to n\d is lost.*read_ok.*lacks the value[^\n]*$/s,
     );
     run.session.seekEvent(steps[1].event);
     expect(explainWhy(run.session, { about: 'event', event: steps[1].event })?.steps).toEqual(steps);

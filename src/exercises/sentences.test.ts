@@ -28,7 +28,7 @@ const IS_LONG = process.env.FAULTLINE_LONG !== undefined;
 const WORDS: Partial<Record<string, RegExp>> = {
   crash: /crashed/,
   pause: /paused/,
-  partition: /cut.* off/,
+  partition: /isolated/,
   cut: /link.* cut/,
   latency: /delayed/,
   loss: /lose/,
@@ -84,9 +84,9 @@ function expectClaimsHold(id: string, program: Program, failure: Failure): void 
   const contentOf = (one: Message): string => jsonOf(one).replace(/"msg_id":\d+/, '');
   if (from) expect(onLink(sent).some(isIt)).toBe(true);
   if (says.includes('It was lost')) expect(onLink(lost).some(isIt)).toBe(true);
-  if (says.includes('answer was lost'))
+  if (says.includes('response was lost'))
     expect(lost.some((one) => one.from === to && one.to === from)).toBe(true);
-  if (says.includes('still on its way when') && failure.says.includes('lacks')) {
+  if (says.includes('still in flight when') && failure.says.includes('lacks')) {
     const count = (all: Message[]): number => onLink(all).filter(isIt).length;
     expect(count([...arrived, ...lost])).toBeLessThan(count(sent));
   }
@@ -97,7 +97,7 @@ function expectClaimsHold(id: string, program: Program, failure: Failure): void 
     expect(onLink(arrived).filter((one) => contents.includes(contentOf(one))).length).toBeGreaterThan(1);
   }
   const [, node, crashedAt] =
-    /(n\d+) (?:confirmed|got it).* wrote nothing .*? crashed at ([\d.]+) s/.exec(says) ?? [];
+    /(n\d+) (?:acknowledged|got it).* wrote nothing .*? crashed at ([\d.]+) s/.exec(says) ?? [];
   if (node) expect(disks.get(`${node} ${crashedAt}`)).toBe(disks.get(`${node} ${time(atUs)}`) ?? '');
   const [, origin, reader] = /(n\d+) confirmed .* (n\d+) had not heard/.exec(says) ?? [];
   const news = arrived.filter((one) => one.from === origin && one.sentAtUs >= atUs);

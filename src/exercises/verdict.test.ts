@@ -24,7 +24,7 @@ describe('a wrong answer', { timeout: 60_000 }, () => {
     ['echo', raw("type: 'pong'"), /the type "pong"/],
     ['echo', raw("type: 'error', code: {}"), /whose code is \{\}/],
     ['echo', on('echo', 'node.error(20)'), /with error 20/],
-    ['echo', on('echo', 'new Promise(() => {})'), /does not answer “echo”/],
+    ['echo', on('echo', 'new Promise(() => {})'), /does not respond to “echo”/],
     ['echo', on('echo', 'Date.now() < 9000 ? node.error(11) : b'), /only 1 of/],
     ['echo', '\nnothing()', /^n1 stopped in line 2/],
     ['ids', on('generate', '{}'), /gave nothing as an id/],
@@ -52,15 +52,15 @@ describe('a wrong answer', { timeout: 60_000 }, () => {
     [
       'register',
       `let value; ${on('write', 'value = b.value, node.error(11)')}${on('read', '{ value }')}`,
-      /refused that write/,
+      /rejected that write/,
     ],
     ['election', on('leader', "{ term: 1, leader: 'me' }"), /one of node.ids/],
     ['election', on('leader', '{ term: node.id, leader: node.id }'), /as its term/],
     ['election', on('leader', '{ term: 1, leader: null }'), /no leader at the end/],
     ['election', on('leader', '{ term: Date.now() * 10 + +node.id[1], leader: node.id }'), /do not agree/],
-    ['election', on('leader', "{ term: 1, leader: 'n1' }"), /n1 has been out of reach/],
-    ['election', on('leader', "{ term: 1, leader: 'n2' }"), /n2 has been out of reach/],
-    ['election', on('leader', "{ term: 1, leader: 'n3' }"), /n3 has been out of reach/],
+    ['election', on('leader', "{ term: 1, leader: 'n1' }"), /n1 has been unreachable/],
+    ['election', on('leader', "{ term: 1, leader: 'n2' }"), /n2 has been unreachable/],
+    ['election', on('leader', "{ term: 1, leader: 'n3' }"), /n3 has been unreachable/],
     ['election', on('leader', '{ term: Date.now(), leader: node.ids[Date.now() % 3] }'), /without a vote/],
   ])('%s: %s', async (id, source, says) => {
     expect((await firstFailure(id, js(source)))?.says).toMatch(says);
@@ -73,8 +73,8 @@ describe('a cause', { timeout: 60_000 }, () => {
     ['broadcast', ['2s cut n2->n3', '3s heal'], /to n3, once\. It was lost on a cut link/],
     ['broadcast', ['2s loss n2->n3 90%', '3s heal'], /lost by the network/],
     ['counter', ['2s duplicate n2->n3 90%', '3s heal'], /to n3\. .* the network duplicated it/],
-    ['counter', ['2s cut n2->n3', '3s heal'], /to n2 again, because the answer was lost on a cut link/],
-    ['counter', ['2s pause n2', '3s resume n2'], /again, because the answer was late/],
+    ['counter', ['2s cut n2->n3', '3s heal'], /to n2 again, because the response was lost on a cut link/],
+    ['counter', ['2s pause n2', '3s resume n2'], /again, because the response was late/],
   ])('of %s after %j', async (id, inputs, says) => {
     const run = await runnerFor(id, temptingSolution(id));
     expect(run({ seed: 1, inputs: inputsOf(inputs) }).failure?.cause?.says).toMatch(says);

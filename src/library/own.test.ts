@@ -24,7 +24,7 @@ const slow = { serviceTimeMs: 300, serviceShape: 'constant' };
 describe('requests that fail without a fault are explained', () => {
   it.each<[string, ...ScenarioNode[]]>([
     [
-      'writes are refused: pg has no primary.',
+      'writes are rejected: pg has no primary.',
       clients('api'),
       api({ data: 'db' }),
       node('db', 'replica-router', { replicas: 'pg' }),
@@ -33,7 +33,7 @@ describe('requests that fail without a fault are explained', () => {
     ],
     ['members of pg that are not its primary', clients('pg'), node('pg', 'replica', {}, 3)],
     [
-      'are refused: api is overloaded, and its queue is full.',
+      'are rejected: api is overloaded, and its queue is full.',
       clients('api'),
       api({ workers: 1, serviceTimeMs: 80, queueCapacity: 2 }),
     ],
@@ -75,13 +75,13 @@ describe('requests that fail without a fault are explained', () => {
       api(),
     ],
     [
-      'api and auth call each other in a circle',
+      'api and auth call each other in a cycle',
       clients('api'),
       api({ calls: 'auth' }),
       api({ calls: 'api' }, 'auth'),
     ],
     [
-      'a and b call each other in a circle',
+      'a and b call each other in a cycle',
       clients('a'),
       node('a', 'balancer', { servers: 'b' }),
       node('b', 'gateway', { to: 'a', limiter: false }),
@@ -100,7 +100,7 @@ describe('requests that fail without a fault are explained', () => {
     ],
     ['jobs is full', clients('api'), api({ events: 'jobs' }), node('jobs', 'queue', { capacity: 5 })],
     [
-      'api answers with errors, as its failureRatio says',
+      'api responds with errors, as its failureRatio says',
       clients('api'),
       api({ failureRatio: 0.2, data: 'db' }),
       node('db', 'database'),

@@ -63,7 +63,7 @@ describe('every promise can break', () => {
     const how = tables.get(`./${moduleName}/testing/breaks.ts`)?.[id];
     if (how === undefined)
       throw new Error(
-        `Nothing shows that the promise ${id} can break. Name a run in ${file} in which it does: an experiment of a lab that breaks its rule, or a run of its own.`,
+        `Nothing shows that the invariant ${id} can be violated. Name a run in ${file} in which it does: an experiment of a lab that breaks its rule, or a run of its own.`,
       );
     const broken = typeof how === 'function' ? how() : await breaksIn(id, how);
     expect(Boolean(broken), `${id} breaks in the run that ${file} names`).toBe(true);

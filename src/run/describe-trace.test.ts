@@ -134,7 +134,7 @@ group('the trace in words', () => {
     ]);
     expect(said('deliver')).toEqual([
       ['b gets a request from a', 'calm', 'b'],
-      ['a gets a good reply from b', 'calm', 'a'],
+      ['a gets a successful reply from b', 'calm', 'a'],
       ['b gets a hello from a', 'calm', 'b'],
       ['b gets a request of request 1 from a', 'calm', 'b'],
       ['a gets a failed reply of request 1 from b', 'bad', 'a'],
@@ -147,11 +147,11 @@ group('the trace in words', () => {
     expect(said('timer')[0]).toEqual(['a is done with its plan', 'calm', 'a']);
     expect(said('work')[0]).toEqual(['b is done with its serve', 'calm', 'b']);
     expect(said('call')).toEqual([
-      ['a makes no call: its bulkhead refuses', 'calm', 'a'],
-      ['a tries a call again', 'calm', 'a'],
+      ['a makes no call: its bulkhead rejects it', 'calm', 'a'],
+      ['a retries a call', 'calm', 'a'],
       ['a is done with its bell', 'calm', 'a'],
-      ['a gives a call up: no answer in time', 'bad', 'a'],
-      ['a makes no call: it has nobody to ask', 'calm', 'a'],
+      ['a times out on a call', 'bad', 'a'],
+      ['a makes no call: it has no target', 'calm', 'a'],
     ]);
   });
 
@@ -165,7 +165,7 @@ group('the trace in words', () => {
     ]);
     expect(said('mode')).toEqual([
       ['a: closed → open (failure, too many)', 'warn', 'a'],
-      ['a on b stays open at tick: refused by rested', 'muted', 'a'],
+      ['a on b stays open at tick: blocked by rested', 'muted', 'a'],
       ['a on b stays open at tick', 'muted', 'a'],
     ]);
     expect(said('log')).toEqual([
@@ -203,7 +203,7 @@ group('the trace in words', () => {
     };
     const words = (why: string) => [`the note from a to b is lost: ${why}`];
     expect(lost([at(5, 'cut', 'a->b')])).toEqual(words('the link is cut'));
-    expect(lost([at(5, 'crash', 'b')])).toEqual(words('nobody is there'));
+    expect(lost([at(5, 'crash', 'b')])).toEqual(words('the receiver is down'));
     expect(lost([], 1)).toEqual(words('the link loses messages'));
   });
 });

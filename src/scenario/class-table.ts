@@ -232,7 +232,7 @@ function csvLines({ title, columns, rows }: ClassTable): string[] {
   const head = columns.flatMap(({ kind, label, says }) => [
     `${label}: ${says}`,
     ...(kind === 'Task' ? [] : [`${label}, ${kind === 'Goal' ? 'verdict' : 'answer'}`]),
-    ...(kind === 'Goal' ? [`${label}, settings`] : []),
+    ...(kind === 'Goal' ? [`${label}, knobs`] : []),
   ]);
   const lines = rows.map(({ name, atSec, isReplaced, points, cells, place }) => {
     const marks = cells.flatMap((cell, i) => {

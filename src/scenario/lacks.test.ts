@@ -92,10 +92,10 @@ const db = part('db', 'database');
 it.each<[string, (ScenarioNode | ScenarioNode[])[]]>([
   ['clients cannot work while clients.to is empty', [clients('')]],
   ['db gets no requests', [clients('api'), api(), db]],
-  ['Nobody takes the messages of jobs', [clients('api'), api({ events: 'jobs' }), part('jobs', 'queue')]],
-  ['traces is not used: no part names it in exportsTo', [clients('api'), api(), part('traces', 'collector')]],
+  ['Nothing consumes the messages of jobs', [clients('api'), api({ events: 'jobs' }), part('jobs', 'queue')]],
+  ['traces is not used: no component names it in exportsTo', [clients('api'), api(), part('traces', 'collector')]],
   ['api.exportsTo names db, of kind database', [clients('api'), api({ data: 'db', exportsTo: 'db' }), db]],
-  ['the kind topic answers no requests', [clients('api'), api({ events: 'news' }), part('news', 'topic')]],
+  ['the kind topic serves no requests', [clients('api'), api({ events: 'news' }), part('news', 'topic')]],
   ['Put a replica-router in front', [clients('pg'), team('pg', 3, 'replica')]],
   [
     'gw.store names counts, a group',
@@ -118,7 +118,7 @@ it.each<[string, (ScenarioNode | ScenarioNode[])[]]>([
     [clients('api'), api({ measures: true, data: 'db' }), db, metrics({ sloOf: 'db' })],
   ],
   ['api.fetchMs has no effect while api.looksUpAt is empty', [clients('api'), apis({ fetchMs: 100 })]],
-  ['api.retry has no effect: api calls no other part', [clients('api'), api({ retry: true })]],
+  ['api.retry has no effect: api calls no other component', [clients('api'), api({ retry: true })]],
   [
     'scaler.balancer has no effect while scaler.rule is backlog',
     [apis(), part('lb', 'balancer'), scaler({ balancer: 'lb' })],
@@ -132,7 +132,7 @@ it.each<[string, (ScenarioNode | ScenarioNode[])[]]>([
     'lb cannot find api1 at registry',
     [part('lb', 'balancer', { servers: 'api', looksUpAt: 'registry' }), apis(), registry],
   ],
-  ['api refuses the calls of clients', [clients('api'), api({ controlPlane: 'control' }), control('api')]],
+  ['api rejects the calls of clients', [clients('api'), api({ controlPlane: 'control' }), control('api')]],
   ['control.services does not name api', [api({ controlPlane: 'control' }), control('')]],
   [
     'its sidecar uses the policies of control',
@@ -200,10 +200,10 @@ it('finds no lack in an example, and in the labs only what is meant', async () =
     found.push(...lacks.filter((lack) => !isWaiting(lack)).map((lack) => `${id}: ${lack}`));
   }
   expect(found).toEqual([
-    'service-mesh: orders refuses the calls of legacy, which show no certificate. Set isEdge on orders.',
+    'service-mesh: orders rejects the calls of legacy, which show no certificate. Set isEdge on orders.',
     // All services of this lab have the same settings.
     ...['auth', 'stock', 'pay'].map(
-      (id) => `observability: ${id}.downstreamTimeoutMs has no effect: ${id} calls no other part.`,
+      (id) => `observability: ${id}.downstreamTimeoutMs has no effect: ${id} calls no other component.`,
     ),
   ]);
 }, 60_000);

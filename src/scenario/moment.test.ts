@@ -149,7 +149,7 @@ describe('a moment that makes no sense', () => {
     [
       'has a knob without a node',
       written({ knobs: { strategy: 1 } }),
-      'knobs.strategy of the moment must be a knob',
+      'knobs.strategy of the moment must be a setting',
     ],
     ['selects a thing of no kind', written({ selection: { kind: 'toaster' } }), 'selection'],
   ];

@@ -15,7 +15,7 @@ describe('outcomes of a lab', () => {
       stale,
       {
         id: 'invariant:no-stale-read',
-        title: '“No stale read” breaks',
+        title: '“No stale read” is violated',
         help: 'Reads return what was written.',
         when: { invariant: 'no-stale-read' },
       },
@@ -35,7 +35,7 @@ describe('what was found', () => {
     );
     const [, broken] = outcomesOf([stale], [invariant]);
     expect(foundSentence(broken, { seed: 1, atUs: 950_000, inputs: [] }, 1)).toBe(
-      'Seed 1, no faults: “No stale read” breaks at 0.9 s. Found after 1 run.',
+      'Seed 1, no faults: “No stale read” is violated at 0.9 s. Found after 1 run.',
     );
     expect(foundSentence(stale, { ...hit, inputs: [1] }, 2)).toContain('1 fault:');
   });

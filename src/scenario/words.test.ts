@@ -146,7 +146,7 @@ describe('inputs in words', () => {
     ['1s latency a->b -80ms', 'latency takes a duration from 0 µs to 3600 s, not -80 ms.'],
     [
       '1s loss a->b 120%',
-      'The input "1s loss a->b 120%" has "120%" where a share such as 20% or 0.2 belongs.',
+      'The input "1s loss a->b 120%" has "120%" where a ratio such as 20% or 0.2 belongs.',
     ],
     ['1s memory s1 lots', 'The input "1s memory s1 lots" has "lots" where a number of bytes belongs.'],
     ['1s set lb.x', 'The input "1s set lb.x" does not say which value to set.'],

@@ -226,7 +226,7 @@ describe('acting', () => {
     ['an argument out of range', 'slow', 'back', [-1]],
     ['no argument', 'latency', 'front->back', []],
     ['not a link', 'cut', 'front', []],
-    ['not a knob', 'set', 'back.colour', [3]],
+    ['not a setting', 'set', 'back.colour', [3]],
     ['a value out of range', 'set', 'back.workers', [0.5]],
     ['no such message', 'drop', 'front->back#999999', []],
   ])('%s is refused once, in a sentence, and the run goes on', async (_what, action, target, args) => {

@@ -100,7 +100,7 @@ describe('changing the log', () => {
     expect(answer).toMatchObject({
       ok: false,
       fatal: false,
-      problem: 'That clip is not on this branch any more.',
+      problem: 'That fault or change is not on this branch any more.',
     });
     expect(await rig.reply({ type: 'diverge', branch: 'b5' })).toMatchObject({ ok: false, fatal: false });
   });

@@ -120,7 +120,7 @@ describe('the build stops', () => {
     const guide = (await loadGuide(id, 'tour')) as Guide;
     const stops = [{ ...guide.stops[0], shows: [{ node: 'web1', up: false }] }];
     await expect(all(runsOfStops(id, await labOf(id), { ...guide, stops }))).rejects.toThrow(
-      `The run does not bear out stop 1 of src/labs/${id}/guide.ts.`,
+      `The run does not bear out slide 1 of src/labs/${id}/guide.ts.`,
     );
   });
 });

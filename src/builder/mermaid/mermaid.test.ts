@@ -112,7 +112,7 @@ describe('reading', () => {
   it.each([
     [
       'graph TD\nStart --> A[User logs in] --> B{Is it in the cache?} --> End',
-      'These look like steps, not like parts.',
+      'These look like steps, not like components.',
     ],
     ['sequenceDiagram\nA->>B: hi', 'This is no Mermaid flowchart'],
     ['graph LR\napi --> db[(Orders\napi --> c[Cache]', 'line 2, column 11'],
@@ -211,7 +211,7 @@ describe('guesses', () => {
 
   it('requests are answered when the part behind a dotted arrow dies, also after an export', () => {
     const imported = chart('api --> db; api -.-> a[Audit service]');
-    expect(rowOf(imported, 'api → Audit service')).toMatchObject({ becomes: 'Not needed', isDoubtful: true });
+    expect(rowOf(imported, 'api → Audit service')).toMatchObject({ becomes: 'Optional', isDoubtful: true });
     for (const one of [imported.scenario, read(toMermaid(builtIn, imported.scenario)).scenario]) {
       const run = runSystem(one, 20, ['2s crash audit-service']);
       expect(run.count('requests.completed') / run.count('requests.arrived')).toBeGreaterThan(0.98);

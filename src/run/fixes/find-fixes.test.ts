@@ -61,7 +61,7 @@ it('cannot double the service of somebody else, and names the catch of what it d
     expect(scenario.nodes.filter(({ kind }) => !known.includes(kind))).toEqual([]);
   }
   expect(ofBank.find(({ says }) => says.includes('queue'))?.costs).toMatch(
-    /A crash of the new part jobs harms/,
+    /A crash of the new component jobs affects/,
   );
 });
 
@@ -98,8 +98,8 @@ it('never does without the only way to the data', () => {
     const one = { kinds: builtIn, scenario, card, isLost: true, needs: null, p99Ms: 100 };
     return candidatesFor(one).map((candidate) => candidate.means);
   };
-  expect(means('api>db')).toContain('doing without it');
-  expect(means('api-b>db')).not.toContain('doing without it');
+  expect(means('api>db')).toContain('a fallback');
+  expect(means('api-b>db')).not.toContain('a fallback');
 });
 
 it('mends a slow part that does much harm before a crash that does little', async () => {

@@ -145,7 +145,7 @@ describe('the results of a class', () => {
     ).toEqual([
       ['al', 2, false, 'met: 0 requests failed'],
       ['Al', 1, true, 'not tried'],
-      ['Bo', 1, false, 'refused: Turning clients.ratePerSec is not allowed: it is part of the traffic'],
+      ['Bo', 1, false, 'refused: Changing clients.ratePerSec is not allowed: it is part of the traffic'],
       ['', 0, false, 'not tried'],
       ['', 0, false, 'not tried'],
     ]);
@@ -155,7 +155,7 @@ describe('the results of a class', () => {
   it('lists an allowed try that loses most answers as missed, with its failures', async () => {
     const { rows, remarks } = await tableFor(await linkOf('Cy', { 1: { 'clients.timeoutMs': 1 } }));
     expect(rows[0].cells[1].outcome).toBe('bad');
-    expect(rows[0].cells[1].says).toMatch(/^missed: [\d,]+ requests failed; good answers fell/);
+    expect(rows[0].cells[1].says).toMatch(/^missed: [\d,]+ requests failed; successful requests fell/);
     expect(remarks).toEqual([]);
   });
 

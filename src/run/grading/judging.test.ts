@@ -44,10 +44,10 @@ describe('a goal', () => {
   it.each([
     [{ 'clients.ratePerSec': 1 }, 'is part of the traffic'],
     [{ 's2.failureRatio': 0 }, 'is a fault'],
-    [{ 'servers.serviceTimeMs': 1 }, 'is part of the work'],
+    [{ 'servers.serviceTimeMs': 1 }, 'is part of the workload'],
     [{ 'links.latencyMs': 0 }, 'is part of the network'],
     [{ 'servers.present': 1 }, 'does not happen as in the task'],
-    [{ 'lb.servers': 's1' }, 'is no knob of this task'],
+    [{ 'lb.servers': 's1' }, 'is no setting of this task'],
     [{ 'lb.strategy': 'magic' }, 'must be one of'],
   ])('does not count %o', async (knobs, why) => {
     const { isMet, refusal } = await judged(knobs);
@@ -68,7 +68,7 @@ describe('a goal', () => {
       (await judged(knobs, guideOf(['3s set s2.workers 1'], goal))).refusal;
     expect(await refusal({ 'servers.workers': 9 }, {})).toContain('is set by the guide');
     expect(await refusal({ 'lb.probes': false }, { knobs: ['lb.strategy'] })).toContain(
-      'no knob of this task',
+      'no setting of this task',
     );
     expect(await refusal({ 'lb.probes': false, 'lb.breaker': true }, { most: 1 })).toContain('at most 1');
   });
@@ -126,7 +126,7 @@ describe.each(labEntries.map(({ id }) => id).filter((id) => wanted?.includes(id)
     const { refusal } = runToCompletion(new GoalJudge(builtIn, own, guide, 1).judge(cure));
     // That lab is fixed by sending its traffic the other way.
     expect(refusal).toBe(
-      id === 'sync-vs-async' ? 'Turning sync.ratePerSec is not allowed: it is part of the traffic.' : null,
+      id === 'sync-vs-async' ? 'Changing sync.ratePerSec is not allowed: it is part of the traffic.' : null,
     );
   });
 });

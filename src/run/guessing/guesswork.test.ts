@@ -40,9 +40,9 @@ describe('one server with 4 workers and 100 ms', { timeout }, () => {
     // With the default limit, waiting harms requests before all workers are busy.
     const work = await checked(marked, { ...ALL, limitMs: 2000 });
     expect(work.says).toEqual([
-      'api stays the weakest part when any one of these 2 guesses is halved or doubled.',
-      'With the service time of api doubled, the system is near or over its limit without any failure.',
-      'The tipping load depends most on the service time of api.',
+      'api stays the weakest component when any one of these 2 guesses is halved or doubled.',
+      'With the service time of api doubled, the system is near or over capacity without any failure.',
+      'The capacity depends most on the service time of api.',
     ]);
     expect(work.measureFirst).toEqual(['api.serviceTimeMs']);
     for (const is of [work.tried[0].halved, work.tried[0].doubled])
@@ -77,7 +77,7 @@ describe('a guess that changes the finding is named', { timeout }, () => {
     const shop = buildScenario('clients service*2 database clients>api api>db', { 'clients.ratePerSec': 15 });
     const work = await checked(guessing(shop, { api: 'count' }), { ...ALL, limitMs: 500 });
     expect(work.says).toContain(
-      'With the number of servers of api halved, the weakest parts are db and api.',
+      'With the number of servers of api halved, the weakest components are db and api.',
     );
   });
 
@@ -88,7 +88,7 @@ describe('a guess that changes the finding is named', { timeout }, () => {
       'worker.serviceTimeMs': 500,
     });
     const work = await checked(guessing(mails, { worker: 'serviceTimeMs' }), ALL);
-    expect(work.says).toContain('With the service time of worker doubled, the weakest part is worker.');
+    expect(work.says).toContain('With the service time of worker doubled, the weakest component is worker.');
   });
 });
 

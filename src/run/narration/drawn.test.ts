@@ -71,12 +71,12 @@ it('speaks of no new primary when a replica dies', () => {
 });
 
 it.each([
-  ['crash api', /^The group api crashed\. Nobody is served any more: \d+ requests failed so far/],
-  ['crash db-replicas', /^Every copy of db crashed\. Nobody is served/],
+  ['crash api', /^The group api crashed\. No request is served any more: \d+ requests failed so far/],
+  ['crash db-replicas', /^Every replica of db crashed\. No request is served/],
   ['crash db', /^The router of db crashed\./],
   ['pause db-witness', /^The witness of db paused\./],
   ['loss api<->db 0.03', /^The link between the group api and db loses 3 % of its messages\./],
-  ['cut db-replicas<->db-replicas', /^The link between the copies of db was cut\./],
+  ['cut db-replicas<->db-replicas', /^The link between the replicas of db was cut\./],
 ])('tells %s with the names of the drawing', (fault, says) => {
   expect(lineOf(draw('clients service*3 replica clients>api api>db'), fault, 15)).toMatch(says);
 });
@@ -99,7 +99,7 @@ describe('an outage that outlasts its fault', () => {
   const eager = { to: 'api', timeoutMs: 1000, retry: true, retryBackoff: 'fixed' };
   const slow = part('api', 'service', { workers: 4, serviceTimeMs: 200, queueCapacity: 500 });
   const stormOf = (text: string): number =>
-    Number(/api gets ([\d,]+) requests a second/.exec(text)?.[1].replace(',', ''));
+    Number(/api gets ([\d,]+) req\/s/.exec(text)?.[1].replace(',', ''));
 
   it('is counted from its beginning, and names the retries', () => {
     const system = systemOf(
@@ -108,7 +108,7 @@ describe('an outage that outlasts its fault', () => {
     );
     const text = lineOf(system, 'pause api', 60, '..20s');
     const failed = Number(
-      /still nobody is served: (\d+) requests failed in all\. Retries keep/.exec(text)?.[1],
+      /still no request is served: (\d+) requests failed in all\. Retries keep/.exec(text)?.[1],
     );
     // 15 a second for 50 s, less those of the last three timeouts.
     expect(failed).toBeGreaterThan(0.9 * 15 * 47);
@@ -125,7 +125,7 @@ describe('an outage that outlasts its fault', () => {
       '..20s',
     );
     expect(text).toMatch(
-      /still nobody is served: 100 requests are in flight, the oldest for \d+ s\. Retries keep the load high/,
+      /still no request is served: 100 requests are in flight, the oldest for \d+ s\. Retries keep the load high/,
     );
   });
 
@@ -134,6 +134,6 @@ describe('an outage that outlasts its fault', () => {
       part('clients', 'traffic-source', { to: 'api', timeoutMs: 1000, ratePerSec: 19 }),
       slow,
     );
-    expect(lineOf(system, 'pause api', 40, '..20s')).toMatch(/still nobody is served(?!.*Retries)/);
+    expect(lineOf(system, 'pause api', 40, '..20s')).toMatch(/still no request is served(?!.*Retries)/);
   });
 });

@@ -46,7 +46,7 @@ function describeLeftoverRequests({ context, outcomes }: Facts): NarrationPart[]
 function describeContinuingOutage(facts: Facts): NarrationPart[] {
   const { outcomes } = facts;
   const { since, from } = outcomes;
-  const who = from.length === 0 ? say`nobody` : say`no request${fromClients(from)}`;
+  const who = from.length === 0 ? say`no request` : say`no request${fromClients(from)}`;
   const size =
     since.givenUp > 0
       ? say`${linkedRequestCount(outcomes, since.givenUp)} failed ${countingPeriodWords(facts)}`

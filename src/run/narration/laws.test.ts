@@ -52,7 +52,7 @@ function undrawn(scenario: Scenario, faults: readonly string[], text: string): s
   const [first] = text.split(' ');
   const isRouter = cardOf(scenario, first)?.part?.trio && cardOf(scenario, first)?.name === first;
   const [target] = faults[0].split(' ').slice(2);
-  const isTorn = faults.length === 1 && /is still (down|paused|slow|cut|disturbed)|All faults/.test(text);
+  const isTorn = faults.length === 1 && /is still (down|paused|slow|cut|isolated|partitioned)|still has a fault|All faults/.test(text);
   return [
     ...hidden.filter((name) => text.includes(name)).map((name) => `nobody has drawn ${name}`),
     ...(isRouter && !text.startsWith(`${first} and`) ? [`only the router of ${first} was hit`] : []),
@@ -75,10 +75,10 @@ function untold(heard: NarrationSample): string[] {
   const { count, untilSec, rate } = runViewOf(session);
   const since = outageSince(heard);
   if (since === null)
-    return /nobody is served/i.test(text) && count('requests.completed', untilSec - 0.5) > 0
+    return /no request is served/i.test(text) && count('requests.completed', untilSec - 0.5) > 0
       ? ['answers come']
       : [];
-  if (!/nobody is served.*\d requests? failed/i.test(text)) return ['the outage is not told'];
+  if (!/no request is served.*\d requests? failed/i.test(text)) return ['the outage is not told'];
   if (askedIn(heard, heard.fromSec).givenUp < askedIn(heard, since).givenUp)
     return ['the outage began earlier'];
   if (session.branch.inputs.some(({ untilUs }) => (untilUs ?? Infinity) > session.playheadUs)) return [];

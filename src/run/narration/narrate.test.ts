@@ -34,11 +34,11 @@ describe('the line', () => {
       { text: 's2', link: { node: 's2' } },
       { text: ' crashed. ' },
       { text: '15 requests', link: { asked: [expect.any(Number), Infinity] } },
-      { text: ' got no answer until ' },
+      { text: ' timed out until ' },
       { text: 'lb', link: { node: 'lb' } },
       { text: ' stopped asking ' },
       { text: 's2', link: { node: 's2' } },
-      { text: ', which failed the health checks. Since then all are answered.' },
+      { text: ', which failed the health checks. Since then all succeed.' },
     ]);
   });
 
@@ -58,14 +58,14 @@ describe('the line', () => {
 
   it.each([
     ['cascading-failure', 16, '10s slow reviews 200', /shop has no free thread .* wait for reviews\.$/],
-    ['scaling', 14, '10s kill big', /got an error so far\. .* Its machine refuses calls at once\.$/],
+    ['scaling', 14, '10s kill big', /got an error so far\. .* Its machine refuses connections at once\.$/],
     ['tail-latency', 14, '10s kill a1', /root needs every part, and asks no other/],
     ['live-voting', 14, '10s crash display', /Nobody sees the result\. Voting and counting go on\.$/],
     ['health-checks', 15, '10s crash s2', /It is not over yet: (ops|lb) does not count s2 as \w+ yet/],
     ['cache-patterns', 16, '10s crash cache', /app reads only through cache/],
     ['pub-sub', 16, '10s crash screen', /\d+ copies were lost\. Nothing is kept for screen/],
     ['pub-sub', 16, '10s crash mail', /\d+ messages wait at broker\. mail itself loses nothing/],
-    ['health-checks', 18, '10s crash s2', /^s2 crashed, and ops restarted s2 after \d\.\d s\. All is well/],
+    ['health-checks', 18, '10s crash s2', /^s2 crashed, and ops restarted s2 after \d\.\d s\. The system has recovered/],
     ['rate-limiting', 20, '10s crash store', /2\d\d requests were decided without the store/],
     ['health-checks', 24, '10s crash db', /failed in all\. ops took s1, s2, s3 and s4 out/],
     ['distributed-lock', 14, '10s slow c1 5', /It keeps the lock longer/],
@@ -84,7 +84,7 @@ describe('the line', () => {
 
   it('says what it has cost when all is healed', () => {
     expect(lineOf(balancing, 25, '10s..20s crash s2')).toBe(
-      's2 restarted. All is well again. Before that, 15 requests got no answer.',
+      's2 restarted. The system has recovered. Before that, 15 requests timed out.',
     );
     expect(lineOf(balancing, 20.1, '10s crash s2', '12s cut lb->s1', '20s heal')).toBe(
       'All faults are healed.',
@@ -98,16 +98,16 @@ describe('deeds in words', () => {
     ['pause s1', 's1 paused'],
     ['slow s1 5', 's1 became five times slower'],
     ['skew s1 +50ms', 'The clock of s1 is 50 ms ahead'],
-    ['isolate clients', 'All links of clients were cut'],
+    ['isolate clients', 'clients was isolated'],
     ['cut lb->s1', 'The link from lb to s1 was cut'],
     ['latency lb<->s1 80ms', 'Messages between lb and s1 take 80 ms longer'],
     ['loss lb->s1 20%', 'The link from lb to s1 loses one in five messages'],
-    ['partition lb | s1,s2', 'The network was split in two'],
+    ['partition lb | s1,s2', 'The network was partitioned'],
     ['spike clients 10x', 'Ten times the traffic from clients'],
     ['spike clients 0x', 'clients: no more requests'],
     ['set clients.ratePerSec 80', '“Arrival rate” of clients is 80 /s now'],
     ['set s1.failureRatio 0.3', '“Failures” of s1 is 30 % now'],
-    ['do s1 drain', 'You told s1: “Drain”'],
+    ['do s1 drain', 'You ran “Drain” on s1'],
     ['leave s1', 's1 left'],
     ['drop lb->s1#17', 'A message from lb to s1 was dropped'],
   ])('%s', (words, says) => {

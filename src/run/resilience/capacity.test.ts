@@ -31,7 +31,7 @@ describe('the tipping load', BUSY, () => {
     const steps = 'clients service queue worker clients>api api>jobs jobs>worker';
     const report = await reportOn(buildScenario(steps, { ...SLOW_WORKER, 'clients.ratePerSec': 40 }));
     expectLimit(report.load, 2 / 0.2 / 0.5, 'worker');
-    expect(report.says).toMatch(/^The weakest part is worker: it falls behind without any failure\./);
+    expect(report.says).toMatch(/^The weakest component is worker: it falls behind without any failure\./);
     expect(report.failures.find(({ title }) => title === 'worker crashes silently')?.also).toMatch(/wait/);
   });
 
@@ -118,7 +118,7 @@ describe('the tipping load', BUSY, () => {
   it('is below the usual load when that is too much already', async () => {
     const report = await reportOn(buildScenario('clients service clients>api', { 'api.serviceTimeMs': 100 }));
     expectLimit(report.load, 4 / 0.1, 'api');
-    expect(reportText(report)).toContain('over its limit now');
+    expect(reportText(report)).toContain('over capacity now');
   });
 
   it('is given for a step and for a slow rise with an autoscaler', async () => {
@@ -128,7 +128,7 @@ describe('the tipping load', BUSY, () => {
     );
     expectLimit(report.slowRise, (5 * 4) / 0.15, 'api');
     expect(report.load?.perSec[1]).toBeLessThan((3 * 4) / 0.15);
-    expect(reportText(report)).toMatch(/after a sudden step.*\n.*after a slow rise/);
+    expect(reportText(report)).toMatch(/after a sudden step.*\n.*after a slow ramp-up/);
   });
 });
 
@@ -142,7 +142,7 @@ it('a database with replicas fails as its copies do', BUSY, async () => {
     'the primary of db crashes silently',
   ]);
   expect(new Set(crashes.map(({ run }) => run.inputs[0].split(' ')[2])).size).toBe(2);
-  expect(report.cuts.join(' ')).toContain('Of db, only the copies were broken.');
+  expect(report.cuts.join(' ')).toContain('Of db, only the replicas were broken.');
   expect(report.weakest).toBe('api');
 });
 

@@ -105,7 +105,7 @@ describe('the point of no return', BUSY, () => {
     expect(Math.abs(found.luck[0].well - held.filter(Boolean).length / 40)).toBeLessThan(0.28);
     expect(found.luck.some(({ isOwnWell }) => isOwnWell)).toBe(false);
     expect(Object.values(describeNoReturn(found)).join(' ')).toMatch(
-      /futures end well without help\. From [5-8][.\d]* s on, none does\./,
+      /continuations end well without help\. From [5-8][.\d]* s on, none does\./,
     );
   });
 

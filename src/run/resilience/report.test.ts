@@ -49,14 +49,14 @@ describe('a shop whose writes call a bank', () => {
 
   it('leads with harm to requests that do not need the part', () => {
     expect(report.says).toMatch(
-      /^The weakest part is mails: when it .* of reads are harmed, though they do not need it\.$/,
+      /^The weakest component is mails: when it .* of reads are failed or slow, though they do not depend on it\.$/,
     );
     expect(report.failures[0].harmed[0]).toBeGreaterThan(row(report, 'bank crashes silently').harmed[0]);
     expect(row(report, 'api crashes silently')).toMatchObject({ harmed: [1, 1], spreads: null });
   });
 
   it('says why a smaller number is first, and what else stops everything', () => {
-    expect(report.adds.join(' ')).toMatch(/listed first.* Losing .*api harms .* requests\.$/);
+    expect(report.adds.join(' ')).toMatch(/listed first.* Losing .*api affects .* requests\.$/);
   });
 
   it('tells silence from refusal', () => {
@@ -116,7 +116,7 @@ describe('other systems', BUSY, () => {
     const { says, failures } = resultOf(
       await ask(systemOf(clients(), api, part('back', 'service', work(4, 2)))),
     );
-    expect(says).toMatch(/^The weakest parts are (api and back|back and api): .* harms all requests\.$/);
+    expect(says).toMatch(/^The weakest components are (api and back|back and api): .* affects all requests\.$/);
     const sizes = failures
       .filter(({ harms: impacts }) => impacts)
       .map(({ harmed: [low, high] }) => low + high);
@@ -164,7 +164,7 @@ describe('other systems', BUSY, () => {
       growth: [],
     };
     expect(sizeReport(survey, 10, 1e6, 2e6).cuts.join(' ')).toMatch(
-      /3 s instead of 30 s.*Two tries.*\(p5, p6\)\.$/,
+      /3 s instead of 30 s.*Two runs.*\(p5, p6\)\.$/,
     );
     expect(sizeReport({ ...survey, eventsPerSec: 500 }, 10, 1e6, 2e6).cuts).toEqual([]);
   });
@@ -209,7 +209,7 @@ it.each(testedLabs.map(({ id }) => id))('%s gets a report', { ...BUSY, tags: 'sl
   const report = resultOf(
     await makeReport(plan, asking, isLong ? {} : { limitMs: 2000, budgetEvents: 16 * eventsPerSec }),
   );
-  expect(report.says).toMatch(/^(The weakest part is|The weakest parts are|No single failure)/);
+  expect(report.says).toMatch(/^(The weakest component is|The weakest components are|No single failure)/);
   expect(report.calm.harmed[0]).toBeLessThan(0.5);
   for (const { harmed: impacted, run } of report.failures) {
     expect(run.inputs).toHaveLength(1);

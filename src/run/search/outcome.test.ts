@@ -161,7 +161,7 @@ describe('a gauge', () => {
 describe('an outcome that makes no sense', () => {
   const model = tinyModel({ nodes: { a: node(), b: node() } });
   it.each<[OutcomeCondition, RegExp]>([
-    [{ invariant: 'nothing' }, /^The outcome it watches no promise of the lab: nothing\.$/],
+    [{ invariant: 'nothing' }, /^The outcome it watches no invariant of the lab: nothing\.$/],
     [{ mode: 'leader', of: 'nobody', atLeast: 1 }, /is about nobody/],
     [{ mode: 'leader', of: 'a', atLeast: 2 }, /whole number from 1 to 1/],
     [{ metric: 'a.nothing', above: 1 }, /metric that does not exist: a\.nothing/],

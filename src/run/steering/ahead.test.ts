@@ -50,7 +50,7 @@ describe('running until', () => {
     const { events } = session.sim.world;
     expect(run(session, { kind: 'event', what: 'loss' })).toMatchObject({
       state: 'there',
-      says: expect.stringContaining('nobody is there') as string,
+      says: expect.stringContaining('the receiver is down') as string,
     });
     expect(session.sim.world.events).toBeGreaterThan(events);
     expect(run(session, { kind: 'event', what: 'input' })).toEqual({
@@ -63,7 +63,7 @@ describe('running until', () => {
   it.each([
     ['life', 'back crashes'],
     ['mode', 'closed → open'],
-    ['timeout', 'gives a call up'],
+    ['timeout', 'times out on a call'],
   ] as const)('%s', (what, words) => {
     const session = open();
     const progress = run(session, { kind: 'event', what });

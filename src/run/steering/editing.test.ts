@@ -52,11 +52,11 @@ describe('edits of the log', () => {
     const refused = (edit: LogEdit, says: string) => {
       expect(() => editLog(log, edit)).toThrow(says);
     };
-    refused({ kind: 'time', id: 'a', atUs: 5, untilUs: 5 }, 'A clip must end after it begins.');
+    refused({ kind: 'time', id: 'a', atUs: 5, untilUs: 5 }, 'A fault or change must end after it begins.');
     refused({ kind: 'time', id: 'a', atUs: -1, untilUs: null }, 'There is no moment -1.');
     refused({ kind: 'time', id: 'a', atUs: NaN, untilUs: null }, 'There is no moment NaN.');
     refused({ kind: 'time', id: 'b', atUs: 1, untilUs: 9 }, 'Restart is over at once and has no end.');
-    refused({ kind: 'delete', id: 'x' }, 'That clip is not on this branch any more.');
+    refused({ kind: 'delete', id: 'x' }, 'That fault or change is not on this branch any more.');
     refused({ kind: 'rename', branch: 'b0', title: '  ' }, 'A branch needs a name.');
     refused({ kind: 'discard', branch: 'b0' }, 'The last branch cannot be deleted.');
     refused({ kind: 'discard', branch: 'b7' }, 'There is no branch called b7.');

@@ -38,13 +38,13 @@ describe('why', () => {
     const chainOf = why(session, { about: 'node', node: 'front' });
     expect(chainOf.steps[0].text).toMatch(/^front: closed → open/);
     const reason = chainOf.steps.find(({ part }) => part === 'reason');
-    expect(reason?.text).toMatch(/is lost: nobody is there$/);
+    expect(reason?.text).toMatch(/is lost: the receiver is down$/);
     expect(rootsOf(chainOf)).toEqual(['input: you: back crash', 'arrival: clients begins a new request']);
   });
 
   it('of a request is how it ended for its source', () => {
     const { steps } = why(session, { about: 'request', request: 40 });
-    expect(steps[0].text).toMatch(/^clients (gets a .* reply of request 40|gives a call up)/);
+    expect(steps[0].text).toMatch(/^clients (gets a .* reply of request 40|times out on a call)/);
     expect(steps.at(-1)?.root).toBe('arrival');
   });
 

@@ -53,7 +53,7 @@ function startCaption({ model, request, diagnosis: { hops } }: RequestFacts): Ca
   // The diagram may draw the client as a phone, so the caption says that it is the client.
   const who = describeSender(node).replace(/^\{/, nodeOf(model, node).kind.isSource ? 'The client {' : '{');
   const sends = first && `${who} sends ${nounOf(model, first)} to {${first.to}}.`;
-  return caption(request.start, 'asks', sends, `${who} begins a request.`);
+  return caption(request.start, 'sends', sends, `${who} begins a request.`);
 }
 
 function turningPointCaption(facts: RequestFacts): Caption {

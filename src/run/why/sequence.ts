@@ -115,7 +115,7 @@ function impactCaption({ counts, traced: { model }, untilUs, piled }: Scan, sinc
         one,
         many,
       );
-      return caption(last, 'harm', `At {${id}}, ${words}.`, `${words}.`);
+      return caption(last, 'impact', `At {${id}}, ${words}.`, `${words}.`);
     }
   }
   const worst = piled.toSorted((a, b) => b.now - b.before - (a.now - a.before)).at(0);

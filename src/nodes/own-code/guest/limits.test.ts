@@ -30,7 +30,7 @@ it.each([
   ['setInterval(() => { for (let i = 0; i < 9e5; i++); }, 1)', 'the limit of 200 million steps'],
   ['ehco.length', 'n1 stopped in line 2: ReferenceError: ehco is not defined.'],
   ['if(node) new Set().push(1)', 'not a function. Check what this line calls: Set, push.'],
-  ['node.reply({})', 'There is no node.reply: a handler answers with the object that it returns.'],
+  ['node.reply({})', 'There is no node.reply: a handler responds with the object that it returns.'],
   ['node.handle("x")', 'There is no node.handle. Its functions are on, send'],
   ['{ const node = {}; node.on("x") }', 'its own variable called node'],
   ['class A { @logged f() {} }', 'A node has no decorators'],

@@ -34,13 +34,13 @@ it('lets a write without an answer explain a refused cas', () => {
 
 it('names the read that has seen a newer value', () => {
   expect(told([write(0, 1), ...unanswered, read(20, 114)], read(30, 1))?.says).toBe(
-    'A client read 1 under key 0 at n1, but n1 had already answered with the newer 114.',
+    'A client read 1 under key 0 at n1, but n1 had already returned the newer 114.',
   );
 });
 
 it('decides when much overlaps, or says that it gives up', () => {
   const overlapping = Array.from({ length: 25 }, (_, i) => [write(0, i), read(0, i)]).flat();
-  expect(told([...overlapping, read(10, 1)], read(20, 2))?.says).toMatch(/already answered/);
+  expect(told([...overlapping, read(10, 1)], read(20, 2))?.says).toMatch(/already returned/);
   expect(told(overlapping, read(10, 1))).toBeNull();
   expect(told(overlapping, refusal)).toBeNull();
   expect(told([...overlapping, read(10, 1)], refusal)?.isDoubt).toBe(true);

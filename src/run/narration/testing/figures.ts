@@ -129,7 +129,7 @@ const CLAIMS: readonly Claim[] = [
   [`loses (${NUMBER}) % of`, (sample, n) => wasGiven(sample, numberOf(n) / 100)],
   [`take (${NUMBER}) ?ms longer`, (sample, n) => wasGiven(sample, 1000 * numberOf(n))],
   [
-    `(${NUMBER}) requests? (?:from [^.:]+? )?(?:failed|got no answer|got an error|(?:was|were) (?:refused|dropped|lost))`,
+    `(${NUMBER}) requests? (?:from [^.:]+? )?(?:failed|timed out|got an error|(?:was|were) (?:rejected|dropped|lost))`,
     (sample, n) => errorsIn(sample) === numberOf(n),
   ],
   [
@@ -198,14 +198,14 @@ const CLAIMS: readonly Claim[] = [
     },
   ],
   [
-    `answers may take ${TIME}`,
+    `responses may take ${TIME}`,
     (sample, words) =>
       before(sample).some((one) =>
         isTime(words, 1.2 * runViewOf(sample.session).quantile('responseTimeMs', 0.99, ...one)),
       ),
   ],
   [
-    String.raw`(the copies of )?(\S+) gets? (${NUMBER}) requests a second instead of (${NUMBER})`,
+    String.raw`(the replicas of )?(\S+) gets? (${NUMBER}) req/s instead of (${NUMBER})`,
     (sample, copies, card, now, usual) => {
       const name = copies ? `${card}-replicas` : card;
       const is = (n: string) => (one: Interval) =>
@@ -214,7 +214,7 @@ const CLAIMS: readonly Claim[] = [
     },
   ],
   [
-    `(${NUMBER}) of (${NUMBER}) copies are enough`,
+    `(${NUMBER}) of (${NUMBER}) replicas are enough`,
     ({ session }, some, all) =>
       session.model.nodes.some(({ params }) => params.replicas === numberOf(all)) &&
       numberOf(some) === Math.floor(numberOf(all) / 2) + 1,

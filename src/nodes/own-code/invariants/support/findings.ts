@@ -94,7 +94,7 @@ function unanswered(op: Op, { isSettled, ops }: Known, memo: Memo, workload: Wor
   if (!isSettled || op.finalTry < FINAL_TRIES || isServed(op)) return null;
   const asked = ask.order === undefined ? `“${ask.type}”` : `“${ask.type}” for order ${ask.order}`;
   const does =
-    end === 'error' ? `answers ${asked} with error ${code}` : `does not answer ${asked} within 1 s`;
+    end === 'error' ? `responds to ${asked} with error ${code}` : `does not respond to ${asked} within 1 s`;
   const finding = { says: `At the end, with no fault left, ${node} ${does}.`, nodes: [node] };
   const all = ask.order === undefined ? [] : withAllAnswers(ops, memo, workload);
   const paid = Array.isArray(all) && all.find((one) => isOk(one) && one.ask.order === ask.order);
