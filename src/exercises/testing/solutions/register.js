@@ -10,7 +10,7 @@ const local = {
 node.on('get', local.get);
 node.on('put', local.put);
 
-// Asks all nodes, also this one, and gives the answers
+// Queries all nodes, also this one. Returns the responses
 // of the first majority. It throws after a timeout.
 function majority(body) {
   return new Promise((resolve, reject) => {
