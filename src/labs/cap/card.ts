@@ -3,7 +3,7 @@ import type { LabCard } from '../../scenario/types';
 export const card: LabCard = {
   title: 'CAP',
   family: 'replication',
-  summary: 'Partition one network under three stores: one refuses requests, one merges conflicts, one stops.',
-  question: 'Network split: old data or none?',
+  summary: 'Partition one network under three stores: one rejects requests, one merges conflicts, one stops.',
+  question: 'Partition: stale data or no data?',
   order: 3,
 };

@@ -14,9 +14,9 @@ const CUT_FOR_10_S = `4s..14s ${CUT}`;
 export const experiments: readonly Experiment[] = [
   {
     id: 'one-cut',
-    title: 'One partition, three answers',
+    title: 'One partition, three stores',
     expect:
-      'During the partition CP answers only in the south, and no answer is wrong. AP answers on both sides, and its answers contradict each other. CA answers no request.',
+      'During the partition CP is available only in the south, and stays consistent. AP is available on both sides, and its responses contradict each other. CA serves no request.',
     inputs: [CUT_FOR_10_S],
     untilSec: 20,
     nodes: ['cp1', 'ap1', 'ca1'],
@@ -25,7 +25,7 @@ export const experiments: readonly Experiment[] = [
     id: 'reconcile',
     title: 'Both sides write, then merge',
     expect:
-      'Both sides of AP accept writes. When the partition heals, conflicting versions wait in a queue, and all are settled within seconds. With last write wins nobody sees a conflict, and acknowledged writes are lost.',
+      'Both sides of AP accept writes. When the partition heals, conflicting versions wait in a queue, and all are resolved within seconds. With last write wins nobody sees a conflict, and acknowledged writes are lost.',
     inputs: [CUT_FOR_10_S],
     beside: { title: 'last write wins', knobs: { 'ap.conflicts': 'lastWriteWins' } },
     untilSec: 22,
@@ -35,10 +35,10 @@ export const experiments: readonly Experiment[] = [
     id: 'read-only',
     title: 'The minority may read',
     expect:
-      'The north of CP answers reads too and marks them as possibly old. Some of them are old. All answers without a mark are correct. Without this option the north gets no answers.',
+      'The north of CP serves reads too and marks them as possibly stale. Some of them are stale. All unmarked responses are correct. Without this option the north is unavailable.',
     knobs: { 'cp.whenSplit': 'readOnly' },
     inputs: [CUT_FOR_10_S],
-    beside: { title: 'the minority refuses', knobs: { 'cp.whenSplit': 'majority' } },
+    beside: { title: 'the minority rejects', knobs: { 'cp.whenSplit': 'majority' } },
     untilSec: 20,
     nodes: ['cp1', 'north-cp'],
   },
@@ -46,10 +46,10 @@ export const experiments: readonly Experiment[] = [
     id: 'no-majority',
     title: 'No side has a majority',
     expect:
-      'The third replicas crash, then the network is split, so each side has one of three replicas. Both sides of CP answer reads and refuse writes. When a minority refuses everything, CP answers no request at all.',
+      'The third replicas crash, then the network is partitioned, so each side has one of three replicas. Both sides of CP serve reads and reject writes. When a minority rejects everything, CP serves no request at all.',
     knobs: { 'cp.whenSplit': 'readOnly' },
     inputs: [...STORES.map((store) => `3s..16s crash ${store}3`), `6s..16s ${CUT}`],
-    beside: { title: 'both sides refuse', knobs: { 'cp.whenSplit': 'majority' } },
+    beside: { title: 'both sides reject', knobs: { 'cp.whenSplit': 'majority' } },
     untilSec: 20,
     nodes: ['cp1', 'cp2', 'cp3'],
   },
@@ -57,44 +57,44 @@ export const experiments: readonly Experiment[] = [
     id: 'crash',
     title: 'A crash looks like a partition',
     expect:
-      'The network is whole, but one replica of each store is down. CP and AP go on. CA stops, because it cannot tell a crash from a partition.',
+      'There is no partition, but one replica of each store is down. CP and AP stay available. CA stops, because it cannot tell a crash from a partition.',
     inputs: STORES.map((store) => `4s..12s crash ${store}3`),
     untilSec: 18,
     nodes: ['cp3', 'ap3', 'ca3'],
   },
   {
     id: 'one-way',
-    title: 'A cut in one direction',
+    title: 'An asymmetric partition',
     expect:
-      'The north can send to the south but receives nothing. CP refuses in the north as if both directions were cut, and AP still answers all requests.',
+      'The north can send to the south but receives nothing. CP rejects requests in the north as if both directions were cut, and AP still serves all requests.',
     inputs: STORES.flatMap((store) => [2, 3].map((from) => `4s..14s cut ${store}${from}->${store}1`)),
     untilSec: 20,
     nodes: ['cp1', 'ap1', 'ca1'],
   },
   {
     id: 'nervous',
-    title: 'A failure detector that is too quick',
+    title: 'An aggressive failure detector',
     expect:
-      'A few messages are lost. CA takes half a second of silence for a partition, so it refuses requests again and again. With a longer limit it refuses less than a tenth as many.',
+      'A few messages are lost. CA takes half a second of silence for a partition, so it rejects requests again and again. With a longer timeout it rejects less than a tenth as many.',
     knobs: { 'ca.silenceMs': 600 },
     inputs: ['2s..20s loss ca1<->ca2 15%', '2s..20s loss ca1<->ca3 15%', '2s..20s loss ca2<->ca3 15%'],
-    beside: { title: 'a longer limit', knobs: { 'ca.silenceMs': 3000 } },
+    beside: { title: 'a longer timeout', knobs: { 'ca.silenceMs': 3000 } },
     untilSec: 20,
     nodes: ['ca1', 'ca2', 'ca3'],
   },
   {
     id: 'while-whole',
-    title: 'The price without a partition',
+    title: 'Latency without a partition',
     expect:
-      'There is no partition, and AP still answers in less than half the time of CP. CP waits for a majority, and so for a long link.',
+      'There is no partition, and AP still responds in less than half the time of CP. CP waits for a majority, and so for a long link.',
     untilSec: 15,
     nodes: ['north-cp', 'north-ap'],
   },
   {
     id: 'own-majority',
-    title: 'Wrong on purpose: a majority of the reachable replicas',
+    title: 'Deliberate bug: a majority of the reachable replicas',
     expect:
-      'Each side of CP counts only the replicas that it can reach. So each side has a majority and accepts writes, and the answers of the two sides contradict each other. When all members count, they do not.',
+      'Each side of CP counts only the replicas that it can reach. So each side has a majority and accepts writes, and the responses of the two sides contradict each other. When all members count, they do not.',
     knobs: { 'cp.countsReached': true },
     inputs: [CUT_FOR_10_S],
     beside: { title: 'all members count', knobs: { 'cp.countsReached': false } },

@@ -2,26 +2,26 @@ import type { Guide } from '../../scenario/guide';
 
 export const guide: Guide = {
   id: 'tour',
-  title: 'Answer or be right',
+  title: 'Available or consistent',
   stops: [
     {
       atSec: 10,
-      caption: 'The stores CP, AP and CA keep copies of their data in the north and the south.',
-      text: 'To answer, CP needs a majority of its nodes. AP needs one node, and CA needs all.',
+      caption: 'The stores CP, AP and CA keep replicas of their data in the north and the south.',
+      text: 'To serve a request, CP needs a majority of its nodes. AP needs one node, and CA needs all.',
       pace: 0.1,
       task: {
-        says: 'Split the network between north and south.',
+        says: 'Partition the network between north and south.',
         does: 'partition north-cp,north-ap,north-ca,cp1,ap1,ca1 | cp2,ap2,ca2,cp3,ap3,ca3,south-cp,south-ap,south-ca',
       },
       shows: [{ metric: 'errorsPerSec', stat: 'count', atMost: 0 }],
     },
     {
       atSec: 10.5,
-      caption: 'No message crosses the cut. This is a network partition.',
+      caption: 'No message crosses between them. This is a network partition.',
       text: 'Each store has one node in the north and two in the south.',
       pace: 2,
       question: {
-        asks: 'Which store still answers in the north?',
+        asks: 'Which store is still available in the north?',
         answers: [
           { text: 'CP', when: [{ metric: 'north-cp.answered', stat: 'count', fromSec: 12, atLeast: 1 }] },
           { text: 'AP', when: [{ metric: 'north-ap.answered', stat: 'count', fromSec: 12, atLeast: 1 }] },
@@ -36,8 +36,8 @@ export const guide: Guide = {
     },
     {
       atSec: 22,
-      caption: 'AP answers on both sides, CP only in the south. CA answers nobody.',
-      text: 'AP stays available: every client gets an answer.',
+      caption: 'AP serves both sides, CP only the south. CA serves nobody.',
+      text: 'AP stays available: every client gets a successful response.',
       pace: 0.005,
       task: { says: 'Heal the network.', does: 'heal' },
       shows: [
@@ -51,8 +51,8 @@ export const guide: Guide = {
     },
     {
       atSec: 22.02,
-      caption: 'The network is whole again. Both sides of AP have accepted writes.',
-      text: 'CP stayed consistent: its answers never contradicted each other.',
+      caption: 'The partition has healed. Both sides of AP have accepted writes.',
+      text: 'CP stayed consistent: its responses never contradicted each other.',
       pace: 2,
       question: {
         asks: 'Do north and south of AP agree on the data?',
@@ -68,7 +68,7 @@ export const guide: Guide = {
     },
     {
       atSec: 36,
-      caption: 'AP gave contradicting answers, and had to settle conflicting writes.',
+      caption: 'AP returned inconsistent data, and had to resolve write conflicts.',
       text: 'This is the CAP theorem: during a partition, a store can be consistent or available, but not both.',
       shows: [
         { metric: 'errorsPerSec', stat: 'count', fromSec: 26, atMost: 0 },

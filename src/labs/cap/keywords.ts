@@ -12,6 +12,7 @@ export const words: LabWords = {
     'conflict',
     'pacelc',
     'brewer',
+    'asymmetric partition',
   ],
   products: [
     'jepsen',

@@ -198,7 +198,7 @@ describe('claims without a comparison can fail', BUSY, () => {
 
 describe('figures of the story', BUSY, () => {
   it.each([
-    ['reconcile', true, 'no-write-replaced-unseen', 'replaced unseen at'],
+    ['reconcile', true, 'no-write-replaced-unseen', 'silently overwritten at'],
     ['own-majority', false, RIGHT, 'contradict each other after'],
   ])('say when the invariant of %s breaks', (id, beside, invariantId, words) => {
     const { model, sim, spec } = sharedRun(lab, experimentOf(lab, id), beside);

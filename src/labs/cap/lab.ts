@@ -82,7 +82,7 @@ function section(title: string, node: string, params: readonly string[]): LabKno
 }
 
 const knobs: readonly LabKnob[] = [
-  ...section('CP: refuses', 'cp', ['whenSplit', 'silenceMs']),
+  ...section('CP: rejects', 'cp', ['whenSplit', 'silenceMs']),
   ...section('AP: merges', 'ap', ['conflicts', 'settlesConflicts', 'settleMs']),
   ...section('CA: stops', 'ca', ['whenSplit', 'silenceMs']),
   ...section('Clients, the same for all', 'clients', ['sessions', 'thinkTimeMs', 'writeRatio', 'keys']),
@@ -105,8 +105,8 @@ function nodesIn(store: string, metric: string): string[] {
 
 export const lab: Lab = {
   invitation: {
-    is: 'Three stores keep the same data in the north and in the south.',
-    try: 'Cut the north off and see which store still answers whom.',
+    is: 'Three stores replicate the same data in the north and in the south.',
+    try: 'Isolate the north and see which store stays available, and where.',
   },
   scenario: {
     version: 1,
@@ -120,8 +120,8 @@ export const lab: Lab = {
   presets: [
     {
       id: 'read-only',
-      title: 'The minority answers reads',
-      help: 'CP answers reads on the smaller side too, and marks them as possibly old.',
+      title: 'The minority serves reads',
+      help: 'CP serves reads on the minority side too, and marks them as possibly stale.',
       knobs: { 'cp.whenSplit': 'readOnly' },
     },
     {
@@ -133,23 +133,23 @@ export const lab: Lab = {
     {
       id: 'patient',
       title: 'Slow failure detectors',
-      help: 'CP and CA count a node as unreachable after five seconds of silence. Until then requests wait in vain.',
+      help: 'CP and CA count a node as unreachable after five seconds of silence. Until then requests time out.',
       knobs: { 'cp.silenceMs': 5000, 'ca.silenceMs': 5000 },
     },
   ],
   charts: [
     {
       id: 'answers',
-      title: 'Answers',
+      title: 'Throughput',
       unit: '/s',
-      help: 'Operations with a good answer, from both clients. All three stores get the same requests.',
+      help: 'Successful operations, from both clients. All three stores get the same requests.',
       series: byStore('answered', 'rate'),
     },
     {
       id: 'north',
-      title: 'Answers in the north',
+      title: 'Throughput in the north',
       unit: '/s',
-      help: 'Operations with a good answer on the side that has one of the three copies.',
+      help: 'Successful operations on the side that has one of the three replicas.',
       series: STORES.map(({ id }) => ({
         label: id.toUpperCase(),
         metric: `north-${id}.answered`,
@@ -160,14 +160,14 @@ export const lab: Lab = {
       id: 'response-time',
       title: 'Median latency by store',
       unit: 'ms',
-      help: 'Half of the good answers came within this time, links included.',
+      help: 'Median latency of successful requests, including the network.',
       series: byStore('tookMs', 'p50'),
     },
     {
       id: 'refused',
-      title: 'Refused',
+      title: 'Rejected',
       unit: '/s',
-      help: 'Requests that a node refuses because it has detected a partition.',
+      help: 'Requests that a node rejects because it has detected a partition.',
       series: STORES.map(({ id }) => ({
         label: id.toUpperCase(),
         metric: nodesIn(id, 'refusedSplit'),
@@ -176,7 +176,7 @@ export const lab: Lab = {
     },
     {
       id: 'conflicts',
-      title: 'Open conflicts',
+      title: 'Unresolved conflicts',
       unit: 'conflicts',
       help: 'Keys that were written on both sides and still have conflicting versions, on each replica of AP.',
       series: [{ label: '', metric: 'conflictsWaiting', of: 'ap', stat: 'last' }],
@@ -197,17 +197,17 @@ export const lab: Lab = {
   outcomes: [
     {
       id: 'refused',
-      title: 'A request refused',
-      help: 'A node has detected a partition and refuses a request.',
+      title: 'A rejected request',
+      help: 'A node has detected a partition and rejects a request.',
       when: { metric: 'errorsPerSec', above: 0 },
     },
   ],
   experiments,
   code: [
-    { title: 'Who hears whom', file: 'patterns/partition-detector/detector.ts' },
-    { title: 'What a side may do', file: 'patterns/partition-detector/policy.ts' },
+    { title: 'Reachability', file: 'patterns/partition-detector/detector.ts' },
+    { title: 'Partition policy', file: 'patterns/partition-detector/policy.ts' },
     { title: 'Versions', file: 'patterns/quorum/versions.ts' },
-    { title: 'Levels', file: 'patterns/quorum/levels.ts' },
+    { title: 'Consistency levels', file: 'patterns/quorum/levels.ts' },
     { title: 'Contradictions', file: 'patterns/linearizability/contradictions.ts' },
   ],
 };

@@ -6,62 +6,62 @@ const SPLIT =
 
 /** A figure of the clients of one store. The chart has only their answers above its axis. */
 function ofClients(store: string, says: string, metric: string): Counted {
-  const opposite = { says: 'answered', metric: `*-${store}.answered` };
+  const opposite = { says: 'succeeded', metric: `*-${store}.answered` };
   return { says, metric: `*-${store}.${metric}`, stat: 'count', opposite };
 }
 
-const impact = ofClients('ap', 'old prices shown', 'outdatedReads');
-const refused = ofClients('ap', 'requests refused', '{failed,unknown}');
+const impact = ofClients('ap', 'stale prices shown', 'outdatedReads');
+const refused = ofClients('ap', 'requests rejected', '{failed,unknown}');
 
 export const lesson: FixLesson = {
   opening: { 'clients.keys': 1, 'clients.writeRatio': 0.12 },
   picture: pictureOf('ap'),
   invitation: {
-    is: 'A store keeps copies of a price in the north and the south.',
-    try: 'Split the network. Do both sides see the same price?',
+    is: 'A store keeps replicas of a price in the north and the south.',
+    try: 'Partition the network. Do both sides see the same price?',
   },
   chart: { opposite: impact.opposite },
   break: {
-    button: 'Split north from south',
+    button: 'Partition the network',
     inputs: [SPLIT],
     words: {
-      trouble: 'network is split',
+      trouble: 'network partition',
       during:
-        'The network is split, and each side answers from its own copy. Old prices shown so far: {#total}.',
+        'The network is partitioned, and each side serves from its own replica. Stale prices shown so far: {#total}.',
       outcome:
-        'Both sides answer, but no change crosses the split. Users were shown {#total old price|old prices}.',
+        'Both sides stay available, but no write crosses the partition. Users saw {#total stale price|stale prices}.',
     },
   },
   impact,
   cure: {
-    button: 'Same split, a consistent store',
+    button: 'Use a consistent store (CP)',
     rival: {
       ...ofClients('cp', impact.says, 'outdatedReads'),
-      beside: { says: 'refused', metric: '*-cp.{failed,unknown}' },
+      beside: { says: 'rejected', metric: '*-cp.{failed,unknown}' },
     },
     words: {
       picture: pictureOf('cp'),
       before: 'with AP',
       now: 'with CP',
       during:
-        'This store answers only with a majority. Old prices shown: {#total.before with AP}, {#total with CP}.',
+        'This store responds only with a majority. Stale prices shown: {#total.before with AP}, {#total with CP}.',
       outcome:
-        'The side without a majority refuses. Old prices shown: {#total.before with AP}, {#total with CP}.',
+        'The minority side rejects requests. Stale prices shown: {#total.before with AP}, {#total with CP}.',
     },
   },
   price: {
     isDamage: false,
-    button: 'Lose one more copy',
+    button: 'Lose one more replica',
     inputs: [SPLIT, '0s crash cp3', '0s crash ap3'],
     figure: refused,
     rival: ofClients('cp', refused.says, '{failed,unknown}'),
     words: {
       picture: pictureOf('cp'),
-      trouble: 'split, and a crash',
+      trouble: 'partition and crash',
       during:
-        '{cp3} is down too, so no side has a majority. Requests refused: {#total.before with AP}, {#total with CP}.',
+        '{cp3} is down too, so no side has a majority. Requests rejected: {#total.before with AP}, {#total with CP}.',
       outcome:
-        'The price: without a majority, nobody is served. Requests refused: {#total.before with AP}, {#total with CP}.',
+        'Trade-off: without a majority, nobody is served. Requests rejected: {#total.before with AP}, {#total with CP}.',
     },
   },
 };

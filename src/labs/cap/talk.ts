@@ -8,26 +8,26 @@ export const guide: Guide = {
       atSec: 6,
       caption: 'The stores CP, AP and CA get the same requests, from the north and from the south.',
       notes:
-        'Each column is one store with three copies of its data: one in the north, two in the south. They differ in how many nodes an answer needs. CP needs a majority, AP needs one, and CA needs all.',
+        'Each column is one store with three replicas of its data: one in the north, two in the south. They differ in how many nodes a request needs. CP needs a majority, AP needs one, and CA needs all.',
       shows: [{ metric: 'errorsPerSec', stat: 'count', atMost: 0 }],
     },
     {
       atSec: 10,
-      caption: 'While the network is whole, every store answers every client.',
+      caption: 'Without a partition, every store serves every client.',
       pace: 0.1,
       task: {
-        says: 'Split the network between north and south.',
+        says: 'Partition the network between north and south.',
         does: 'partition north-cp,north-ap,north-ca,cp1,ap1,ca1 | cp2,ap2,ca2,cp3,ap3,ca3,south-cp,south-ap,south-ca',
       },
       notes:
-        'Explain the letters. Consistent: every read returns the newest write. Available: every running node answers. Partition: the network loses all messages between two groups of nodes. Now a digger finds our cable.',
+        'Explain the letters. Consistent: every read returns the newest write. Available: every running node responds. Partition: the network loses all messages between two groups of nodes. Now a digger finds our cable.',
       shows: [{ metric: 'errorsPerSec', stat: 'count', atMost: 0 }],
     },
     {
       atSec: 10.5,
-      caption: 'Every node still runs. No message crosses the cut.',
+      caption: 'Every node still runs. No message crosses the partition.',
       question: {
-        asks: 'Which store still answers in the north?',
+        asks: 'Which store is still available in the north?',
         answers: [
           { text: 'CP', when: [{ metric: 'north-cp.answered', stat: 'count', fromSec: 12, atLeast: 1 }] },
           { text: 'AP', when: [{ metric: 'north-ap.answered', stat: 'count', fromSec: 12, atLeast: 1 }] },
@@ -35,7 +35,7 @@ export const guide: Guide = {
         ],
       },
       notes:
-        'Ask the room to think as the northern node. A client wants a value, and the south is silent. It may be dead, or it may have changed that value. Do you answer?',
+        'Ask the room to think as the northern node. A client wants a value, and the south is silent. It may be dead, or it may have changed that value. Do you respond?',
       shows: [
         { node: 'cp1', up: true },
         { node: 'ap1', up: true },
@@ -44,7 +44,7 @@ export const guide: Guide = {
     },
     {
       atSec: 16,
-      caption: 'AP answers on both sides. CP answers only where it has a majority.',
+      caption: 'AP is available on both sides. CP is available only where it has a majority.',
       notes:
         'Only one side can have a majority, so the south of CP can go on safely. Its northern clients get errors from a healthy node. So far AP looks like the winner.',
       shows: [
@@ -58,14 +58,14 @@ export const guide: Guide = {
     },
     {
       atSec: 22,
-      caption: 'AP returns old values. CP never contradicts itself.',
+      caption: 'AP returns stale values. CP never contradicts itself.',
       notes:
-        'Point at the contradictions on the scoreboard. A write in the south cannot reach the north. So the north refuses, or it answers without that write. That is the whole proof of the theorem.',
+        'Point at the contradictions on the scoreboard. A write in the south cannot reach the north. So the north rejects the read, or responds without that write. That is the whole proof of the theorem.',
       shows: [{ promise: 'refusing-stores-do-not-err', held: true }],
     },
     {
       atSec: 26,
-      caption: 'CA assumed that the network never splits. It answers nobody.',
+      caption: 'CA assumed that partitions never happen. It serves nobody.',
       look: { nodes: ['north-ca', 'south-ca'] },
       pace: 2,
       task: { says: 'Heal the network.', does: 'heal' },
@@ -78,9 +78,9 @@ export const guide: Guide = {
     },
     {
       atSec: 40,
-      caption: 'All stores answer again. AP had to settle conflicting writes.',
+      caption: 'All stores are available again. AP had to resolve write conflicts.',
       notes:
-        'Both sides of AP changed the same keys. This store notices that, and keeps both versions until they are settled. In a real system you write that rule, such as merging two shopping carts.',
+        'Both sides of AP changed the same keys. This store notices that, and keeps both versions until they are resolved. In a real system you write that rule, such as merging two shopping carts.',
       shows: [
         { metric: 'errorsPerSec', stat: 'count', fromSec: 30, atMost: 0 },
         { metric: 'ap1.conflictsSettled', stat: 'count', atLeast: 1 },
@@ -95,7 +95,7 @@ export const guide: Guide = {
         ],
       },
       atSec: 13.5,
-      caption: 'The same split, about to heal. Now AP keeps only the write with the latest time.',
+      caption: 'The same partition, about to heal. Now AP keeps only the latest write by timestamp.',
       question: {
         asks: 'What happens to the writes of the other side?',
         answers: [
@@ -112,7 +112,7 @@ export const guide: Guide = {
     },
     {
       atSec: 20,
-      caption: 'Confirmed writes are gone, and no client got an error.',
+      caption: 'Acknowledged writes are gone, and no client got an error.',
       notes: 'That may be fine for a profile picture. It is not fine for the balance of an account.',
       shows: [
         { promise: 'no-write-replaced-unseen', held: false },
@@ -122,10 +122,10 @@ export const guide: Guide = {
     },
     {
       atSec: 30,
-      caption: 'Even without a partition, consistency costs time. Choose for each kind of data.',
+      caption: 'Even without a partition, consistency costs latency. Choose for each kind of data.',
       look: { chart: 'response-time' },
       notes:
-        'CP waits for a second node on every request, and AP does not. Close with the question to ask of any data: which hurts more, no answer or an old one?',
+        'CP waits for a second node on every request, and AP does not. Close with the question to ask of any data: which hurts more, an error or stale data?',
       shows: [
         { metric: 'north-ap.tookMs', stat: 'mean', fromSec: 20, atMost: 110 },
         { metric: 'north-cp.tookMs', stat: 'mean', fromSec: 20, atLeast: 280 },

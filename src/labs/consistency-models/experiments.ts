@@ -11,7 +11,7 @@ export const experiments: readonly Experiment[] = [
     id: 'eventual',
     title: 'Any replica, any version',
     expect:
-      'Any replica answers at once with the version that it has. Sessions miss their own writes, and some reads return older values than earlier ones. A causal token prevents both, but reads have to wait.',
+      'Any replica responds at once with the version that it has. Sessions miss their own writes, and some reads return older values than earlier ones. A causal token prevents both, but reads have to wait.',
     knobs: { 'c.model': 'eventual' },
     beside: { title: 'causal', knobs: { 'c.model': 'causal' } },
     untilSec: 20,
@@ -29,9 +29,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'answer-first',
-    title: 'An answer before its question',
+    title: 'A reply before its question',
     expect:
-      'A session reads a question that was written at s1, and writes an answer at s2. s3 is cut off from s1, so it has the answer without the question. When writes follow reads, s3 does not show the answer yet.',
+      'A session reads a question that was written at s1, and writes a reply at s2. s3 is partitioned from s1, so it has the reply without the question. When writes follow reads, s3 does not show the reply yet.',
     knobs: { ...QUIET, 'c.model': 'eventual' },
     inputs: CUT,
     beside: { title: 'writes follow reads', knobs: { 'c.model': 'writesFollowReads' } },
@@ -42,7 +42,7 @@ export const experiments: readonly Experiment[] = [
     id: 'two-orders',
     title: 'Two sessions see two orders',
     expect:
-      'With causal consistency each session sees a correct order, but no single order explains what all of them saw. With one log there is a single order, and half of the answers take more than twice as long.',
+      'With causal consistency each session sees a correct order, but no single order explains what all of them saw. With one log there is a single order, and median latency more than doubles.',
     knobs: { 'c.model': 'causal' },
     beside: { title: 'sequential', knobs: { 'c.model': 'sequential' } },
     untilSec: 20,
@@ -52,7 +52,7 @@ export const experiments: readonly Experiment[] = [
     id: 'behind',
     title: 'In order but stale',
     expect:
-      'All writes go to one log, and any replica answers reads. All sessions see the same order, but some reads are stale. With linearizable no read is stale, and every read goes to s1.',
+      'All writes go to one log, and any replica serves reads. All sessions see the same order, but some reads are stale. With linearizable no read is stale, and every read goes to s1.',
     knobs: { 'c.model': 'sequential' },
     beside: { title: 'linearizable', knobs: { 'c.model': 'linearizable' } },
     untilSec: 20,
@@ -60,9 +60,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'bound',
-    title: 'Old, but within a bound',
+    title: 'Stale, but within a bound',
     expect:
-      'While s3 is cut off, its reads wait until it has news from the other replicas, so no read is older than the bound. Without a bound s3 answers with what it has.',
+      'While s3 is partitioned, its reads wait until it has synced with the other replicas, so no read is older than the bound. Without a bound s3 responds with what it has.',
     knobs: { ...QUIET, 'c.model': 'bounded' },
     inputs: ['4s..9s cut s1<->s3', '4s..9s cut s2<->s3'],
     beside: { title: 'eventual', knobs: { 'c.model': 'eventual' } },
@@ -73,7 +73,7 @@ export const experiments: readonly Experiment[] = [
     id: 'primary-gone',
     title: 'The primary is down',
     expect:
-      'While s1 is down, no request is answered with linearizable. With causal the other two replicas go on.',
+      'While s1 is down, no request succeeds with linearizable. With causal the other two replicas stay available.',
     knobs: { 'c.model': 'linearizable' },
     inputs: ['4s..12s crash s1'],
     beside: { title: 'causal', knobs: { 'c.model': 'causal' } },
@@ -82,7 +82,7 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'sticky',
-    title: 'The same replica, until it fails',
+    title: 'Sticky sessions, until a replica fails',
     expect:
       'Sessions that stay with one replica see all their own writes, until s2 crashes and they have to move. With a token they see them after the move too.',
     knobs: {
@@ -101,7 +101,7 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'one-key',
-    title: 'Wrong on purpose: a token for one key',
+    title: 'Deliberate bug: a token for one key',
     expect:
       'The token remembers the version of one key only. After a read of another key a session can miss its own write. With the whole token it does not.',
     knobs: { 'c.remembersOneKey': true },
@@ -111,9 +111,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'at-once',
-    title: 'Wrong on purpose: writes applied at once',
+    title: 'Deliberate bug: writes applied at once',
     expect:
-      'Sessions say which writes theirs depend on, but replicas apply each write as soon as it arrives. An answer is then visible before its question. Replicas that wait for the question keep the promise.',
+      'Sessions say which writes theirs depend on, but replicas apply each write as soon as it arrives. A reply is then visible before its question. Replicas that wait for the question preserve the invariant.',
     knobs: {
       ...QUIET,
       'c.model': 'writesFollowReads',
@@ -127,9 +127,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'last-comer',
-    title: 'Wrong on purpose: the last arrival wins',
+    title: 'Deliberate bug: the last arrival wins',
     expect:
-      'Each replica keeps the write that arrived last. After writes have stopped, the copies stay different for ever. When the later timestamp wins, they become equal.',
+      'Each replica keeps the write that arrived last. After writes have stopped, the replicas stay diverged for ever. When the later timestamp wins, they converge.',
     knobs: { 'replicas.lastComerWins': true, 'c.model': 'eventual' },
     inputs: ['8s set c.sessions 0'],
     beside: { title: 'the later timestamp', knobs: { 'replicas.lastComerWins': false } },

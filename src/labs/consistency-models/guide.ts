@@ -8,7 +8,7 @@ export const guide: Guide = {
       run: { knobs: { 'c.model': 'eventual' } },
       atSec: 0.2,
       caption: 'Clients move between three replicas: servers with copies of the same data.',
-      text: 'Each answers at once and gets the writes of the others later. This is eventual consistency.',
+      text: 'Each responds at once and gets the writes of the others later. This is eventual consistency.',
       question: {
         asks: 'Nothing is broken. Does a client always see its own last write?',
         answers: [
@@ -28,7 +28,7 @@ export const guide: Guide = {
     {
       run: { knobs: { 'c.model': 'causal' } },
       atSec: 1,
-      caption: 'We start again. Now a replica answers only when it has all that the client saw.',
+      caption: 'We start again. Now a replica responds only when it has all that the client saw.',
       text: 'This is causal consistency.',
       shows: [{ metric: 'c.readYourWrites', stat: 'count', atMost: 0 }],
     },
@@ -54,8 +54,8 @@ export const guide: Guide = {
     },
     {
       atSec: 16,
-      caption: 's2 and s3 are healthy, but no client gets an answer.',
-      text: 'The stronger the promise, the more a replica depends on others. Choose the weakest model that is enough.',
+      caption: 's2 and s3 are healthy, but no request succeeds.',
+      text: 'The stronger the guarantee, the more a replica depends on others. Choose the weakest model that is enough.',
       shows: [
         { metric: 'c.answered', stat: 'count', fromSec: 6, atMost: 0 },
         { node: 's2', up: true },

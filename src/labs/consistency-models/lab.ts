@@ -83,14 +83,14 @@ export const lab: Lab = {
   charts: [
     {
       id: 'sessions',
-      title: 'Anomalies in sessions',
+      title: 'Session anomalies',
       unit: '/s',
-      help: 'Sessions that missed their own write, went back in time, saw writes out of order, or saw an answer without its question.',
+      help: 'Sessions that missed their own write, went back in time, saw writes out of order, or saw a reply without its question.',
       series: [
         anomaly('own write', 'readYourWrites', 'bad'),
         anomaly('back', 'monotonicReads', 'warn'),
         anomaly('order', 'monotonicWrites', 'calm'),
-        anomaly('answer', 'writesFollowReads', 'muted'),
+        anomaly('reply', 'writesFollowReads', 'muted'),
       ],
     },
     {
@@ -106,9 +106,9 @@ export const lab: Lab = {
     },
     {
       id: 'answers',
-      title: 'Answers',
+      title: 'Throughput',
       unit: '/s',
-      help: 'Operations with a good answer, operations that failed without effect, and writes whose result is unknown.',
+      help: 'Successful operations, operations that failed without effect, and writes whose result is unknown.',
       series: [
         { label: 'ok', metric: 'c.answered', stat: 'rate', colour: 'good' },
         { label: 'failed', metric: 'c.failed', stat: 'rate', colour: 'bad' },
@@ -117,12 +117,12 @@ export const lab: Lab = {
     },
     {
       id: 'waiting',
-      title: 'Users waiting',
+      title: 'Blocked requests',
       unit: '',
       help: 'Requests that a replica holds back until it has the writes that they need.',
       series: [
         {
-          label: 'waiting',
+          label: 'blocked',
           metric: ['s1.waiting', 's2.waiting', 's3.waiting'],
           stat: 'mean',
           colour: 'warn',
@@ -158,11 +158,11 @@ export const lab: Lab = {
   ],
   experiments,
   code: [
-    { title: 'What each model promises', file: 'patterns/consistency/models.ts' },
-    { title: 'Token of a session', file: 'patterns/consistency/token.ts' },
-    { title: 'Copy of a replica', file: 'patterns/consistency/copy.ts' },
+    { title: 'What each model guarantees', file: 'patterns/consistency/models.ts' },
+    { title: 'Session token', file: 'patterns/consistency/token.ts' },
+    { title: 'Replica state', file: 'patterns/consistency/copy.ts' },
     { title: 'Checker: session guarantees', file: 'patterns/consistency/past.ts' },
-    { title: 'Checker: one order for all', file: 'patterns/consistency/order.ts' },
+    { title: 'Checker: total order', file: 'patterns/consistency/order.ts' },
     { title: 'All checkers', file: 'patterns/consistency/judge.ts' },
   ],
 };

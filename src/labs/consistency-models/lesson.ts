@@ -17,7 +17,7 @@ export const lesson: FixLesson = {
         'Users bid at one replica, and reloaded from another. {#total reads} missed the user’s own bid.',
     },
   },
-  impact: { says: 'reads that miss one’s own write', metric: 'c.readYourWrites', stat: 'count' },
+  impact: { says: 'read-your-writes violations', metric: 'c.readYourWrites', stat: 'count' },
   chart: { says: 'own bids not seen' },
   cure: {
     button: 'Read your own writes',
@@ -33,10 +33,10 @@ export const lesson: FixLesson = {
     },
   },
   price: {
-    button: 'What does it cost?',
+    button: 'Show the trade-off',
     figure: { says: 'requests had to wait', metric: 's*.waited', stat: 'count' },
     words: {
-      before: 'before the cure',
+      before: 'before the fix',
       picture: {
         opening: {
           cards: ['c', 'replicas'],
@@ -49,7 +49,7 @@ export const lesson: FixLesson = {
       },
       during:
         'A request waits until its replica has caught up. So far {#total request has|requests have} had to wait.',
-      outcome: 'The price: users wait until their replica has caught up. {#total requests} had to wait.',
+      outcome: 'Trade-off: users wait until their replica has caught up. {#total requests} had to wait.',
     },
   },
 };

@@ -29,7 +29,7 @@ function movesLittle(run: RunView, other: RunView, little: number, much: number)
       Math.abs(others - much) < 0.06 &&
       flooded === 0 &&
       othersFlooded > 0,
-    says: `${percent(own)} of the keys moved instead of ${percent(others)}; the database refused ${flooded} reads instead of ${othersFlooded}.`,
+    says: `${percent(own)} of the keys moved instead of ${percent(others)}; the database rejected ${flooded} reads instead of ${othersFlooded}.`,
   };
 }
 
@@ -71,7 +71,7 @@ export const claims: Claims = {
     const near = (share: number, wanted: number): boolean => Math.abs(share - wanted) < 0.04;
     return {
       held: near(alone[0], 0.37) && copied.slice(0, 3).every((share) => near(share, 0.17)),
-      says: `The busiest node got ${percent(alone[0])} of all requests with one copy; with three, the busiest got ${copied
+      says: `The busiest node got ${percent(alone[0])} of all requests with one replica; with three, the busiest got ${copied
         .slice(0, 3)
         .map((share) => percent(share))
         .join(', ')}.`,
@@ -89,15 +89,15 @@ export const claims: Claims = {
     const needed = moved - run.count('router.keysMovedNeedlessly');
     return {
       held: moved > 2 * needed && needed > 0 && !run.held(INVARIANT) && other.held(INVARIANT),
-      says: `${moved} keys moved, and ${needed} of them had to. With points by id ${other.count('router.keysMoved')} moved.`,
+      says: `${moved} keys moved, and ${needed} of them had to. With virtual nodes by id ${other.count('router.keysMoved')} moved.`,
     };
   },
   'same-node-twice': (run, other) => {
     const id = 'copies-on-distinct-nodes';
-    const [own, others] = [run, other].map((view) => (view.held(id) ? 'kept' : 'broken'));
+    const [own, others] = [run, other].map((view) => (view.held(id) ? 'satisfied' : 'violated'));
     return {
-      held: own === 'broken' && others === 'kept',
-      says: `The promise is ${own}, and ${others} with the next different nodes.`,
+      held: own === 'violated' && others === 'satisfied',
+      says: `The invariant is ${own}, and ${others} with the next distinct nodes.`,
     };
   },
 };

@@ -23,7 +23,7 @@ export const experiments: readonly Experiment[] = [
     id: 'add-a-node',
     title: 'Add a node',
     expect:
-      'About a sixth of the keys move, all of them to node-5, and no read fails. With modulo n about five sixths move, and the database refuses reads.',
+      'About a sixth of the keys move, all of them to node-5, and no read fails. With modulo n about five sixths move, and the database rejects reads.',
     inputs: [BUSY, '16s join node-5'],
     beside: { title: 'modulo n', knobs: { 'router.scheme': 'modulo' } },
     untilSec: 24,
@@ -33,7 +33,7 @@ export const experiments: readonly Experiment[] = [
     id: 'lose-a-node',
     title: 'Remove a node',
     expect:
-      'When node-4 leaves, only its keys move, about a fifth of all. With modulo n about four fifths move, and the database refuses reads.',
+      'When node-4 leaves, only its keys move, about a fifth of all. With modulo n about four fifths move, and the database rejects reads.',
     inputs: [BUSY, '16s leave node-4'],
     beside: { title: 'modulo n', knobs: { 'router.scheme': 'modulo' } },
     untilSec: 24,
@@ -52,19 +52,20 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'more-points',
-    title: 'A hundred points per node',
+    title: 'A hundred virtual nodes each',
     expect:
-      'With a hundred points each, the fullest of ten nodes has less than one and a half times the mean number of keys. With one point each it has more than twice the mean.',
+      'With a hundred virtual nodes each, the fullest of ten nodes has less than one and a half times the ' +
+'mean number of keys. With one virtual node each it has more than twice the mean.',
     knobs: { 'nodes.present': 10, 'router.keys': 20_000, 'router.virtualNodes': 100 },
-    beside: { title: 'one point', knobs: { 'router.virtualNodes': 1 } },
+    beside: { title: 'one virtual node', knobs: { 'router.virtualNodes': 1 } },
     untilSec: 12,
     nodes: ['router'],
   },
   {
     id: 'clumping-hash',
-    title: 'A hash with uneven points',
+    title: 'A poorly distributed hash',
     expect:
-      'FNV-1a puts the points of a node close together. With ten points each, keys are spread more than twice as unevenly as with Murmur3.',
+      'FNV-1a puts the virtual nodes of a node close together. With ten each, keys are spread more than twice as unevenly as with Murmur3.',
     knobs: {
       'nodes.present': 10,
       'router.virtualNodes': 10,
@@ -93,11 +94,11 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'hot-key',
-    title: 'Copies of a hot key',
+    title: 'Replicate a hot key',
     expect:
-      'One key gets 30 % of all reads, so one of ten nodes has about 37 % of the load. With copies on three nodes, each of the three has about 17 %.',
+      'One key gets 30 % of all reads, so one of ten nodes has about 37 % of the load. With replicas on three nodes, each of the three has about 17 %.',
     knobs: { ...HOT, 'router.copies': 3 },
-    beside: { title: 'one copy', knobs: { 'router.copies': 1 } },
+    beside: { title: 'one replica', knobs: { 'router.copies': 1 } },
     untilSec: 60,
     pace: 2,
     nodes: ['router'],
@@ -106,7 +107,7 @@ export const experiments: readonly Experiment[] = [
     id: 'bounded-load',
     title: 'Limit the requests in flight',
     expect:
-      'A busy owner passes requests on to other nodes, and p99 falls by more than half. A limit on the number of keys per node does not help against a hot key.',
+      'A busy owner spills requests over to other nodes, and p99 falls by more than half. A limit on the number of keys per node does not help against a hot key.',
     knobs: { ...HOT, 'clients.ratePerSec': 80, 'router.bound': 'inFlight' },
     beside: { title: 'a limit on keys', knobs: { 'router.bound': 'keys' } },
     untilSec: 40,
@@ -115,22 +116,23 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'points-by-position',
-    title: 'Points named by position',
+    title: 'Virtual nodes named by position',
     expect:
-      'The points of a node are named after its place in the list. When node-1 leaves, more than twice as many keys move as have to.',
+      'The virtual nodes of a node are named after its index in the list. When node-1 leaves, more than twice as many keys move as have to.',
     knobs: { 'router.pointsByPosition': true },
     inputs: ['8s leave node-1'],
-    beside: { title: 'points by id', knobs: { 'router.pointsByPosition': false } },
+    beside: { title: 'virtual nodes by id', knobs: { 'router.pointsByPosition': false } },
     untilSec: 14,
     nodes: ['router', 'node-1'],
   },
   {
     id: 'same-node-twice',
-    title: 'Two copies on one node',
+    title: 'Two replicas on one node',
     expect:
-      'Copies go to the next points on the ring. For some keys both points belong to one node, and the promise breaks at once.',
+      'Replicas go to the next virtual nodes on the ring. For some keys both belong to one physical node, ' +
+'and the invariant is violated at once.',
     knobs: { 'router.copies': 2, 'router.nextPoints': true },
-    beside: { title: 'next different nodes', knobs: { 'router.nextPoints': false } },
+    beside: { title: 'next distinct nodes', knobs: { 'router.nextPoints': false } },
     untilSec: 12,
     nodes: ['router'],
   },

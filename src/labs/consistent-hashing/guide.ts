@@ -15,7 +15,7 @@ export const guide: Guide = {
     {
       atSec: 20,
       caption: 'One more cache, and 163 of 200 keys changed their owner.',
-      text: 'Dividing by six leaves other remainders than dividing by five. The new owners lack these keys, so hits fall.',
+      text: 'Dividing by six leaves other remainders than dividing by five. The new owners lack these keys, so the hit ratio falls.',
       look: { chart: 'hit-ratio' },
       shows: [
         { metric: 'router.keysMoved', stat: 'count', atMost: 163, atLeast: 163 },
@@ -26,7 +26,7 @@ export const guide: Guide = {
       run: { knobs: { 'nodes.ttlMs': 0 }, inputs: ['16.5s join node-5'] },
       atSec: 16,
       caption: 'We start again, with keys and caches placed on a ring.',
-      text: 'Each cache has many points on it. A key belongs to the next point clockwise, so each point gives its cache one part of the ring. This is consistent hashing.',
+      text: 'Each cache has many points on it. A key belongs to the next point clockwise, so each point gives its cache one range of the ring. This is consistent hashing.',
       question: {
         asks: 'node-5 joins again. How many keys move?',
         answers: [
@@ -44,7 +44,7 @@ export const guide: Guide = {
       atSec: 20,
       caption: 'Only 30 keys moved, all of them to node-5.',
       text: 'Each cache has 20 points on the ring, called virtual nodes.',
-      task: { says: 'Give each cache only one point.', does: 'set router.virtualNodes 1' },
+      task: { says: 'Give each cache only one virtual node.', does: 'set router.virtualNodes 1' },
       shows: [
         { metric: 'router.keysMoved', stat: 'count', atMost: 30, atLeast: 30 },
         { metric: 'router.keysMovedNeedlessly', stat: 'count', atMost: 0 },
@@ -52,8 +52,8 @@ export const guide: Guide = {
     },
     {
       atSec: 24,
-      caption: 'With one point each, the shares are very uneven.',
-      text: 'Taking the points away moved many keys, once. A new cache moves few, but fair shares need many points per cache.',
+      caption: 'With one virtual node each, keys spread very unevenly.',
+      text: 'Removing virtual nodes moved many keys, once. A new cache moves few, but balance needs many virtual nodes.',
       shows: [{ metric: 'router.fullest', stat: 'now', atLeast: 1.8 }],
     },
   ],

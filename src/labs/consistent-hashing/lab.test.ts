@@ -121,9 +121,9 @@ describe('figures of the story', BUSY, () => {
     const index = model.invariants.findIndex((invariant) => invariant.id === invariantId);
     const brokenSec = sim.world.invariants[index].brokenAtUs / US_PER_S;
     expect(spec.seed).toBe(7);
-    const words = { 'add-a-node': 'Modulo n', 'points-by-position': 'position' }[id] ?? 'next points';
+    const words = { 'add-a-node': 'Modulo n', 'points-by-position': 'position' }[id] ?? 'next virtual nodes';
     expect(story).toMatch(
-      new RegExp(`${words}[^]{0,160}with seed 7 the promise breaks after ${brokenSec.toFixed(1)} s`),
+      new RegExp(`${words}[^]{0,160}with seed 7 (?:the|an) invariant is violated after ${brokenSec.toFixed(1)} s`),
     );
   });
 });

@@ -13,8 +13,8 @@ const nodes: ScenarioNode[] = Array.from({ length: 11 }, (_, i) => ({
 
 export const lab: Lab = {
   invitation: {
-    is: 'Five caches share 200 keys. A ring decides which cache owns which key.',
-    try: 'Crash node-2 and see which keys are out of reach.',
+    is: 'Five caches share 200 keys. A hash ring decides which cache owns which key.',
+    try: 'Crash node-2 and see which keys become unavailable.',
   },
   firstBreak: 'crash node-2',
   opening: {
@@ -81,7 +81,7 @@ export const lab: Lab = {
     { target: 'clients.keySkew', section: 'Traffic' },
     { target: 'clients.timeoutMs', section: 'Traffic' },
     { target: 'db.workers', range: [1, 100], section: 'Database' },
-    { target: 'db.serviceTimeMs', range: [1, 2000], section: 'Database', title: 'Read time' },
+    { target: 'db.serviceTimeMs', range: [1, 2000], section: 'Database', title: 'Read latency' },
     { target: 'db.queueCapacity', range: [0, 1000], section: 'Database' },
   ],
   mainKnobs: ['router.scheme', 'nodes.present', 'router.virtualNodes', 'router.ejectAfter'],
@@ -89,7 +89,7 @@ export const lab: Lab = {
     {
       id: 'hundred-thousand',
       title: 'Ten nodes, 100,000 keys',
-      help: 'A ring with exact numbers: with Murmur3 and 100 points per node the fullest node has 12,962 keys, and the new node-10 takes 9,635.',
+      help: 'A ring with exact numbers: with Murmur3 and 100 virtual nodes each, the fullest node has 12,962 keys, and the new node-10 takes 9,635.',
       knobs: {
         'nodes.present': 10,
         'router.virtualNodes': 100,
@@ -99,14 +99,14 @@ export const lab: Lab = {
     },
     {
       id: 'one-point',
-      title: 'One point per node',
-      help: 'The simplest ring: ten nodes with one point each. One node has 56 times as many keys as another.',
+      title: 'No extra virtual nodes',
+      help: 'The simplest ring: ten nodes with one virtual node each. One node has 56 times as many keys as another.',
       knobs: { 'nodes.present': 10, 'router.virtualNodes': 1, 'router.keys': 100_000 },
     },
     {
       id: 'clumped',
-      title: 'A hash with uneven points',
-      help: 'FNV-1a puts the points of a node close together. With ten points per node, one of ten nodes has four times the mean number of keys.',
+      title: 'A poorly distributed hash',
+      help: 'FNV-1a puts the virtual nodes of a node close together. With ten each, one of ten nodes has four times the mean number of keys.',
       knobs: {
         'nodes.present': 10,
         'router.virtualNodes': 10,
@@ -122,7 +122,7 @@ export const lab: Lab = {
       id: 'moved',
       title: 'Keys moved',
       unit: '',
-      help: 'Share of the keys that moved with the last change, and the share that had to move.',
+      help: 'Fraction of the keys that moved with the last change, and the fraction that had to move.',
       top: 1,
       series: [
         { label: 'moved', metric: 'router.movedRatio', stat: 'last', colour: 'bad' },
@@ -139,7 +139,7 @@ export const lab: Lab = {
     },
     {
       id: 'spread',
-      title: 'Unevenness of keys',
+      title: 'Key imbalance',
       unit: '',
       help: 'Standard deviation of the number of keys per node, divided by the mean; and the value to expect from random placement.',
       series: [
@@ -157,10 +157,10 @@ export const lab: Lab = {
     },
     {
       id: 'waiting',
-      title: 'Requests waiting',
+      title: 'Requests in flight',
       unit: '',
       help: 'Requests for which the router waits for a cache.',
-      series: [{ label: 'waiting', metric: 'router.inFlight', stat: 'mean', colour: 'calm' }],
+      series: [{ label: 'in flight', metric: 'router.inFlight', stat: 'mean', colour: 'calm' }],
     },
   ],
   views: ['hash-ring', 'space-time'],
@@ -168,14 +168,14 @@ export const lab: Lab = {
   outcomes: [
     {
       id: 'needless-move',
-      title: 'A key moved without need',
+      title: 'An unnecessary key move',
       help: 'A key moves to another node although its node stays, and the other node is not new.',
       when: { metric: 'router.keysMovedNeedlessly', above: 0 },
     },
     {
       id: 'database-flooded',
-      title: 'A query refused',
-      help: 'The queue of the database is full, and it refuses a query.',
+      title: 'A rejected query',
+      help: 'The queue of the database is full, and it rejects a query.',
       when: { metric: 'db.requests.rejected', above: 0 },
     },
   ],

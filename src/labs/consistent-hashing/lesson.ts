@@ -16,37 +16,38 @@ export const lesson: FixLesson = {
       trouble: 'node-5 joins',
       during: 'A sixth node joins, so {router} now divides each hash by six.',
       outcome:
-        'One more node, and {#total of 200 keys} have a new owner. Each of them misses there and must be loaded again.',
+        'One more node, and {#total of 200 keys} have a new owner. Each of them misses there and must be reloaded.',
       atSec: 3,
     },
   },
   impact: { says: 'of 200 keys moved', metric: 'router.keysMoved', stat: 'count' },
   cure: {
-    button: 'Put the nodes on a ring',
+    button: 'Use a hash ring',
     setting: 'a ring',
     knobs: { 'router.scheme': 'ring' },
     words: {
       before: 'with modulo',
       now: 'with a ring',
-      during: 'The same node joins. On a ring, each node owns some parts, with the keys that lie there.',
+      during: 'The same node joins. Each node has many positions on the ring, its virtual nodes, and owns the keys ' +
+'next to them.',
       outcome:
-        'On a ring the new node takes only the keys in its own parts. Keys moved: {#total.before with modulo}, {#total with a ring}.',
+        'On a ring the new node takes only the keys of its virtual nodes. Keys moved: {#total.before with modulo}, {#total with a ring}.',
       atSec: 3,
     },
   },
   price: {
     isDamage: false,
-    button: 'Give each node only one part',
+    button: 'Use one virtual node each',
     inputs: ['0s join node-5'],
     pitfall: { 'router.virtualNodes': 1 },
     figure: { says: 'keys on the fullest node', metric: 'router.mostKeys', stat: 'last' },
     words: {
       trouble: 'node-5 joins',
-      before: 'with 20 parts',
+      before: 'with 20 each',
       now: 'with one',
-      during: 'The same ring, but each node has only one part of it.',
+      during: 'The same ring, but each node has only one virtual node.',
       outcome:
-        'The pitfall: few parts make uneven shares. Keys on the fullest node: {#figure.before with 20 parts per node}, {#figure with one part}.',
+        'Pitfall: few virtual nodes skew the load. Keys on the fullest node: {#figure.before with 20 each}, {#figure with one}.',
       atSec: 3,
     },
   },

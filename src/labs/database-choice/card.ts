@@ -4,6 +4,6 @@ export const card: LabCard = {
   title: 'Database choice',
   family: 'services',
   summary: 'Run the same four tasks on four families of databases, and count what each task costs.',
-  question: 'Which database keeps a transfer whole?',
+  question: 'Which database keeps a transfer atomic?',
   order: 10,
 };

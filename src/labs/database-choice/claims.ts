@@ -34,7 +34,7 @@ export const claims: Claims = {
     const [all, one] = [run, other].map((view) => view.quantile('app.ordersMs.document', 0.5, 3, 40));
     return {
       held: all > 1.5 * one,
-      says: `Half of the queries for orders took more than ${millis(all)}, instead of ${millis(one)} with the shard key.`,
+      says: `Median latency of queries for orders was ${millis(all)}, instead of ${millis(one)} with the shard key.`,
     };
   },
   'unused-transactions': (run) => {

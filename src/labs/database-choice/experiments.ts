@@ -15,7 +15,7 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'multi-get',
-    title: 'One trip, two, or twenty-one',
+    title: 'One round trip, two, or twenty-one',
     expect:
       'With multi-get the key-value store finds friends of friends more than five times as fast as key by key. A join is faster still.',
     knobs: { 'key-value.multiGet': true },

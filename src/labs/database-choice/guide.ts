@@ -7,7 +7,7 @@ export const guide: Guide = {
     {
       atSec: 10,
       caption: 'Four databases get the same tasks. Each spreads its data over three shards.',
-      text: 'A shard holds a part of the data. A trip is one query and its answer. For friends of friends, key-value needs a trip for each friend.',
+      text: 'A shard holds a subset of the data. A round trip is one query and its response. For friends of friends, key-value needs one for each friend.',
       look: { views: ['matrix'] },
       pace: 2,
       task: { says: 'Let key-value read many keys in one query.', does: 'set key-value.multiGet true' },
@@ -18,7 +18,7 @@ export const guide: Guide = {
     },
     {
       atSec: 18,
-      caption: 'Now key-value needs far fewer trips. This is called multi-get.',
+      caption: 'Now key-value needs far fewer round trips. This is called multi-get.',
       text: 'For friends of friends, relational needs only one: it follows the links itself, with a join.',
       look: { views: ['matrix'] },
       pace: 0.005,
@@ -42,7 +42,8 @@ export const guide: Guide = {
     {
       atSec: 28,
       caption: 'Key-value and wide-column lost coins: one write worked, the next one failed.',
-      text: 'A transaction makes both writes or neither. Each card shows the same transfer, and below it the coins that are lost.',
+      text: 'An atomic transaction applies both writes or neither. Each card shows the same transfer, and below it ' +
+'the coins that are lost.',
       shows: [{ metric: 'app.halfTransfers', stat: 'count', atLeast: 1 }],
     },
     {
@@ -56,7 +57,7 @@ export const guide: Guide = {
       },
       atSec: 20,
       caption: 'We start again, with transactions everywhere and the same crash. No coin is lost.',
-      text: 'Tasks that need shard2 still fail. A transaction keeps the data right; it does not keep it available.',
+      text: 'Tasks that need shard2 still fail. A transaction keeps the data consistent; it does not keep it available.',
       shows: [
         { promise: 'money-conserved', held: true },
         { metric: 'errorsPerSec', stat: 'count', fromSec: 10, atLeast: 1 },

@@ -1,7 +1,17 @@
 import type { LabWords } from '../../scenario/types';
 
 export const words: LabWords = {
-  keywords: ['sql', 'nosql', 'relational', 'document', 'key-value', 'wide-column', 'join', 'shard key'],
+  keywords: [
+    'sql',
+    'nosql',
+    'relational',
+    'document',
+    'key-value',
+    'wide-column',
+    'join',
+    'shard key',
+    'scatter-gather',
+  ],
   products: [
     'mongodb',
     'postgres',

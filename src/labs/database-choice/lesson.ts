@@ -6,34 +6,34 @@ export const lesson: FixLesson = {
     is: 'Four databases move the same coins between shards. Only two use a transaction.',
     try: 'Crash a shard.',
   },
-  broken: { 'money-conserved': 'A transfer was left half done' },
+  broken: { 'money-conserved': 'A transfer was only partly applied' },
   break: {
-    button: 'Crash a shard amid transfers',
+    button: 'Crash a shard mid-transfer',
     inputs: ['0s crash shard2'],
     words: {
       breaks: 'money-conserved',
       trouble: 'shard2 crashes',
-      during: 'A shard has crashed. Transfers to its accounts can take the coins, but cannot give them.',
+      during: 'A shard has crashed. Transfers to its accounts can debit the sender, but cannot credit the receiver.',
       outcome:
-        'Without a transaction the coins are taken, but never given. Two databases together left {#total transfers} half done.',
+        'Without a transaction the coins are debited, but never credited. Two databases together left {#total transfers} half done.',
     },
   },
-  impact: { says: 'transfers half done', metric: 'app.halfTransfers', stat: 'count' },
+  impact: { says: 'partial transfers', metric: 'app.halfTransfers', stat: 'count' },
   cure: {
     button: 'Use transactions everywhere',
     setting: 'transactions',
     knobs: { 'key-value.transactions': true, 'wide-column.transactions': true },
     words: {
-      during: 'The same crash, but all four databases make both writes or neither.',
+      during: 'The same crash, but all four databases commit both writes or neither.',
       outcome:
-        'A transfer that cannot end is undone. Transfers half done: {#total.before without transactions}, {#total with them}.',
+        'A transfer that cannot commit is rolled back. Partial transfers: {#total.before without transactions}, {#total with them}.',
     },
   },
   price: {
-    button: 'What does it cost?',
+    button: 'Show the trade-off',
     inputs: [],
     figure: {
-      says: 'calls to shards for transfers in these two databases when calm',
+      says: 'calls to shards for transfers in these two databases when healthy',
       metric: '{key-value,wide-column}.writeCalls',
       stat: 'count',
     },
@@ -41,7 +41,7 @@ export const lesson: FixLesson = {
     words: {
       during: 'No crash this time. A transaction first asks each shard to prepare, and then to commit.',
       outcome:
-        'The price: each shard must first prepare. Calls to shards: {#total.before without transactions}, {#total with them}.',
+        'Trade-off: each shard must first prepare. Calls to shards: {#total.before without transactions}, {#total with them}.',
     },
   },
 };

@@ -18,9 +18,9 @@ const DELETING = {
 export const experiments: readonly Experiment[] = [
   {
     id: 'one-and-one',
-    title: 'Level ONE for reads and writes',
+    title: 'Consistency level ONE for reads and writes',
     expect:
-      'Answers come in about half the time. More than one read in twenty returns an older value than the client knows of. With QUORUM for both no read does.',
+      'Latency is about halved. More than one read in twenty returns an older value than the client knows of. With QUORUM for both no read does.',
     knobs: { ...PARTIAL, 'nodes.readLevel': 'one', 'nodes.writeLevel': 'one' },
     beside: { title: 'QUORUM', knobs: { 'nodes.readLevel': 'quorum', 'nodes.writeLevel': 'quorum' } },
     untilSec: 15,
@@ -30,10 +30,10 @@ export const experiments: readonly Experiment[] = [
     id: 'new-then-old',
     title: 'First the new value, then the old',
     expect:
-      'Without read repair a read can return a write that is still in progress, and a later read can return the old value. No read is stale, but the history is not linearizable. With repair before the reply it is.',
+      'Without read repair a read can return a write that is still in progress, and a later read can return the old value. No read is stale, but the history is not linearizable. With blocking read repair it is.',
     knobs: { ...HOT, 'nodes.readRepair': 'off' },
     inputs: ['2s..14s latency s1->s3 300ms', '2s..14s latency s1->s5 300ms'],
-    beside: { title: 'repair before the reply', knobs: { 'nodes.readRepair': 'beforeReply' } },
+    beside: { title: 'blocking read repair', knobs: { 'nodes.readRepair': 'beforeReply' } },
     untilSec: 15,
     nodes: ['s1', 'c1'],
   },
@@ -41,7 +41,7 @@ export const experiments: readonly Experiment[] = [
     id: 'sloppy-quorum',
     title: 'A sloppy quorum',
     expect:
-      'While replicas are unreachable, other nodes accept their writes and count for the quorum, so more writes succeed. But reads can return old values although R + W > N.',
+      'While replicas are unreachable, other nodes accept their writes and count for the quorum, so more writes succeed. But reads can return stale values although R + W > N.',
     knobs: { ...HOT, 'nodes.handoff': 'sloppy' },
     inputs: ['4s..9s partition s1,s2,c1 | s3,s4,s5,c2'],
     beside: { title: 'strict quorum', knobs: { 'nodes.handoff': 'hints' } },
@@ -52,7 +52,8 @@ export const experiments: readonly Experiment[] = [
     id: 'split',
     title: 'A partition stops one side',
     expect:
-      'The side with most replicas goes on. The other side answers no request until the partition heals. No promise breaks.',
+      'The side with most replicas stays available. The other side serves no request until the partition ' +
+'heals. No invariant is violated.',
     knobs: { 'clients.keys': 1 },
     inputs: ['4s..12s partition s1,s2,c1 | s3,s4,s5,c2'],
     beside: { title: 'ONE', knobs: { 'nodes.readLevel': 'one', 'nodes.writeLevel': 'one' } },
@@ -85,7 +86,7 @@ export const experiments: readonly Experiment[] = [
     id: 'deleted-value-returns',
     title: 'A deleted value comes back',
     expect:
-      'Server s3 is away for longer than the other nodes keep tombstones. When it returns, it brings deleted values back. With a longer tombstone lifetime it learns of the deletes.',
+      'Server s3 is down for longer than the other nodes keep tombstones. When it returns, it brings deleted values back. With a longer tombstone lifetime it learns of the deletes.',
     knobs: { ...DELETING, 'nodes.graceMs': 3000 },
     inputs: ['4s..11s crash s3'],
     beside: { title: 'a longer tombstone lifetime', knobs: { 'nodes.graceMs': 30_000 } },
@@ -97,7 +98,7 @@ export const experiments: readonly Experiment[] = [
     id: 'anti-entropy',
     title: 'Anti-entropy',
     expect:
-      'Replica s3 was cut off and missed writes. Merkle trees find the keys that differ, and s3 gets them within a few seconds, although no client reads them.',
+      'Replica s3 was isolated and missed writes. Merkle trees find the keys that differ, and s3 gets them within a few seconds, although no client reads them.',
     knobs: {
       'clients.keys': 60,
       'nodes.readRepair': 'off',
@@ -136,9 +137,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'first-acknowledgement',
-    title: 'Wrong on purpose: the first acknowledgement counts',
+    title: 'Deliberate bug: the first acknowledgement counts',
     expect:
-      'A write counts as done when one replica has it. That replica is cut off and loses its disk, so the write is lost. When W of N replicas must acknowledge, one lost disk loses no acknowledged write.',
+      'A write counts as done when one replica has it. That replica is isolated and loses its disk, so the write is lost. When W of N replicas must acknowledge, one lost disk loses no acknowledged write.',
     knobs: {
       'nodes.firstAckCounts': true,
       'nodes.losesDisk': true,
@@ -147,13 +148,13 @@ export const experiments: readonly Experiment[] = [
     },
     inputs: ['2s set c2.sessions 0', '3s..6s partition s1,c1 | s2,s3,s4,s5,c2', '5s..7s crash s1'],
     beside: { title: 'W of N', knobs: { 'nodes.firstAckCounts': false } },
-    needsSeed: 'Node s1 must acknowledge the last write of the key while it is cut off.',
+    needsSeed: 'Node s1 must acknowledge the last write of the key while it is isolated.',
     untilSec: 10,
     nodes: ['s1'],
   },
   {
     id: 'clocks-only',
-    title: 'Wrong on purpose: version vectors without dots',
+    title: 'Deliberate bug: version vectors without dots',
     expect:
       'Two clients write through one coordinator, and neither has seen the other’s write. The first write is lost. With dots both writes stay as siblings.',
     knobs: { 'clients.keys': 1, 'nodes.conflicts': 'vectorClocks', 'nodes.clocksOnly': true },
@@ -163,7 +164,7 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'forgets-context',
-    title: 'Wrong on purpose: writes without context',
+    title: 'Deliberate bug: writes without context',
     expect:
       'Writes that do not say which versions their client has seen create more and more siblings. With a context there are few.',
     knobs: { 'clients.keys': 1, 'nodes.conflicts': 'vectorClocks', 'clients.forgetsContext': true },

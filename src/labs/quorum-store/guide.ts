@@ -2,16 +2,16 @@ import type { Guide } from '../../scenario/guide';
 
 export const guide: Guide = {
   id: 'tour',
-  title: 'How many copies must answer?',
+  title: 'How many replicas must respond?',
   stops: [
     {
       run: { knobs: { 'clients.keys': 1 } },
       atSec: 5,
-      caption: 'The store keeps copies of one key on s1, s3 and s5.',
-      text: 'Each read and each write needs two of the three copies: a quorum. So every read meets the last write.',
+      caption: 'The store keeps replicas of one key on s1, s3 and s5.',
+      text: 'Each read and each write needs two of the three replicas: a quorum. So every read overlaps with the last write.',
       look: { nodes: ['s1', 's3', 's5'] },
       pace: 0.05,
-      task: { says: 'Cut s1, s2 and client c1 off from the rest.', does: 'partition s1,s2,c1 | s3,s4,s5,c2' },
+      task: { says: 'Partition s1, s2 and client c1 from the rest.', does: 'partition s1,s2,c1 | s3,s4,s5,c2' },
       shows: [
         { metric: 'errorsPerSec', stat: 'count', atMost: 0 },
         { promise: 'no-stale-quorum-read', held: true },
@@ -19,10 +19,10 @@ export const guide: Guide = {
     },
     {
       atSec: 5.2,
-      caption: 'The network is split. The phone c1 reaches the copy on s1, and c2 the others.',
+      caption: 'The network is partitioned. The phone c1 reaches the replica on s1, c2 the others.',
       pace: 1.5,
       question: {
-        asks: 'Which client still gets answers?',
+        asks: 'Whose requests still succeed?',
         answers: [
           {
             text: 'c1',
@@ -57,8 +57,8 @@ export const guide: Guide = {
     },
     {
       atSec: 17,
-      caption: 'Only c2 has a quorum. The phone c1 gets errors, but never an old value.',
-      text: 'c2 fails only when it asks a server on the other side.',
+      caption: 'Only c2 has a quorum. The phone c1 gets errors, but never a stale value.',
+      text: 'c2 fails only when it calls a server on the other side.',
       look: { nodes: ['c1', 'c2'] },
       shows: [
         { metric: 'c1.answered', stat: 'count', fromSec: 7, atMost: 0 },
@@ -72,10 +72,10 @@ export const guide: Guide = {
         inputs: ['5s partition s1,s2,c1 | s3,s4,s5,c2'],
       },
       atSec: 5.2,
-      caption: 'We start again with the same split. Now one copy is enough for a read or a write.',
+      caption: 'We restart with the same partition. Now one replica is enough to read or write.',
       pace: 1,
       question: {
-        asks: 'Does c1 get answers now?',
+        asks: 'Do the requests of c1 succeed now?',
         answers: [
           { text: 'Yes', when: [{ metric: 'c1.answered', stat: 'count', fromSec: 7, atLeast: 1 }] },
           { text: 'No', when: [{ metric: 'c1.answered', stat: 'count', fromSec: 7, atMost: 0 }] },
@@ -85,8 +85,8 @@ export const guide: Guide = {
     },
     {
       atSec: 13,
-      caption: 'Both clients get answers, but some answers are out of date.',
-      text: 'Neither side sees the writes of the other. The phone of c1 shows an old price, and promises at the top have broken.',
+      caption: 'Both clients are served, but some reads are stale.',
+      text: 'Neither side sees the writes of the other. The phone of c1 shows a stale price, and invariants at the top are violated.',
       look: { nodes: ['c1', 'c2'] },
       shows: [
         { metric: 'c1.answered', stat: 'count', fromSec: 7, atLeast: 1 },

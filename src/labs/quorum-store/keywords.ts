@@ -16,6 +16,7 @@ export const words: LabWords = {
     'anti-entropy',
     'merkle tree',
     'clock skew',
+    'tombstone',
   ],
   products: ['cassandra', 'dynamo', 'dynamodb', 'riak', 'scylladb', 'voldemort'],
   symptoms: [

@@ -67,12 +67,12 @@ describe('what cannot be is refused', () => {
     [
       'nodes.readCount',
       'readLevel',
-      'Replicas of a read (R) (4) must be at most Replicas (N) (3): a read cannot',
+      'Read quorum (R) (4) must be at most Replication factor (N) (3): a read cannot',
     ],
     [
       'nodes.writeCount',
       'writeLevel',
-      'Replicas of a write (W) (4) must be at most Replicas (N) (3): a write cannot',
+      'Write quorum (W) (4) must be at most Replication factor (N) (3): a write cannot',
     ],
   ])('%s above N', (target, level, sentence) => {
     const knobs = { [`nodes.${level}`]: 'count', [target]: 4 };

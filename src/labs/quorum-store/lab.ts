@@ -81,7 +81,7 @@ const knobs: readonly LabKnob[] = [
     'antiEntropyMs',
     'graceMs',
   ]),
-  ...section('Times', 'nodes', ['replicaTimeoutMs', 'suspectForMs', 'writeTimeMs']),
+  ...section('Timing', 'nodes', ['replicaTimeoutMs', 'suspectForMs', 'writeTimeMs']),
   ...section('Clients', 'clients', [
     'sessions',
     'thinkTimeMs',
@@ -109,8 +109,8 @@ function all(metric: string): string[] {
 
 export const lab: Lab = {
   invitation: {
-    is: 'Each key has copies on three of five servers. Two copies are enough for an answer.',
-    try: 'Crash s3 and see which keys have no copy to spare.',
+    is: 'Each key has replicas on three of five servers. A request needs a quorum: two of them.',
+    try: 'Crash s3 and see which keys have no replica to spare.',
   },
   firstBreak: 'crash s3',
   scenario: {
@@ -151,9 +151,9 @@ export const lab: Lab = {
   charts: [
     {
       id: 'answers',
-      title: 'Answers',
+      title: 'Throughput',
       unit: '/s',
-      help: 'Operations with a good answer, operations that failed without effect, and writes whose result is unknown.',
+      help: 'Successful operations, operations that failed without effect, and writes whose result is unknown.',
       series: [
         { label: 'ok', metric: both('answered'), stat: 'rate', colour: 'good' },
         { label: 'failed', metric: both('failed'), stat: 'rate', colour: 'bad' },
@@ -164,7 +164,7 @@ export const lab: Lab = {
       id: 'stale',
       title: 'Stale reads',
       unit: '/s',
-      help: 'Reads that returned an older value than the client knew of, reads that missed a confirmed write of anybody, and those that missed one of their own session.',
+      help: 'Reads that returned an older value than the client knew of, reads that missed any client’s acknowledged write, and those that missed one of their own session.',
       series: [
         { label: 'stale', metric: both('staleReads'), stat: 'rate', colour: 'bad' },
         { label: 'any write missed', metric: both('outdatedReads'), stat: 'rate', colour: 'muted' },
@@ -173,7 +173,7 @@ export const lab: Lab = {
     },
     {
       id: 'hints',
-      title: 'Writes kept for others',
+      title: 'Stored hints',
       unit: '',
       help: 'Hints: versions that each node stores for a replica that it could not reach.',
       series: [{ label: '', metric: 'hintsWaiting', of: 'nodes', stat: 'last' }],
@@ -182,7 +182,7 @@ export const lab: Lab = {
       id: 'repairs',
       title: 'Repairs',
       unit: '/s',
-      help: 'Versions sent to outdated replicas: by read repair, as hints, or after a comparison of Merkle trees.',
+      help: 'Versions sent to stale replicas: by read repair, as hints, or after a comparison of Merkle trees.',
       series: [
         { label: 'read repair', metric: all('repairs'), stat: 'rate', colour: 'calm' },
         { label: 'hints', metric: all('hintsDelivered'), stat: 'rate', colour: 'good' },
@@ -205,10 +205,10 @@ export const lab: Lab = {
     },
     {
       id: 'revived',
-      title: 'Deletes undone',
+      title: 'Resurrected deletes',
       unit: 'values',
       help: 'Values that nodes accepted from a replica that had missed the delete, after the tombstone had been removed.',
-      series: [{ label: 'returned', metric: all('revived'), stat: 'count', colour: 'bad' }],
+      series: [{ label: 'resurrected', metric: all('revived'), stat: 'count', colour: 'bad' }],
     },
   ],
   opening: {
@@ -228,8 +228,8 @@ export const lab: Lab = {
     },
     {
       id: 'unavailable',
-      title: 'A request refused',
-      help: 'A coordinator counts so many replicas as down that it refuses the request at once.',
+      title: 'A rejected request',
+      help: 'A coordinator considers so many replicas down that it rejects the request at once.',
       when: { metric: 'errorsPerSec', above: 0 },
     },
   ],
@@ -237,13 +237,13 @@ export const lab: Lab = {
   code: [
     { title: 'Versions', file: 'patterns/quorum/versions.ts' },
     { title: 'Vector clocks', file: 'patterns/quorum/clock.ts' },
-    { title: 'Levels', file: 'patterns/quorum/levels.ts' },
-    { title: 'Tally', file: 'patterns/quorum/tally.ts' },
+    { title: 'Consistency levels', file: 'patterns/quorum/levels.ts' },
+    { title: 'Quorum counting', file: 'patterns/quorum/tally.ts' },
     { title: 'Replicas and hints', file: 'patterns/quorum/store.ts' },
     { title: 'Deletes', file: 'patterns/quorum/tombstones.ts' },
     { title: 'Preference list', file: 'patterns/quorum/preference.ts' },
     { title: 'Merkle tree', file: 'patterns/merkle/tree.ts' },
     { title: 'Linearizability', file: 'patterns/linearizability/check.ts' },
-    { title: 'Its search', file: 'patterns/linearizability/search.ts' },
+    { title: 'Linearizability search', file: 'patterns/linearizability/search.ts' },
   ],
 };

@@ -11,48 +11,48 @@ export const lesson: FixLesson = {
   },
   picture: { opening: openingOf() },
   invitation: {
-    is: 'Three servers keep a copy of a price. A read or a write needs only one.',
-    try: 'Cut s3 off, and change the price.',
+    is: 'Three servers replicate a price. A read or a write needs only one.',
+    try: 'Isolate s3, and change the price.',
   },
-  chart: { says: 'old prices read' },
+  chart: { says: 'stale prices read' },
   broken: {
-    'no-stale-quorum-read': 'A read got an old price',
+    'no-stale-quorum-read': 'A read returned a stale price',
     linearizable: 'Users got prices that contradict each other',
   },
   break: {
-    button: 'Cut s3 off, and write',
+    button: 'Isolate s3, and write',
     inputs: ['0s partition s2,s3 | s1,s4,s5', '0s set clients.writeRatio 0.4'],
     words: {
       breaks: 'no-stale-quorum-read',
-      trouble: 's3 is cut off',
-      during: '{s3} is cut off from {s1} and {s5}, and both sides answer. Old prices read so far: {#total}.',
-      outcome: 'The write went to one side, and the read to the other. {#total reads} got an old price.',
+      trouble: 's3 is isolated',
+      during: '{s3} is partitioned from {s1} and {s5}, and both sides respond. Stale prices read so far: {#total}.',
+      outcome: 'The write went to one side, and the read to the other. {#total reads} returned a stale price.',
     },
   },
-  impact: { says: 'reads that miss a confirmed write', metric: 'c*.outdatedReads', stat: 'count' },
+  impact: { says: 'reads that miss an acknowledged write', metric: 'c*.outdatedReads', stat: 'count' },
   cure: {
-    button: 'Read and write a majority',
-    setting: 'majorities',
+    button: 'Use majority quorums',
+    setting: 'quorums',
     knobs: { 'nodes.readLevel': 'quorum', 'nodes.writeLevel': 'quorum' },
     words: {
       before: 'with one of three',
       now: 'with two of three',
       during:
-        'Now reads and writes each need two of three copies. Old prices: {#total.before with one of three}, {#total with two of three}.',
+        'Reads and writes now need a quorum: two replicas. Stale reads: {#total.before with one of three}, {#total with two of three}.',
       outcome:
-        'Two majorities overlap, so a read meets the write. Old prices: {#total.before with one of three}, {#total with two of three}.',
+        'Two quorums overlap, so a read sees the write. Stale reads: {#total.before with one of three}, {#total with two of three}.',
     },
   },
   price: {
     isDamage: false,
-    button: 'What does it cost?',
-    figure: { says: 'requests refused', metric: 'c*.{failed,unknown}', stat: 'count' },
+    button: 'Show the trade-off',
+    figure: { says: 'requests rejected', metric: 'c*.{failed,unknown}', stat: 'count' },
     words: {
       picture: { opening: openingOf(['refusal']) },
       during:
-        'With too few copies, a server cannot answer. Requests refused: {#total.before with one of three}, {#total with two of three}.',
+        'Without a quorum, a server cannot respond. Requests rejected: {#total.before with one of three}, {#total with two of three}.',
       outcome:
-        'The price: the side with one copy cannot answer. Requests refused: {#total.before with one of three}, {#total with two of three}.',
+        'Trade-off: the minority side is unavailable. Requests rejected: {#total.before with one of three}, {#total with two of three}.',
     },
   },
 };

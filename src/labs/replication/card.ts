@@ -3,7 +3,7 @@ import type { LabCard } from '../../scenario/types';
 export const card: LabCard = {
   title: 'Replication',
   family: 'replication',
-  summary: 'Copy a database, crash the primary, and count lost writes and the time without writes.',
+  summary: 'Replicate a database, crash the primary, and count lost writes and write downtime.',
   question: 'Where did my saved write go?',
   order: 1,
 };

@@ -27,7 +27,7 @@ const splitBrain: Claims[string] = (run, other) => ({
 
 const lostBeside: Claims[string] = (run, other) => ({
   held: lost(run) > 3 && lost(other) === 0 && !run.held(KEPT) && other.held(KEPT),
-  says: `${lost(run)} acknowledged writes were lost, and ${lost(other)} in the run beside.`,
+  says: `${lost(run)} acknowledged writes were lost, and ${lost(other)} in the comparison run.`,
 });
 
 export const claims: Claims = {

@@ -10,7 +10,7 @@ const failovers: readonly Experiment[] = [
     id: 'crash',
     title: 'Crash the primary',
     expect:
-      'A replica takes over within four seconds, and some acknowledged writes are lost. When each write waits for one replica, none is lost.',
+      'A replica is promoted within four seconds, and some acknowledged writes are lost. When each write waits for one replica, none is lost.',
     inputs: ['8s crash db1', '16s restart db1'],
     beside: { title: 'semi-synchronous', knobs: SEMI },
     untilSec: 22,
@@ -29,16 +29,16 @@ const failovers: readonly Experiment[] = [
   },
   {
     id: 'hand-over',
-    title: 'Hand over without a crash',
+    title: 'A planned switchover',
     expect:
-      'When the primary hands over, it first sends the rest of its log. No write is lost, and writes work again within 1.5 s.',
+      'In a switchover the primary first sends the rest of its log. No write is lost, and writes work again within 1.5 s.',
     inputs: ['8s do witness failOver'],
     untilSec: 16,
     nodes: ['witness'],
   },
   {
     id: 'at-once',
-    title: 'Fail over at once',
+    title: 'Force failover',
     expect:
       'The new primary takes over before it has the whole log. Acknowledged writes that were not sent yet are lost. When each write waits for one replica, none is lost.',
     inputs: ['8.4s do witness failOverAtOnce'],
@@ -48,7 +48,7 @@ const failovers: readonly Experiment[] = [
   },
   {
     id: 'send-buffer',
-    title: 'Send the log less often',
+    title: 'Ship the log less often',
     expect:
       'A primary that sends its log every two seconds loses more than eight acknowledged writes in a crash. A primary that sends each write at once loses none.',
     knobs: { 'dbs.shipEveryMs': 2000 },
@@ -59,9 +59,9 @@ const failovers: readonly Experiment[] = [
   },
   {
     id: 'falls-back',
-    title: 'Stop waiting for replicas',
+    title: 'Fall back to asynchronous',
     expect:
-      'The primary is cut off from its replicas. After a second it stops waiting for them and acknowledges writes, which are then lost. A primary that always waits loses none.',
+      'The primary is partitioned from its replicas. After a second it stops waiting for them and acknowledges writes, which are then lost. A primary that always waits loses none.',
     knobs: { ...SEMI, 'dbs.fallsBackMs': 1000 },
     inputs: ['8s..15s cut db1<->db2', '8s..15s cut db1<->db3', '14s crash db1', '20s restart db1'],
     beside: { title: 'always waits', knobs: { ...SEMI, 'dbs.fallsBackMs': 0 } },
@@ -98,8 +98,8 @@ const prices: readonly Experiment[] = [
 const reads: readonly Experiment[] = [
   {
     id: 'stale',
-    title: 'A replica falls behind',
-    expect: 'With a busy replica many reads return old data. Reads from the primary never do.',
+    title: 'A replica lags',
+    expect: 'With a busy replica many reads return stale data. Reads from the primary never do.',
     knobs: { 'dbs.applyTimeMs': 105 },
     beside: { title: 'from the primary', knobs: { 'dbs.applyTimeMs': 105, 'apps.readsFrom': 'primary' } },
     untilSec: 30,
@@ -119,9 +119,9 @@ const reads: readonly Experiment[] = [
 const broken: readonly Experiment[] = [
   {
     id: 'split-brain',
-    title: 'An old primary ignores its lease',
+    title: 'A stale primary ignores its lease',
     expect:
-      'The old primary is cut off and ignores the end of its lease. It acknowledges writes beside the new primary, and all of them are lost. A primary that obeys its lease stops in time.',
+      'The old primary is isolated and ignores the expiry of its lease. It acknowledges writes alongside the new primary, and all of them are lost. A primary that obeys its lease stops in time.',
     knobs: { 'dbs.ignoresLease': true },
     inputs: [SPLIT],
     beside: { title: 'with self-fencing', knobs: { 'dbs.ignoresLease': false } },
@@ -132,7 +132,7 @@ const broken: readonly Experiment[] = [
     id: 'too-early',
     title: 'Promoted too early',
     expect:
-      'The witness does not wait for the end of the lease, so two primaries acknowledge writes at the same time. When it waits, this never happens.',
+      'The witness does not wait for the lease to expire, so two primaries acknowledge writes at the same time. When it waits, this never happens.',
     knobs: { 'witness.promotesEarly': true, 'witness.leaseMs': 6000 },
     inputs: [SPLIT],
     beside: { title: 'it waits', knobs: { 'witness.promotesEarly': false, 'witness.leaseMs': 6000 } },
@@ -141,7 +141,7 @@ const broken: readonly Experiment[] = [
   },
   {
     id: 'anyone',
-    title: 'Promote the first replica that answers',
+    title: 'Promote the first replica that responds',
     expect:
       'The new primary lacks writes that the other replica has, so acknowledged writes are lost. When the witness compares the two logs, none is lost.',
     knobs: { ...SEMI, 'witness.picksAnyone': true },

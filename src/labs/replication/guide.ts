@@ -2,13 +2,13 @@ import type { Guide } from '../../scenario/guide';
 
 export const guide: Guide = {
   id: 'tour',
-  title: 'Confirmed, and then lost',
+  title: 'Acknowledged, and then lost',
   stops: [
     {
       run: { knobs: { 'dbs.shipEveryMs': 2000 }, inputs: ['13s restart db1'] },
       atSec: 9,
-      caption: 'db1 is the primary: it takes all writes. db2 and db3 copy them every two seconds.',
-      text: 'db1 confirms a write before these replicas have it. This is asynchronous replication.',
+      caption: 'db1 is the primary: it accepts all writes. db2 and db3 replicate every two seconds.',
+      text: 'db1 acknowledges a write before these replicas have it. This is asynchronous replication.',
       look: { nodes: ['db1'] },
       pace: 0.05,
       task: { says: 'Crash db1.', does: 'crash db1' },
@@ -19,10 +19,10 @@ export const guide: Guide = {
     },
     {
       atSec: 9.4,
-      caption: 'db1 is down. witness will make a replica the new primary.',
+      caption: 'db1 is down. witness will promote a replica to primary.',
       look: { nodes: ['witness'] },
       question: {
-        asks: 'Will the new primary have every confirmed write?',
+        asks: 'Will the new primary have every acknowledged write?',
         answers: [
           { text: 'Yes', when: [{ promise: 'primary-has-acknowledged-writes', held: true }] },
           { text: 'No', when: [{ promise: 'primary-has-acknowledged-writes', held: false }] },
@@ -32,7 +32,7 @@ export const guide: Guide = {
     },
     {
       atSec: 17,
-      caption: 'A replica took over, but 7 confirmed writes are lost.',
+      caption: 'A replica was promoted, but 7 acknowledged writes are lost.',
       text: 'They were only on db1, which came back as a replica and had to drop them. Their clients believe that they are saved.',
       look: { chart: 'lost' },
       shows: [
@@ -47,15 +47,15 @@ export const guide: Guide = {
         inputs: ['13s restart db1'],
       },
       atSec: 9,
-      caption: 'We start again. Now db1 confirms a write only when a replica has it too.',
+      caption: 'We start again. Now db1 acknowledges a write only when a replica has it too.',
       text: 'This is semi-synchronous replication.',
       task: { says: 'Crash db1 again.', does: 'crash db1' },
       shows: [{ metric: 'db1.waitsForReplicasMs', stat: 'mean', atLeast: 1 }],
     },
     {
       atSec: 17,
-      caption: 'The same crash, and no confirmed write is lost.',
-      text: 'The price: each write on db1 waited about 120 ms for a replica.',
+      caption: 'The same crash, and no acknowledged write is lost.',
+      text: 'Trade-off: each write on db1 waited about 120 ms for a replica.',
       shows: [
         { promise: 'primary-has-acknowledged-writes', held: true },
         { metric: 'lostWrites', stat: 'count', atMost: 0 },

@@ -18,6 +18,7 @@ export const words: LabWords = {
     'lease',
     'postgresql',
     'mysql',
+    'switchover',
   ],
   products: [
     'postgres',

@@ -166,9 +166,9 @@ it('after a failover all databases come to the same log', BUSY, () => {
 
 describe('figures of the story', BUSY, () => {
   it.each([
-    ['split-brain', 0, '*One primary at a time* breaks at'],
-    ['too-early', 0, 'it breaks at'],
-    ['anyone', 1, '*No acknowledged write is lost* breaks at'],
+    ['split-brain', 0, '*One primary at a time* is violated at'],
+    ['too-early', 0, 'it is violated at'],
+    ['anyone', 1, '*No acknowledged write is lost* is violated at'],
   ])('%s breaks its invariant when it says, with the seed of the lab', (id, promise, words) => {
     const { brokenAtUs } = invariantStatuses(sharedRun(lab, experimentOf(lab, id)).sim)[promise];
     expect(lab.scenario.seed).toBe(7);

@@ -103,7 +103,7 @@ const knobs: readonly LabKnob[] = [
 
 export const lab: Lab = {
   invitation: {
-    is: 'db1 takes all writes, and two replicas copy them a little later. witness picks the primary.',
+    is: 'db1 accepts all writes, and two replicas apply them a little later. witness picks the primary.',
     try: 'Crash db1 and see whether a write is lost that it had acknowledged.',
   },
   scenario: {
@@ -129,7 +129,7 @@ export const lab: Lab = {
     {
       id: 'semi-synchronous',
       title: 'Semi-synchronous',
-      help: 'A write waits for one of the two replicas, and both must answer before one of them takes over.',
+      help: 'A write waits for one of the two replicas, and both must respond before one of them is promoted.',
       knobs: { 'dbs.waitsFor': 'some', 'dbs.shipEveryMs': 0, 'witness.answers': 2 },
     },
     {
@@ -141,7 +141,7 @@ export const lab: Lab = {
     {
       id: 'not-fenced',
       title: 'Without self-fencing',
-      help: 'An old primary goes on after the end of its lease, and the witness does not wait for that end.',
+      help: 'A stale primary continues after its lease expires, and the witness does not wait for the expiry.',
       knobs: { 'dbs.ignoresLease': true, 'witness.promotesEarly': true },
     },
   ],
@@ -169,7 +169,7 @@ export const lab: Lab = {
     },
     {
       id: 'lag',
-      title: 'Replica lag',
+      title: 'Replication lag',
       unit: 'ms',
       help: 'Time from a write at the primary until readers see it at a replica.',
       scale: 'log',
@@ -192,7 +192,7 @@ export const lab: Lab = {
     },
     {
       id: 'waits',
-      title: 'Wait for replicas',
+      title: 'Replication wait',
       unit: 'ms',
       help: 'Time for which a write waits at the primary until enough replicas have it.',
       series: [{ label: '', metric: 'waitsForReplicasMs', of: 'dbs', stat: 'mean' }],
@@ -210,7 +210,7 @@ export const lab: Lab = {
   outcomes: [
     {
       id: 'long-outage',
-      title: 'A long time without writes',
+      title: 'A long write outage',
       help: 'So many requests fail that users notice.',
       when: { metric: 'errorsPerSec', above: 30 },
     },
@@ -220,6 +220,6 @@ export const lab: Lab = {
     { title: 'The log', file: 'patterns/replication/log.ts' },
     { title: 'When to acknowledge', file: 'patterns/replication/acknowledge.ts' },
     { title: 'Roles and failover', file: 'patterns/replication/machines.ts' },
-    { title: 'Who takes over', file: 'patterns/replication/choose.ts' },
+    { title: 'Choosing the new primary', file: 'patterns/replication/choose.ts' },
   ],
 };

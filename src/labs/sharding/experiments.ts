@@ -13,14 +13,14 @@ export const experiments: readonly Experiment[] = [
     id: 'split',
     title: 'Split a shard',
     expect:
-      'Half of the load of s1 moves to a new machine while both serve. The keys are closed for less than half a second, and no request fails.',
+      'Half of the load of s1 moves to a new machine while both serve. The keys are blocked for less than half a second, and no request fails.',
     inputs: ['5s do s1 split'],
     untilSec: 25,
     nodes: ['s1', 'planner'],
   },
   {
     id: 'numbered',
-    title: 'Keys that increase',
+    title: 'Sequential keys',
     expect:
       'New orders get increasing numbers, so with ranges one shard gets all of them. A hash spreads them, and no shard gets more than 1.2 times the mean.',
     knobs: { ...NUMBERED, 'app.ratePerSec': 40 },
@@ -31,9 +31,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'report',
-    title: 'A report',
+    title: 'A range scan',
     expect:
-      'With ranges, a report over 200 keys reads from one shard, or from two at a border. With a hash every report reads from all four.',
+      'With ranges, a report that scans 200 keys reads from one shard, or from two at a boundary. With a hash every report reads from all four.',
     beside: { title: 'with a hash', knobs: { 'planner.scheme': 'hash' } },
     untilSec: 16,
     nodes: ['reports', 'router'],
@@ -54,7 +54,7 @@ export const experiments: readonly Experiment[] = [
     id: 'crashes',
     title: 'Crashes during a split',
     expect:
-      'The old owner, the new owner and the planner crash one after the other while keys move. Some requests fail, no acknowledged write is lost, and the split is completed.',
+      'The old owner, the new owner and the planner crash one after the other during the migration. Some requests fail, no acknowledged write is lost, and the split is completed.',
     inputs: ['4s do s1 split', '4.8s..5.8s crash s1', '7s..8s crash s5', '9s..10s crash planner'],
     untilSec: 24,
     nodes: ['s1', 's5', 'planner'],
@@ -63,7 +63,7 @@ export const experiments: readonly Experiment[] = [
     id: 'splits-itself',
     title: 'Split a hot shard automatically',
     expect:
-      'Server s1 gets more requests than it can answer, so its queue grows and requests fail. A planner that splits hot shards by itself prevents more than four of five errors.',
+      'Server s1 gets more requests than it can serve, so its queue grows and requests fail. A planner that splits hot shards by itself prevents more than four of five errors.',
     knobs: { 'planner.splitsAbove': 1.6, 'app.ratePerSec': 56, 'shards.serviceTimeMs': 85 },
     beside: { title: 'no automatic split', knobs: { 'planner.splitsAbove': 0 } },
     untilSec: 40,
@@ -72,9 +72,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'pairs',
-    title: 'Write two keys at once',
+    title: 'A cross-shard write',
     expect:
-      'With ranges, neighbouring keys are on one shard, and a pair is written completely or not at all. With a hash most pairs are on two shards, and while s2 is down some pairs are half written.',
+      'With ranges, neighbouring keys are on one shard, and a pair is written atomically. With a hash most pairs are on two shards, and while s2 is down some pairs are partially written.',
     knobs: { 'pairs.ratePerSec': 10 },
     inputs: ['5s..10s crash s2'],
     beside: { title: 'with a hash', knobs: { 'planner.scheme': 'hash' } },
@@ -85,7 +85,7 @@ export const experiments: readonly Experiment[] = [
     id: 'unknown',
     title: 'A key outside all ranges',
     expect:
-      'Requests for keys outside all ranges are refused with an error that says so. No other request fails.',
+      'Requests for keys outside all ranges are rejected with an error that says so. No other request fails.',
     inputs: ['5s set app.firstKey 400'],
     untilSec: 15,
     nodes: ['app', 'router'],
@@ -103,12 +103,12 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'no-catch-up',
-    title: 'Move keys without catching up',
+    title: 'Migrate keys without catch-up',
     expect:
-      'The keys are handed over as soon as they are copied. Acknowledged writes that arrived during the copy are lost. With catching up no write is lost.',
+      'The keys are handed over as soon as they are copied. Acknowledged writes that arrived during the copy are lost. With catch-up no write is lost.',
     knobs: { 'planner.skipsCatchUp': true, 'app.writeRatio': 0.8 },
     inputs: ['4s do s1 split'],
-    beside: { title: 'with catching up', knobs: { 'planner.skipsCatchUp': false } },
+    beside: { title: 'with catch-up', knobs: { 'planner.skipsCatchUp': false } },
     untilSec: 20,
     nodes: ['planner'],
   },
@@ -116,7 +116,7 @@ export const experiments: readonly Experiment[] = [
     id: 'old-owner',
     title: 'The old owner keeps accepting writes',
     expect:
-      'The old owner does not check the epoch and keeps accepting writes. The router learns of the new owner only when it restarts, and then reads return old rows.',
+      'The old owner does not check the epoch and keeps accepting writes. The router learns of the new owner only when it restarts, and then reads return stale rows.',
     knobs: { 'shards.keepsAccepting': true, 'app.keySkew': 1 },
     inputs: ['4s do s1 split', '14s..14.5s crash router'],
     beside: { title: 'epochs checked', knobs: { 'shards.keepsAccepting': false } },

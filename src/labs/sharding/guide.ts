@@ -58,9 +58,9 @@ export const guide: Guide = {
       },
       atSec: 10,
       caption: 'We start again. Now a hash scatters the same orders over all shards.',
-      text: 'A hash turns neighbouring keys into unrelated numbers. But each report reads 200 neighbouring keys.',
+      text: 'A hash turns neighbouring keys into unrelated numbers. But each report scans 200 neighbouring keys.',
       question: {
-        asks: 'How many shards must one report ask?',
+        asks: 'How many shards must one report query?',
         answers: [
           { text: 'One or two', when: [{ metric: 'router.shardsAScan', stat: 'mean', atMost: 2 }] },
           { text: 'All four', when: [{ metric: 'router.shardsAScan', stat: 'mean', atLeast: 4, atMost: 4 }] },
@@ -75,14 +75,14 @@ export const guide: Guide = {
     },
     {
       atSec: 14,
-      caption: 'Every report must ask all four shards.',
+      caption: 'Every report must query all four shards: a scatter-gather.',
       task: { says: 'Crash one shard, s2.', does: 'crash s2' },
       shows: [{ metric: 'router.shardsAScan', stat: 'mean', atLeast: 4, atMost: 4 }],
     },
     {
       atSec: 24,
-      caption: 'One shard is down, and no report gets an answer.',
-      text: 'Ranges keep neighbouring keys together, and a hash spreads the load. Choose by how you read.',
+      caption: 'One shard is down, and every report fails.',
+      text: 'Ranges keep neighbouring keys together, and a hash spreads the load. Choose by your access pattern.',
       shows: [
         { metric: 'reports.requests.completed', stat: 'count', fromSec: 15, atMost: 0 },
         { metric: 'app.requests.completed', stat: 'count', fromSec: 15, atLeast: 100 },

@@ -16,6 +16,8 @@ export const words: LabWords = {
     'split',
     'vitess',
     'mongodb',
+    'cutover',
+    'range scan',
   ],
   products: [
     'vitess',

@@ -112,7 +112,7 @@ describe('machines that come and go', BUSY, () => {
     const session = runFor(lab, 8, { inputs: ['4s leave s4'] });
     const says = invariantStatuses(session.sim).map((one) => one.says);
     expect(says[1]).toMatch(/lost: s4 has left with its disk\.$/);
-    expect(says[0]).toMatch(/^No shard takes writes for the keys from 3000 on/);
+    expect(says[0]).toMatch(/^No shard accepts writes for the keys from 3000 on/);
   });
 });
 
@@ -140,8 +140,8 @@ it('rows that have gone over are at one shard alone', BUSY, () => {
 
 describe('figures of the story', BUSY, () => {
   it.each([
-    ['no-catch-up', 1, '*The owner has all acknowledged writes* breaks at'],
-    ['old-owner', 0, '*One owner per key* breaks at'],
+    ['no-catch-up', 1, '*The owner has all acknowledged writes* is violated at'],
+    ['old-owner', 0, '*One owner per key* is violated at'],
   ])('%s breaks its invariant when it says, with the seed of the lab', (id, promise, words) => {
     const one = lab.experiments.find((experiment) => experiment.id === id);
     if (!one) throw new Error(`There is no experiment called ${id}.`);

@@ -4,10 +4,10 @@ export const lesson: FixLesson = {
   opening: { 'pairs.ratePerSec': 0, 'reports.ratePerSec': 0, 'app.keySkew': 0 },
   invitation: {
     is: 'A database is split into four shards. Each has one range of the order numbers.',
-    try: 'Send a rush of new orders.',
+    try: 'Send a burst of new orders.',
   },
   break: {
-    button: 'Send a rush of new orders',
+    button: 'Send a burst of new orders',
     inputs: [
       '0s set app.keyOrder loop',
       '0s set app.keys 1000',
@@ -16,11 +16,11 @@ export const lesson: FixLesson = {
       '0s spike app 6x',
     ],
     words: {
-      trouble: 'rush of new orders',
+      trouble: 'burst of new orders',
       during:
-        'Six times the orders come, numbered in a row. Neighbouring keys lie on one shard: {#total order|orders} failed so far.',
+        'Six times the orders arrive, with sequential keys. They all go to one shard: {#total order|orders} failed so far.',
       outcome:
-        'A rush of new orders, with rising numbers: all lie in the range of {s4}. It cannot keep up, and {#total orders} failed.',
+        'New orders have sequential keys, so all fall in the range of {s4}. This hot shard saturates, and {#total orders} failed.',
     },
   },
   impact: { says: 'orders failed', metric: 'app.requests.{failed,rejected,timedOut,dropped}', stat: 'count' },
@@ -39,15 +39,15 @@ export const lesson: FixLesson = {
   },
   price: {
     chart: { title: 'Shards per report' },
-    button: 'Ask for reports',
+    button: 'Run range scans',
     inputs: ['0s set reports.ratePerSec 10'],
     figure: { says: 'shards for one report', metric: 'router.shardsAScan', stat: 'mean' },
     words: {
       trouble: 'reports begin',
       during:
-        'A report reads neighbouring orders. Shards that it asks: {#figure.before by range}, {#figure by hash}.',
+        'A report scans a range of orders. Shards queried: {#figure.before by range}, {#figure by hash}.',
       outcome:
-        'The price: a report needs neighbours, which lie everywhere. Shards asked on average: {#figure.before by range}, {#figure by hash}.',
+        'Trade-off: a range scan must scatter-gather. Shards queried on average: {#figure.before by range}, {#figure by hash}.',
     },
   },
 };

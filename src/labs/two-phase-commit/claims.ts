@@ -17,7 +17,7 @@ function all(run: RunView, metric: string): number {
   return ['coordinator', ...PARTICIPANTS].reduce((sum, id) => sum + run.count(`${id}.${metric}`), 0);
 }
 
-/** The invariant *All or none* is broken in this run and kept in the run beside. */
+/** The invariant *Atomicity* is violated in this run and holds in the comparison run. */
 function breaksAlone(run: RunView, other: RunView): boolean {
   return !run.held('all-or-none') && other.held('all-or-none');
 }
@@ -28,7 +28,7 @@ export const claims: Claims = {
     const turnedAway = run.count('hotel.lockTimeouts', 5, 12);
     return {
       held: down >= 3 && later === 0 && turnedAway > 0 && run.held('all-or-none'),
-      says: `While the coordinator was down ${down.toFixed(0)} participants were blocked, and ${later.toFixed(0)} after its restart. ${turnedAway} requests gave up waiting for a lock at the hotel.`,
+      says: `While the coordinator was down ${down.toFixed(0)} participants were blocked, and ${later.toFixed(0)} after its restart. ${turnedAway} requests timed out waiting for a lock at the hotel.`,
     };
   },
   'one-knows': (run, other) => {
@@ -43,13 +43,13 @@ export const claims: Claims = {
     const told = run.count('coordinator.committed') - run.count('hotel.committed');
     return {
       held: down === 0 && Math.abs(told) < 2 && later < 2 && run.held('all-or-none'),
-      says: `The hotel committed ${run.count('hotel.committed')} trips and the coordinator ${run.count('coordinator.committed')}; “All or none” was ${kept(run.held('all-or-none'))}.`,
+      says: `The hotel committed ${run.count('hotel.committed')} trips and the coordinator ${run.count('coordinator.committed')}; Atomicity was ${kept(run.held('all-or-none'))}.`,
     };
   },
   majority: (run, other) => ({
     held:
       breaksAlone(run, other) && run.count('coordinator.committed') > other.count('coordinator.committed'),
-    says: `“All or none” was ${kept(run.held('all-or-none'))} with a majority, and ${kept(other.held('all-or-none'))} when all had to agree.`,
+    says: `Atomicity was ${kept(run.held('all-or-none'))} with a majority, and ${kept(other.held('all-or-none'))} when all had to agree.`,
   }),
   'three-phase': (run, other) => {
     const [own, two] = [run, other].map((one) => meanOf(one, 'inDoubt', 9, 11));
@@ -60,7 +60,7 @@ export const claims: Claims = {
   },
   split: (run, other) => ({
     held: breaksAlone(run, other) && meanOf(other, 'blocked', 9, 12) > 0,
-    says: `“All or none” was ${kept(run.held('all-or-none'))} with three phases, and ${kept(other.held('all-or-none'))} with two, where ${meanOf(other, 'blocked', 9, 12).toFixed(0)} participants waited for the end of the partition.`,
+    says: `Atomicity was ${kept(run.held('all-or-none'))} with three phases, and ${kept(other.held('all-or-none'))} with two, where ${meanOf(other, 'blocked', 9, 12).toFixed(0)} participants waited for the partition to heal.`,
   }),
   price: (run, other) => {
     const [own, two] = [run, other].map((one) => all(one, 'messages') / one.count('coordinator.begun'));
@@ -82,22 +82,22 @@ export const claims: Claims = {
     const [own, waits] = [run, other].map((one) => meanOf(one, 'blocked', 10, 11));
     return {
       held: breaksAlone(run, other) && own === 0 && waits >= 3,
-      says: `At 10 s ${own.toFixed(0)} participants were blocked, and ${waits.toFixed(0)} when they wait for the decision. “All or none” was ${kept(run.held('all-or-none'))}, and ${kept(other.held('all-or-none'))} when they wait.`,
+      says: `At 10 s ${own.toFixed(0)} participants were blocked, and ${waits.toFixed(0)} when they wait for the decision. Atomicity was ${kept(run.held('all-or-none'))}, and ${kept(other.held('all-or-none'))} when they wait.`,
     };
   },
   'early-locks': (run, other) => {
     const [own, keeps] = [run, other].map((one) => one.quantile('hotel.lockMs', 0.5));
     return {
       held: own < 0.5 * keeps && !run.held('locked-while-in-doubt') && other.held('locked-while-in-doubt'),
-      says: `Half of the locks were held for less than ${own.toFixed(0)} ms, instead of ${keeps.toFixed(0)} ms.`,
+      says: `Median lock hold time was ${own.toFixed(0)} ms, instead of ${keeps.toFixed(0)} ms.`,
     };
   },
   'tells-first': (run, other) => ({
     held: breaksAlone(run, other),
-    says: `“All or none” was ${kept(run.held('all-or-none'))} when the coordinator sent its decision first, and ${kept(other.held('all-or-none'))} with the log first.`,
+    says: `Atomicity was ${kept(run.held('all-or-none'))} when the coordinator sent its decision first, and ${kept(other.held('all-or-none'))} with the log first.`,
   }),
   'votes-first': (run, other) => ({
     held: breaksAlone(run, other),
-    says: `“All or none” was ${kept(run.held('all-or-none'))} when the hotel voted first, and ${kept(other.held('all-or-none'))} with the log first.`,
+    says: `Atomicity was ${kept(run.held('all-or-none'))} when the hotel voted first, and ${kept(other.held('all-or-none'))} with the log first.`,
   }),
 };

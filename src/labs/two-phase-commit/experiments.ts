@@ -5,7 +5,7 @@ export const experiments: readonly Experiment[] = [
     id: 'blocked',
     title: 'The coordinator crashes',
     expect:
-      'The coordinator crashes between its decision and the first message about it. Participants stay in doubt until it restarts 6 s later, and guests of the hotel give up waiting for the locked row.',
+      'The coordinator crashes between its decision and the first message about it. Participants stay in doubt until it restarts 6 s later, and guests of the hotel time out waiting for the locked row.',
     inputs: ['5s set coordinator.crashAt afterRecord'],
     untilSec: 16,
     nodes: ['coordinator', 'hotel'],
@@ -14,7 +14,7 @@ export const experiments: readonly Experiment[] = [
     id: 'one-knows',
     title: 'One participant knows the decision',
     expect:
-      'The coordinator crashes after it has told one participant. The others are in doubt for about half as long or less if they ask each other and not only the coordinator.',
+      'The coordinator crashes after it has notified one participant. The others are in doubt for about half as long or less if they ask each other and not only the coordinator.',
     inputs: ['5s set coordinator.crashAt amidCommit'],
     beside: { title: 'ask the coordinator only', knobs: { 'participants.cooperative': false } },
     untilSec: 16,
@@ -33,7 +33,7 @@ export const experiments: readonly Experiment[] = [
     id: 'majority',
     title: 'A majority is not enough',
     expect:
-      'When two yes votes of three are enough, trips are committed that the hotel has refused. When all must agree, no such trip is.',
+      'When two yes votes of three are enough, trips are committed that the hotel voted against. When all must agree, no such trip is.',
     knobs: { 'coordinator.majority': true, 'hotel.refusalRatio': 0.3 },
     beside: { title: 'all must agree', knobs: { 'coordinator.majority': false } },
     untilSec: 12,
@@ -54,7 +54,7 @@ export const experiments: readonly Experiment[] = [
     id: 'split',
     title: 'Three phases and a partition',
     expect:
-      'The network is split in two. With three phases a trip is committed on one side and aborted on the other. With two phases it waits, and is committed or aborted as a whole.',
+      'The network is partitioned in two. With three phases a trip is committed on one side and aborted on the other. With two phases it waits, and is committed or aborted atomically.',
     knobs: { 'coordinator.protocol': 'threePhase' },
     inputs: ['6.35s..14s partition trips,coordinator,flight | hotel,car,guests'],
     beside: { title: 'two phases', knobs: { 'coordinator.protocol': 'twoPhase' } },
@@ -76,7 +76,7 @@ export const experiments: readonly Experiment[] = [
     id: 'presumed-abort',
     title: 'Presumed abort',
     expect:
-      'The hotel refuses most trips. Presumed abort saves more than a quarter of the forced writes, and some messages.',
+      'The hotel votes no on most trips. Presumed abort saves more than a quarter of the forced writes, and some messages.',
     knobs: { 'hotel.refusalRatio': 0.8 },
     beside: { title: 'aborts are logged and acknowledged', knobs: { 'coordinator.presumesAbort': false } },
     untilSec: 20,
@@ -86,7 +86,7 @@ export const experiments: readonly Experiment[] = [
     id: 'decides-alone',
     title: 'Decide without the coordinator',
     expect:
-      'Participants that roll back alone after 3 s in doubt release their locks before the coordinator restarts. But they have undone trips that it had committed. Participants that wait keep the trip whole.',
+      'Participants that roll back alone after 3 s in doubt release their locks before the coordinator restarts. But they have rolled back trips that it had committed. Participants that wait preserve atomicity.',
     knobs: { 'participants.decidesAlone': true },
     inputs: ['5s set coordinator.crashAt afterRecord'],
     beside: { title: 'wait for the decision', knobs: { 'participants.decidesAlone': false } },
@@ -97,7 +97,7 @@ export const experiments: readonly Experiment[] = [
     id: 'early-locks',
     title: 'Locks released too early',
     expect:
-      'Participants that release their locks with their vote hold them for less than half the time. But others then read data of trips that may still be undone.',
+      'Participants that release their locks with their vote hold them for less than half the time. But others then read data of trips that may still be rolled back.',
     knobs: { 'participants.keepsLocks': false },
     beside: { title: 'keep locks in doubt', knobs: { 'participants.keepsLocks': true } },
     untilSec: 12,

@@ -2,7 +2,7 @@ import type { Guide } from '../../scenario/guide';
 
 export const guide: Guide = {
   id: 'tour',
-  title: 'All or none, and everybody waits',
+  title: 'All or none, and everybody blocks',
   stops: [
     {
       atSec: 5.3,
@@ -14,7 +14,7 @@ export const guide: Guide = {
     {
       atSec: 6,
       caption: 'First each database locks a row and votes. Then the coordinator decides.',
-      text: 'These are the two phases. Each arrow is one message of a trip.',
+      text: 'The two phases are prepare and commit. Each arrow is one message of a trip.',
       task: { says: 'Make hotel vote no.', does: 'set hotel.refusalRatio 1' },
       shows: [{ metric: 'coordinator.committed', stat: 'count', atLeast: 5 }],
     },
@@ -43,14 +43,14 @@ export const guide: Guide = {
         asks: 'What does hotel do?',
         answers: [
           {
-            text: 'It books',
+            text: 'It commits',
             when: [
               { metric: 'hotel.inDoubt', stat: 'now', atMost: 0 },
               { metric: 'hotel.committed', stat: 'count', fromSec: 5.4, atLeast: 1 },
             ],
           },
           {
-            text: 'It cancels',
+            text: 'It aborts',
             when: [
               { metric: 'hotel.inDoubt', stat: 'now', atMost: 0 },
               { metric: 'hotel.committed', stat: 'count', fromSec: 5.4, atMost: 0 },
@@ -66,8 +66,8 @@ export const guide: Guide = {
     },
     {
       atSec: 13,
-      caption: 'hotel waits and keeps its lock. Others who need that row give up.',
-      text: 'It cannot decide alone, because the coordinator may have decided either way.',
+      caption: 'hotel waits and keeps its lock. Others who need that row time out.',
+      text: 'It is in doubt: the coordinator may have decided either way.',
       look: { nodes: ['hotel'] },
       task: { says: 'Restart the coordinator.', does: 'restart coordinator' },
       shows: [
@@ -78,7 +78,7 @@ export const guide: Guide = {
     {
       atSec: 18,
       caption: 'The coordinator is back, and the wait is over. No trip is half booked.',
-      text: 'The price of all or none: one crash can block every database that has voted.',
+      text: 'The trade-off of atomicity: one crash can block every database that has voted.',
       shows: [
         { metric: 'hotel.blocked', stat: 'now', atMost: 0 },
         { promise: 'all-or-none', held: true },

@@ -18,9 +18,9 @@ export const lesson: FixLesson = {
     words: {
       trouble: 'coordinator crashes',
       during:
-        '{coordinator} crashes in the next trip. A database that has voted yes keeps its lock until it hears the decision.',
+        '{coordinator} crashes in the next trip. A database that has voted yes keeps its lock until it gets the decision.',
       outcome:
-        'Only {coordinator} may decide, and it is down, so {#figure locks} stay blocked. Only hotel guests, who book no trip, still get answers.',
+        'Only {coordinator} may decide, and it is down, so {#figure locks} stay blocked. Only hotel guests, who book no trip, still succeed.',
     },
   },
   impact: { says: 'locks blocked', metric: '*.blocked', stat: 'last', atLeast: 3 },
@@ -38,13 +38,13 @@ export const lesson: FixLesson = {
     },
   },
   price: {
-    button: 'What does it cost?',
+    button: 'Show the trade-off',
     inputs: [],
     figure: { says: 'messages', metric: '*.messages', stat: 'count' },
     words: {
       during: 'Nothing is broken now. Messages so far: {#total.before with two phases}, {#total with three}.',
       outcome:
-        'The price: every trip needs one more round, also when all is well. Messages: {#total.before with two phases}, {#total with three}.',
+        'Trade-off: every trip needs one more round, even without faults. Messages: {#total.before with two phases}, {#total with three}.',
     },
   },
 };

@@ -88,8 +88,6 @@ const around = (before: string, after = ''): RegExp => new RegExp(before + LINKS
 const heard = ({ got }: One, says: string, from: string): boolean =>
   got?.type === says && `{${got.from}}` === from;
 
-const NOTES: Readonly<Record<string, string>> = { 'has finished': 'done', 'is ready': 'ready' };
-
 const OF_COORDINATOR: Claim<Facts>[] = [
   [around('asks ', ' to prepare'), (told, links) => sent(told, 'prepare', links)],
   [
@@ -105,7 +103,7 @@ const OF_COORDINATOR: Claim<Facts>[] = [
     (told, has) => !nodeOf(told).up || countOf(told.after.yes.get(told.step.of ?? '') ?? 0) === Number(has),
   ],
   [
-    around('too long for ', ' to vote'),
+    around('times out waiting for ', ' to vote'),
     (told, links) =>
       idsIn(links).every(
         (id) => ((told.before.yes.get(told.step.of ?? '') ?? 0) & (1 << PARTICIPANTS.indexOf(id))) === 0,
@@ -118,28 +116,29 @@ const OF_COORDINATOR: Claim<Facts>[] = [
   [/The (commit|abort) of .* is on disk/, (told, what) => recordOf(told).startsWith(what)],
   [/The pre-commit of .* is on disk/, (told) => recordOf(told) === 'preCommitted'],
   [
-    around('tells ', ' to (commit|abort|get ready)'),
-    (told, links, what) => sent(told, what === 'get ready' ? 'preCommit' : what, links),
+    around('tells ', ' to (commit|abort|pre-commit)'),
+    (told, links, what) => sent(told, what === 'pre-commit' ? 'preCommit' : what, links),
   ],
-  [around('decides to abort, and tells '), (told, links) => sent(told, 'abort', links)],
+  [around('decides to abort, and notifies '), (told, links) => sent(told, 'abort', links)],
   [/before this is on disk/, (told) => recordOf(told) === 'none' || recordOf(told) === 'preCommitted'],
-  [/hears that (\{\w+\}) (has finished|is ready)/, (told, from, what) => heard(told, NOTES[what], from)],
-  [/hears that (\{\w+\}) has crashed too/, (told, from) => heard(told, 'lost', from)],
+  [/gets an ack from (\{\w+\})/, (told, from) => heard(told, 'done', from)],
+  [/learns that (\{\w+\}) has pre-committed/, (told, from) => heard(told, 'ready', from)],
+  [/learns that (\{\w+\}) has crashed too/, (told, from) => heard(told, 'lost', from)],
   [/forgets the trip/, (told) => modeOf(told) === 'none' && modeOf(told, told.before) !== 'none'],
   [/has no record of it/, (told) => modeOf(told, told.before) === 'none'],
-  [/has waited long enough/, (told) => modeOf(told, told.before) === 'preCommitting' && told.got === null],
+  [/waiting for the pre-commit acks/, (told) => modeOf(told, told.before) === 'preCommitting' && told.got === null],
   [/learns from (\{\w+\}) that trip \S+ is (commit|abort)/, (told, from, what) => heard(told, what, from)],
   [
-    around('lacks an answer from ', '.* repeats (?:the|its) (\\w+)'),
-    (told, links, what) => sent(told, what === 'question' ? 'ask' : what, links),
+    around('has no response from ', '.* resends (?:the|its) (\\w+)'),
+    (told, links, what) => sent(told, what === 'inquiry' ? 'ask' : what, links),
   ],
   [/recovers from its log/, (told) => nodeOf(told).kind === COMMIT_COORDINATOR && told.before.yes.size === 0],
   [
-    around('finds the (\\w+) of .* tells '),
+    around('finds the (\\w+) of .* notifies '),
     (told, what, links) => recordOf(told).startsWith(what) && sent(told, what, links),
   ],
   [
-    around('pre-committed, and asks '),
+    around('pre-committed, and queries '),
     (told, links) => recordOf(told) === 'preCommitted' && sent(told, 'ask', links),
   ],
   [
@@ -163,10 +162,11 @@ const OF_PARTICIPANTS: Claim<Facts>[] = [
       told.sent.length === 1,
   ],
   [/keeps row (\d) locked|row (\d) stays locked/, (told, a = '', b = '') => holds(told, a + b)],
-  [/frees row (\d)/, (told, row) => holds(told, row, told.before) && !holds(told, row)],
+  [/releases row (\d)/, (told, row) => holds(told, row, told.before) && !holds(told, row)],
   [/(?:\}|It) (commit|abort)s\b/, (told, what) => modeOf(told) === 'none' && endOf(told) === what],
   [/votes no/, (told) => sent(told, 'no', '{coordinator}')],
-  [/tells (\{\w+\}) that it (has finished|is ready)/, (told, to, what) => sent(told, NOTES[what], to)],
+  [/sends an ack to (\{\w+\})\./, (told, to) => sent(told, 'done', to)],
+  [/tells (\{\w+\}) that it has pre-committed/, (told, to) => sent(told, 'ready', to)],
   [
     /learns from (\{\w+\}) that the decision on trip \S+ is (\w+)/,
     (told, from, what) => heard(told, what, from),
@@ -176,17 +176,18 @@ const OF_PARTICIPANTS: Claim<Facts>[] = [
     (told, what) => modeOf(told).startsWith(what) || told.me === 'coordinator',
   ],
   [
-    /may abort alone|can only abort/,
+    /may abort unilaterally|can only abort/,
     (told) => modeOf(told) === 'aborting' && ['working', 'none'].includes(modeOf(told, told.before)),
   ],
-  [/waited too long to lock row (\d)/, (told, row) => !holds(told, row, told.before)],
+  [/times out waiting to lock row (\d)/, (told, row) => !holds(told, row, told.before)],
   [around('(?:It asks|in doubt, and asks|takes over, and asks) '), (told, links) => sent(told, 'ask', links)],
   [/It voted yes|is blocked|recovers its yes/, (told) => modeOf(told) === 'prepared'],
-  [/gives up .* without knowing/, (told) => modeOf(told) === 'aborting' && told.got === null],
+  [/rolls back .* without knowing/, (told) => modeOf(told) === 'aborting' && told.got === null],
   [/crashes (after sending|just before)/, (told) => !nodeOf(told).up],
   [
-    around('after sending (Prepare|Commit|Yes|Done) for trip \\S+ to '),
-    (told, title, links) => sent(told, title.toLowerCase(), links) || sent(told, 'begin', links),
+    around('after sending (Prepare|Commit|Yes|Ack) for trip \\S+ to '),
+    (told, title, links) =>
+      sent(told, title === 'Ack' ? 'done' : title.toLowerCase(), links) || sent(told, 'begin', links),
   ],
   [
     /crashes just before/,
@@ -228,7 +229,7 @@ describe('the steps of two-phase commit', { timeout: 120_000 }, () => {
     const steps = pressNext(runFor(lab, 5), 25, ({ follows }) => follows === null);
     expect(new Set(steps.map(({ of }) => of)).size).toBe(1);
     expect(steps.map(saysOf).join(' ')).toMatch(
-      /^Phase 1(.*locks row){3}(.*votes yes){3}.*3 of the 3.*on disk.*Phase 2(.*frees row){3}.*forgets the trip\.$/,
+      /^Phase 1(.*locks row){3}(.*votes yes){3}.*3 of the 3.*on disk.*Phase 2(.*releases row){3}.*forgets the trip\.$/,
     );
   });
 
@@ -239,7 +240,7 @@ describe('the steps of two-phase commit', { timeout: 120_000 }, () => {
     const steps = pressNext(session, 30, ({ follows }) => follows === null, first);
     expect(new Set(steps.flatMap(({ of }) => of ?? []))).toEqual(new Set([first?.of]));
     expect(steps.map(saysOf).join(' ')).toMatch(
-      /votes yes.*is blocked.*restart it.*No record means abort(.*frees row \d\.){3}$/,
+      /votes yes.*is blocked.*restart it.*presumes abort(.*releases row \d\.){3}$/,
     );
   });
 });

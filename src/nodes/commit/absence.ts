@@ -17,7 +17,7 @@ export function withoutCoordinator({ nodes, count }: DowntimeContext): string {
     .filter(({ params }) => refusing.some(({ id }) => id === params.to))
     .map(({ id }) => id);
   return clients.length > 0
-    ? `${wait}. Their locks keep some ${linked(clients)} out too`
+    ? `${wait}. Their locks block some ${linked(clients)} too`
     : `${wait}, with locks held`;
 }
 
@@ -32,5 +32,5 @@ export function withoutParticipant({ nodes, count }: DowntimeContext): string | 
 export function coordinatorBack({ gone }: DowntimeContext): string | null {
   // With three phases the participants have decided among themselves.
   if (gone.params.protocol === 'threePhase') return null;
-  return 'transactions without a decision were aborted, which freed their locks';
+  return 'transactions without a decision were aborted, which released their locks';
 }

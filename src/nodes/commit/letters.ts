@@ -16,7 +16,7 @@ export const TITLES: Readonly<Record<CommitMessage, string>> = {
   ready: 'Ready',
   commit: 'Commit',
   abort: 'Abort',
-  done: 'Done',
+  done: 'Ack',
   ask: 'Inquiry',
   unsure: 'In doubt',
   lost: 'In doubt',
@@ -24,12 +24,12 @@ export const TITLES: Readonly<Record<CommitMessage, string>> = {
 
 const EVENTS = {
   log: '{me} finishes a write to its disk',
-  flush: '{me} saves the log records that nobody waits for',
+  flush: '{me} flushes its unforced log records',
 };
 
 export const coordinatorSteps: StepDescriptions<Said> = {
   isProtocol: true,
-  events: { ...EVENTS, patience: 'the wait of {me} for an answer runs out' },
+  events: { ...EVENTS, patience: '{me} times out waiting for a response' },
   letter: (message) => letterOf(message, 'a trip'),
 };
 
@@ -38,8 +38,8 @@ export const participantSteps: StepDescriptions<Said> = {
   events: {
     ...EVENTS,
     part: '{me} finishes its work on a locked row',
-    lock: 'a wait for a lock at {me} runs out',
-    patience: 'the wait of {me} for the decision runs out',
+    lock: 'a wait for a lock at {me} times out',
+    patience: '{me} times out waiting for the decision',
   },
   letter: (message) => letterOf(message, message.type === 'read' ? 'a read' : 'a booking'),
 };
@@ -53,9 +53,9 @@ function letterOf(message: Said, wish: string): MessageDescription | null {
     const trip = Number(message.body.transaction);
     const booked = message.status === 'completed' ? 'booked' : 'not booked';
     return {
-      title: 'Answer',
+      title: 'Response',
       says: `${from} tells ${to} that trip ${trip} is ${booked}`,
-      arrives: reaches(`word that trip ${trip} is ${booked}`, from, to),
+      arrives: reaches(`the response that trip ${trip} is ${booked}`, from, to),
       fields: [
         ['trip', trip],
         ['result', booked],
@@ -80,10 +80,10 @@ function noteLetter({ transaction, says, terms }: CommitNote, from: string, to: 
     yes: `sends its yes for ${trip} to ${to}`,
     no: `sends its no for ${trip} to ${to}`,
     preCommit: `tells ${to} that the votes for ${trip} are in`,
-    ready: `tells ${to} that it is ready to commit ${trip}`,
+    ready: `tells ${to} that it has pre-committed ${trip}`,
     commit: `tells ${to} to commit ${trip}`,
     abort: `tells ${to} to abort ${trip}`,
-    done: `tells ${to} that it has finished ${trip}`,
+    done: `sends its ack for ${trip} to ${to}`,
     ask: `asks ${to} for the decision on ${trip}`,
     unsure: `tells ${to} that it does not know the decision on ${trip}`,
     lost: `tells ${to} that it has crashed, and does not know the decision on ${trip}`,

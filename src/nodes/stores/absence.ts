@@ -7,6 +7,6 @@ export function untilBack({ nodes, count }: DowntimeContext): string | null {
   const clients = nodes.filter(({ kind }) => kind === TASK_CLIENT);
   const halfDone = clients.reduce((sum, node) => sum + count(node, 'halfTransfers'), 0);
   return halfDone > 0
-    ? `a person has to repair the ${counted(halfDone, 'transfer')} that stopped halfway`
+    ? `${counted(halfDone, 'transfer')} stopped halfway, which needs manual intervention`
     : null;
 }

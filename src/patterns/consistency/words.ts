@@ -30,7 +30,7 @@ export function tell(history: readonly Operation[], finding: Finding): string {
       return `No order explains these ${events.length}: each must come before another one of them.`;
     case 'newest':
       return kind === 'read'
-        ? `${read}, though ${before} was known before it asked.`
+        ? `${read}, though ${before} was known before the read began.`
         : `${session} wrote ${what}, and ${before} still counts as newer, though it was there before.`;
     case 'withinBound':
       return `${read}, though ${before} had been known for longer than the bound.`;

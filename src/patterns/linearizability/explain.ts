@@ -35,7 +35,7 @@ function describeOperation<S, C>(
   model: Model<S, C>,
   { client, command, result, returnedAt }: Operation<C>,
 ): string {
-  return `${client} ${model.describeOperation(command, result)}${returnedAt === null ? ' (never answered)' : ''}`;
+  return `${client} ${model.describeOperation(command, result)}${returnedAt === null ? ' (never returned)' : ''}`;
 }
 
 /** `held 1, or held 2, or held 3, or was otherwise` */

@@ -57,11 +57,11 @@ describe('a recorded history', () => {
     for (const index of [1, -1, NaN]) {
       expect(() => {
         recordReturn(history, index, 0, 2);
-      }).toThrow('is not under way');
+      }).toThrow('is not pending');
     }
     recordReturn(history, read, 0, 1);
     expect(() => {
       recordReturn(history, read, 0, 2);
-    }).toThrow('is not under way');
+    }).toThrow('is not pending');
   });
 });

@@ -47,7 +47,7 @@ export function recordReturn(
   nowUs: number,
 ): void {
   if (!(index in history.operations) || history.operations[index].returnedAt !== null) {
-    throw new Error(`Operation ${index} is not under way, so it cannot return.`);
+    throw new Error(`Operation ${index} is not pending, so it cannot return.`);
   }
   const operation = history.operations[index];
   if (result !== undefined) operation.result = result;

@@ -40,5 +40,5 @@ function stepMutex(holder: Holder, command: MutexCommand, result: Result | undef
 function describeMutex(command: MutexCommand, result: Result | undefined): string {
   const { do: verb } = command;
   if (result === undefined) return `asked to ${verb} the mutex`;
-  return result === true ? `${verb}d the mutex` : `was refused to ${verb} the mutex`;
+  return result === true ? `${verb}d the mutex` : `failed to ${verb} the mutex`;
 }

@@ -22,27 +22,27 @@ export const role = setup({
   states: {
     replica: {
       meta: { title: 'Replica' },
-      description: 'Copies the log of the primary and answers reads.',
+      description: 'Replicates the log of the primary and serves reads.',
       on: { promoted: 'warmingUp' },
     },
     warmingUp: {
       meta: { title: 'Warming up' },
-      description: 'Chosen to be primary: first what it has received goes into its rows.',
+      description: 'Chosen as primary: it first applies the log that it has received.',
       on: { caughtUp: 'primary', deposed: 'replica' },
     },
     primary: {
       meta: { title: 'Primary' },
-      description: 'Takes writes and acknowledges them, as long as its lease runs.',
+      description: 'Accepts writes and acknowledges them, as long as its lease is valid.',
       on: { leaseOver: { guard: 'obeys', target: 'fenced' }, handingOver: 'leaving', deposed: 'replica' },
     },
     fenced: {
       meta: { title: 'Fenced' },
-      description: 'Its lease is over: another may be primary by now, so it acknowledges nothing.',
+      description: 'Its lease has expired: another may be primary by now, so it acknowledges nothing.',
       on: { renewed: 'primary', promoted: 'warmingUp', deposed: 'replica' },
     },
     leaving: {
-      meta: { title: 'Handing over' },
-      description: 'Takes no more writes, and sends the rest of its log.',
+      meta: { title: 'Switchover' },
+      description: 'Accepts no more writes, and sends the rest of its log.',
       on: { leaseOver: 'fenced', promoted: 'warmingUp', deposed: 'replica' },
     },
   },
@@ -76,7 +76,7 @@ export const failover = setup({
   initial: 'watching',
   states: {
     watching: {
-      meta: { title: 'Watching' },
+      meta: { title: 'Monitoring' },
       description: 'The primary renews its lease.',
       on: {
         leaseOver: [{ guard: 'automatic', target: 'choosing' }, { target: 'leaderless' }],
@@ -85,13 +85,13 @@ export const failover = setup({
       },
     },
     leaderless: {
-      meta: { title: 'Nobody leads' },
-      description: 'The lease is over, and a person has to say that another takes over.',
+      meta: { title: 'No primary' },
+      description: 'The lease has expired, and an operator must start the failover.',
       on: { asked: 'choosing', askedAtOnce: 'choosing', released: 'watching' },
     },
     handingOver: {
-      meta: { title: 'Handing over' },
-      description: 'The primary stops taking writes, and sends the rest.',
+      meta: { title: 'Switchover' },
+      description: 'The primary stops accepting writes, and sends the rest.',
       on: { released: 'choosing', leaseOver: 'choosing', tooEarly: 'watching' },
     },
     stopping: {
@@ -101,13 +101,13 @@ export const failover = setup({
     },
     choosing: {
       meta: { title: 'Choosing' },
-      description: 'Replicas are asked how far they are, and follow no older primary from then on.',
+      description: 'Replicas report their log position, and reject any older primary from then on.',
       on: { answered: [{ guard: 'enough', target: 'promoting' }, { target: 'choosing' }] },
     },
     promoting: {
       meta: { title: 'Promoting' },
       description:
-        'The new primary is written down and told. If it does not answer, its lease has to run out.',
+        'The new primary is recorded and notified. If it does not respond, its lease has to expire.',
       on: { accepted: 'watching', unanswered: 'watching' },
     },
   },

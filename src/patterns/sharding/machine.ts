@@ -32,13 +32,13 @@ export const machine = setup({
   initial: 'idle',
   states: {
     idle: {
-      meta: { title: 'No move' },
+      meta: { title: 'No migration' },
       description: 'Every key is where the map says.',
       on: { begun: 'copying' },
     },
     copying: {
       meta: { title: 'Copying' },
-      description: 'Rows go over in batches. The old owner serves them, and logs what is written.',
+      description: 'Rows are copied in batches. The old owner serves them, and logs what is written.',
       on: {
         stored: [{ guard: 'allCopied', target: 'catchingUp' }, { target: 'copying' }],
         shardGone: 'reopening',
@@ -46,15 +46,15 @@ export const machine = setup({
     },
     catchingUp: {
       meta: { title: 'Catching up' },
-      description: 'What was written during the copy goes over, until little is left.',
+      description: 'Writes made during the copy are replayed, until few are left.',
       on: {
         stored: [{ guard: 'fewLeft', target: 'switching' }, { target: 'catchingUp' }],
         shardGone: 'reopening',
       },
     },
     switching: {
-      meta: { title: 'Switching' },
-      description: 'The old owner has closed these keys. The last changes go over; requests wait.',
+      meta: { title: 'Cutover' },
+      description: 'The old owner has blocked these keys. The last changes are sent; requests wait.',
       on: {
         stored: [{ guard: 'nothingLeft', target: 'telling' }, { target: 'switching' }],
         unanswered: [{ guard: 'closedTooLong', target: 'catchingUp' }, { target: 'switching' }],
@@ -62,16 +62,16 @@ export const machine = setup({
       },
     },
     telling: {
-      meta: { title: 'Telling' },
+      meta: { title: 'Notifying' },
       description:
-        'The new map is written: there is no way back. The new owner hears of it, then the old one.',
+        'The new map is written: there is no way back. The new owner is notified, then the old one.',
       on: {
         told: [{ guard: 'bothKnow', target: 'idle' }, { target: 'telling' }],
       },
     },
     reopening: {
-      meta: { title: 'Giving up' },
-      description: 'One of the two has left for good. The old owner opens the keys again.',
+      meta: { title: 'Aborting' },
+      description: 'One of the two has left for good. The old owner serves the keys again.',
       on: { reopened: 'idle' },
     },
   },

@@ -26,8 +26,8 @@ export const coordinatorMachine = setup({
   initial: 'asking',
   states: {
     asking: {
-      meta: { title: 'Asking' },
-      description: 'Every participant has been asked to prepare. One no, or one silence, and it aborts.',
+      meta: { title: 'Voting' },
+      description: 'Every participant has been asked to prepare. One no vote, or one timeout, and it aborts.',
       on: {
         votedYes: [
           { guard: 'lastOfThreePhases', target: 'preCommitting' },
@@ -40,7 +40,7 @@ export const coordinatorMachine = setup({
     },
     preCommitting: {
       meta: { title: 'Pre-committing' },
-      description: 'Three-phase: all voted yes, and everyone is told so before anyone commits.',
+      description: 'Three-phase: all voted yes, and everyone is sent a pre-commit before anyone commits.',
       on: {
         written: 'preCommitting',
         ready: [{ guard: 'last', target: 'committing' }, { target: 'preCommitting' }],
@@ -50,12 +50,12 @@ export const coordinatorMachine = setup({
     committing: {
       meta: { title: 'Committing' },
       description:
-        'The commit record is on its way to the disk. Once it is there, the transaction has happened.',
+        'The commit record is being forced to disk. Once it is there, the transaction is committed.',
       on: { written: 'committed' },
     },
     committed: {
       meta: { title: 'Committed' },
-      description: 'It is decided. Participants are told until each of them has acknowledged.',
+      description: 'It is decided. The decision is resent until every participant has acknowledged.',
       on: {
         acknowledged: [{ guard: 'last', target: 'forgotten' }, { target: 'committed' }],
         unanswered: 'committed',
@@ -63,19 +63,19 @@ export const coordinatorMachine = setup({
     },
     aborting: {
       meta: { title: 'Aborting' },
-      description: 'The abort record is on its way to the disk.',
+      description: 'The abort record is being forced to disk.',
       on: { written: 'aborted' },
     },
     aborted: {
       meta: { title: 'Aborted' },
-      description: 'Participants are told until each of them has acknowledged.',
+      description: 'The decision is resent until every participant has acknowledged.',
       on: {
         acknowledged: [{ guard: 'last', target: 'forgotten' }, { target: 'aborted' }],
         unanswered: 'aborted',
       },
     },
     finding: {
-      meta: { title: 'Finding out' },
+      meta: { title: 'Recovering' },
       description: 'Three-phase, after a crash: others may have decided without it, so it asks.',
       on: {
         heardCommit: 'committing',
@@ -86,7 +86,7 @@ export const coordinatorMachine = setup({
     },
     forgotten: {
       meta: { title: 'Forgotten' },
-      description: 'Nobody will ask any more; and whoever does is told: abort.',
+      description: 'Its record is gone. Any later inquiry gets the response: abort.',
       type: 'final',
     },
   },
@@ -102,19 +102,19 @@ export const compiledCoordinator = compileMachine(coordinatorMachine, {
     'votedYes lastOfThreePhases': 'all have voted yes, in three phases',
     votedNo: 'one votes no',
     'votedNo abortIsPresumed': 'one votes no',
-    noVote: 'a vote is late',
-    'noVote abortIsPresumed': 'a vote is late',
+    noVote: 'a vote times out',
+    'noVote abortIsPresumed': 'a vote times out',
     written: 'the record is on disk',
-    ready: 'one is ready',
-    'ready last': 'all are ready',
+    ready: 'one pre-commits',
+    'ready last': 'all pre-committed',
     'preCommitting: unanswered': 'times out',
     'finding: unanswered': 'asks again',
-    unanswered: 'tells them again',
+    unanswered: 'resends decision',
     acknowledged: 'one acknowledges',
     'acknowledged last': 'all have acknowledged',
-    heardCommit: 'hears of a commit',
-    heardAbort: 'hears of an abort',
-    'heardAbort abortIsPresumed': 'hears of an abort',
+    heardCommit: 'learns of a commit',
+    heardAbort: 'learns of an abort',
+    'heardAbort abortIsPresumed': 'learns of an abort',
     heardLost: 'one does not know',
     'heardLost last': 'nobody knows',
   },

@@ -35,7 +35,7 @@ export const participantMachine = setup({
     working: {
       meta: { title: 'Working' },
       description:
-        'It waits for its lock and does its part. It has promised nothing, and may still abort alone.',
+        'It waits for its lock and does its part. It has not voted, and may still abort unilaterally.',
       on: {
         worked: [{ guard: 'canCommit', target: 'preparing' }, { target: 'aborting' }],
         heardAbort: [{ guard: 'abortIsPresumed', target: 'aborted' }, { target: 'aborting' }],
@@ -44,12 +44,12 @@ export const participantMachine = setup({
     },
     preparing: {
       meta: { title: 'Preparing' },
-      description: 'The prepared record is on its way to the disk. Only then may it vote yes.',
+      description: 'The prepared record is being forced to disk. Only then may it vote yes.',
       on: { written: 'prepared' },
     },
     prepared: {
       meta: { title: 'In doubt' },
-      description: 'It has voted yes and must do as it is told. Until then it holds its locks.',
+      description: 'It has voted yes and must wait for the decision. Until then it holds its locks.',
       on: {
         ...DECIDED,
         heardPreCommit: { guard: 'knowsWhereItStands', target: 'ready' },
@@ -63,33 +63,33 @@ export const participantMachine = setup({
     },
     leading: {
       meta: { title: 'Taking over' },
-      description: 'Three-phase: the coordinator is silent. It asks the others how they stand, and decides.',
+      description: 'Three-phase: the coordinator does not respond. It asks the others for their state, and decides.',
       on: { ...DECIDED, silence: [{ guard: 'anyReady', target: 'pushing' }, { target: 'aborting' }] },
     },
     pushing: {
       meta: { title: 'Pre-committing others' },
       description:
-        'Three-phase: somebody knew that all voted yes, so first it tells everyone, and then commits.',
+        'Three-phase: a participant had pre-committed, so it first sends everyone a pre-commit, and then commits.',
       on: { ...DECIDED, silence: 'committing' },
     },
     committing: {
       meta: { title: 'Committing' },
-      description: 'The commit record is on its way to the disk.',
+      description: 'The commit record is being forced to disk.',
       on: { written: 'committed' },
     },
     committed: {
       meta: { title: 'Committed' },
-      description: 'Its part has happened, and its locks are free.',
+      description: 'Its part is committed, and its locks are released.',
       type: 'final',
     },
     aborting: {
       meta: { title: 'Aborting' },
-      description: 'The abort record is on its way to the disk.',
+      description: 'The abort record is being forced to disk.',
       on: { written: 'aborted' },
     },
     aborted: {
       meta: { title: 'Aborted' },
-      description: 'Its part is undone, and its locks are free.',
+      description: 'Its part is rolled back, and its locks are released.',
       type: 'final',
     },
   },
@@ -109,7 +109,7 @@ export const compiledParticipant = compileMachine(participantMachine, {
     'heardAbort abortIsPresumed': 'is told to abort',
     'heardPreCommit knowsWhereItStands': 'is told to pre-commit',
     asked: 'is asked before it votes',
-    givesUp: 'decides alone',
+    givesUp: 'heuristic abort',
     silence: 'times out',
     'prepared: silence': 'times out, asks again',
     'silence mayLead': 'times out, in three phases',

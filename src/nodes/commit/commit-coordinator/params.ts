@@ -42,9 +42,9 @@ export const coordinatorParams = {
   }),
   majority: onOff({
     title: 'Commit with a majority',
-    help: 'The coordinator commits when most participants have voted yes. This is right for copies of the same data, but wrong for different parts of a transaction.',
+    help: 'The coordinator commits when most participants have voted yes. This is right for replicas of the same data, but wrong for different parts of a transaction.',
     default: false,
-    breaks: 'The coordinator commits a transaction that a participant has refused.',
+    breaks: 'The coordinator commits a transaction that a participant voted against.',
   }),
   logsFirst: onOff({
     title: 'Log before sending',
@@ -63,7 +63,7 @@ export const coordinatorParams = {
     logScale: true,
   }),
   retryMs: real({
-    title: 'Resend after',
+    title: 'Retry interval',
     help: 'How long the coordinator waits for an acknowledgement before it sends the decision again.',
     unit: 'ms',
     min: 1,
@@ -74,15 +74,15 @@ export const coordinatorParams = {
     logScale: true,
   }),
   crashAt: crashParam([
-    { value: 'beforePrepare', title: 'before asking', help: 'no participant knows the transaction' },
+    { value: 'beforePrepare', title: 'before sending prepare', help: 'no participant knows the transaction' },
     {
       value: 'amidPrepare',
-      title: 'after asking one',
+      title: 'after one prepare',
       help: 'the other participants do not know the transaction',
     },
     {
       value: 'afterPrepare',
-      title: 'after asking all',
+      title: 'after all prepares',
       help: 'the votes arrive, but the coordinator is down',
     },
     {
@@ -95,8 +95,8 @@ export const coordinatorParams = {
       title: 'before sending the decision',
       help: 'the decision is on disk, but no participant knows it',
     },
-    { value: 'amidCommit', title: 'after telling one', help: 'only one participant knows the decision' },
-    { value: 'afterCommit', title: 'after telling all', help: 'only the acknowledgements are missing' },
+    { value: 'amidCommit', title: 'after notifying one', help: 'only one participant knows the decision' },
+    { value: 'afterCommit', title: 'after notifying all', help: 'only the acknowledgements are missing' },
   ]),
   ...committingParams,
 };

@@ -75,8 +75,8 @@ export const sayRecovered: StepFormatter<Turn> = (turn) => {
   const sent = firstSent(turn.effects);
   const says =
     sent === 'ask'
-      ? `It finds ${of} pre-committed, and asks ${toldOf(turn)}.`
-      : `It finds the ${sent ?? 'end'} of ${of}, and tells ${toldOf(turn)}.`;
+      ? `It finds ${of} pre-committed, and queries ${toldOf(turn)}.`
+      : `It finds the ${sent ?? 'end'} of ${of}, and notifies ${toldOf(turn)}.`;
   return { says, of, notices: true };
 };
 
@@ -91,7 +91,7 @@ export const sayUnknown: StepFormatter<{
   if (!answers) return { says: `{${me}} needs nothing more from {${from}} for ${of}.`, of, isMinor: true };
   const hears = says === 'ask' ? `is asked by {${from}} about` : `gets a yes from {${from}} for`;
   return {
-    says: `{${me}} ${hears} ${of}, but has no record of it. No record means abort, so it tells {${from}} to abort.`,
+    says: `{${me}} ${hears} ${of}, but has no record of it. It presumes abort, and tells {${from}} to abort.`,
     of,
     notices: says === 'ask',
   };
@@ -130,7 +130,7 @@ function unmoved(turn: Reaction, me: string): ProtocolStep {
     return {
       says: `${me} gets a no from ${from} for ${trip}. It goes on, since a majority is enough for it.`,
     };
-  return { says: `${me} learns nothing that changes its course in ${trip}.`, isMinor: true };
+  return { says: `${me} ignores a message that changes nothing in ${trip}.`, isMinor: true };
 }
 
 /** The same message once more. Only the first repetition is a step, and a reminder now and then. */
@@ -143,9 +143,9 @@ function repeated(turn: Reaction, nodes: readonly SeenNode[]): ProtocolStep {
   const isFirst = waitedUs < 2 * retryUs;
   const down = downAmong(without(ctx, one.coordination.answered), nodes);
   const sent = firstSent(effects);
-  const repeats = `It repeats ${sent === 'ask' ? 'its question' : `the ${sent ?? 'decision'}`} until it has one.`;
+  const repeats = `It resends ${sent === 'ask' ? 'its inquiry' : `the ${sent ?? 'decision'}`} until it has one.`;
   return {
-    says: `{${ctx.id}} lacks an answer from ${toldOf(turn)} for ${tripName(one.id)}. ${repeats}${down && ` ${down}: only a restart helps.`}`,
+    says: `{${ctx.id}} has no response from ${toldOf(turn)} for ${tripName(one.id)}. ${repeats}${down && ` ${down}: only a restart helps.`}`,
     isMinor: !isFirst && !isReminder(waitedUs, retryUs),
     notices: isFirst,
   };
@@ -162,18 +162,18 @@ function cause(turn: Reaction, me: string): string {
     case 'votedNo':
       return `${me} gets a no from ${from} for ${trip}.`;
     case 'noVote':
-      return `${me} has waited too long for ${linked(without(ctx, yes | one.coordination.no))} to vote on ${trip}.`;
+      return `${me} times out waiting for ${linked(without(ctx, yes | one.coordination.no))} to vote on ${trip}.`;
     case 'ready':
-      return `${me} hears that ${from} is ready to commit ${trip}.`;
+      return `${me} learns that ${from} has pre-committed ${trip}.`;
     case 'acknowledged':
-      return `${me} hears that ${from} has finished ${trip}.`;
+      return `${me} gets an ack from ${from} for ${trip}.`;
     case 'unanswered':
-      return `${me} has waited long enough for all to get ready for ${trip}.`;
+      return `${me} times out waiting for the pre-commit acks for ${trip}.`;
     case 'heardCommit':
     case 'heardAbort':
       return `${me} learns from ${from} that ${trip} is ${event.type === 'heardCommit' ? 'committed' : 'aborted'}.`;
     case 'heardLost':
-      return `${me} hears that ${from} has crashed too, and knows no decision on ${trip}.`;
+      return `${me} learns that ${from} has crashed too, and knows no decision on ${trip}.`;
     default:
       if (mode === 'preCommitting') return `The pre-commit of ${trip} is on disk.`;
       return `The ${mode === 'committed' ? 'commit' : 'abort'} of ${trip} is on disk, so the decision is final.`;
@@ -191,13 +191,13 @@ function consequence(turn: Reaction, me: string): string {
   if (mode === 'forgotten')
     return event?.type === 'acknowledged'
       ? 'All have acknowledged, so it forgets the trip.'
-      : `It decides to abort${told && `, and tells ${told}`}.`;
+      : `It decides to abort${told && `, and notifies ${told}`}.`;
   if (event?.type === 'written') {
-    if (sent === 'preCommit') return `Phase 2: ${me} tells ${told} to get ready. Nobody commits yet.`;
+    if (sent === 'preCommit') return `Phase 2: ${me} tells ${told} to pre-commit. Nobody commits yet.`;
     const phase = one.terms.threePhase && sent === 'commit' ? 3 : 2;
-    return sent ? `Phase ${phase}: ${me} tells ${told} to ${sent}.` : 'Nobody is left to tell.';
+    return sent ? `Phase ${phase}: ${me} tells ${told} to ${sent}.` : 'Nobody is left to notify.';
   }
-  if (sent) return `It tells ${told} to ${sent === 'preCommit' ? 'get ready' : sent} before this is on disk.`;
+  if (sent) return `It tells ${told} to ${sent === 'preCommit' ? 'pre-commit' : sent} before this is on disk.`;
   if (effects.length > 0)
     return `It writes the ${mode === 'preCommitting' ? 'pre-commit' : 'abort'} to disk.`;
   return `It waits for ${linked(without(ctx, answered))}.`;

@@ -16,7 +16,7 @@ import type { CoordinatorContext, CoordinatorState } from './state';
 export const coordinatorMetrics = {
   begun: counter('transactions', 'transactions started'),
   committed: counter('transactions', 'transactions that all participants agreed to', 'more'),
-  aborted: counter('transactions', 'transactions that a participant refused or did not answer', 'less'),
+  aborted: counter('transactions', 'transactions that a participant voted against or did not vote on', 'less'),
   messages: counter('messages', 'messages sent for transactions', 'less'),
   forcedWrites: counter('writes', 'log records written with a forced write', 'less'),
   decisionMs: histogram('ms', 'time from the start of a transaction to its decision', 'less'),
@@ -40,7 +40,7 @@ export function summary(state: CoordinatorState, params: CoordinatorContext['par
   const telling = state.open.size - undecided;
   const chip = (): NodeSummary['chip'] => {
     if (params.majority) return { text: 'majority', tone: 'warn' };
-    if (!params.logsFirst) return { text: 'tells before logging', tone: 'warn' };
+    if (!params.logsFirst) return { text: 'sends before logging', tone: 'warn' };
     return params.protocol === 'threePhase'
       ? { text: 'three-phase', tone: 'calm' }
       : { text: 'decides for all', tone: 'muted' };
@@ -48,13 +48,13 @@ export function summary(state: CoordinatorState, params: CoordinatorContext['par
   return {
     headline: {
       value: { metric: 'committed', stat: 'rate' },
-      unit: 'commits a second',
+      unit: 'commits/s',
       help: 'transactions that all participants have agreed to',
     },
     chip: chip(),
     meters: [
-      { label: 'asking', text: String(undecided) },
-      { label: 'telling', text: String(telling), tone: telling > 3 ? 'warn' : 'calm' },
+      { label: 'voting', text: String(undecided) },
+      { label: 'notifying', text: String(telling), tone: telling > 3 ? 'warn' : 'calm' },
       { label: 'aborted', text: { metric: 'aborted', stat: 'rate' }, unit: '/s' },
     ],
     note: state.note === '' ? undefined : state.note,

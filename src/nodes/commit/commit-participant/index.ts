@@ -364,7 +364,7 @@ export const kind = defineNode({
   actions: {
     rollBack: {
       title: 'Abort blocked transactions',
-      help: 'Aborts all blocked transactions without knowing the decision, as an operator would do to free their locks.',
+      help: 'Aborts all blocked transactions without knowing the decision, as an operator would do to release their locks.',
       refuse: (state: ParticipantState) =>
         blockedParts(state).length > 0 ? null : 'No transaction is blocked here.',
       run: (ctx, state) => {

@@ -19,7 +19,7 @@ export const participantParams = {
   }),
   group: ref({
     title: 'Group',
-    help: 'The group of all participants, including this one. It can ask them when the coordinator does not answer.',
+    help: 'The group of all participants, including this one. It can ask them when the coordinator does not respond.',
     restarts: true,
   }),
   begins: onOff({
@@ -28,7 +28,7 @@ export const participantParams = {
     default: false,
   }),
   workTimeMs: real({
-    title: 'Work',
+    title: 'Work time',
     help: 'Time that the participant needs for its part after it has the lock.',
     unit: 'ms',
     min: 0,
@@ -37,8 +37,8 @@ export const participantParams = {
     logScale: true,
   }),
   refusalRatio: real({
-    title: 'Refusals',
-    help: 'Share of transactions that the participant votes against, for example because goods are sold out. All participants then abort.',
+    title: 'No-vote rate',
+    help: 'Fraction of transactions that the participant votes against, for example because goods are sold out. All participants then abort.',
     unit: '',
     min: 0,
     max: 1,
@@ -46,7 +46,7 @@ export const participantParams = {
   }),
   lockTimeoutMs: real({
     title: 'Lock timeout',
-    help: 'How long a transaction or request waits for a lock. If too short, a busy row causes many refusals; if too long, waiting transactions hold other locks for long.',
+    help: 'How long a transaction or request waits for a lock. If too short, a busy row causes many aborts; if too long, waiting transactions hold other locks for long.',
     unit: 'ms',
     min: 1,
     max: 60_000,
@@ -55,7 +55,7 @@ export const participantParams = {
     logScale: true,
   }),
   patienceMs: real({
-    title: 'Wait when in doubt',
+    title: 'In-doubt timeout',
     help: 'How long the participant waits for the decision before it asks. With three phases the participant takes over as coordinator; the next participants wait three and five times as long.',
     unit: 'ms',
     min: 1,
@@ -65,19 +65,20 @@ export const participantParams = {
     logScale: true,
   }),
   askMs: real({
-    title: 'Asks again after',
-    help: 'How long the participant waits for an answer before it asks again.',
+    title: 'Inquiry interval',
+    help: 'How long the participant waits for a response before it asks again.',
     unit: 'ms',
     min: 1,
     max: 60_000,
     default: 500,
-    low: 'the participant would ask again before an answer can arrive.',
+    low: 'the participant would ask again before a response can arrive.',
     high: 'the participant could stay in doubt for a minute longer than necessary.',
     logScale: true,
   }),
   cooperative: onOff({
     title: 'Ask other participants',
-    help: 'When in doubt, the participant also asks the other participants. One that knows the decision, or has not voted, can resolve the doubt.',
+    help: 'When in doubt, the participant also asks the other participants (cooperative termination). One that ' +
+'knows the decision, or has not voted, can resolve the doubt.',
     default: true,
   }),
   logsFirst: onOff({
@@ -93,14 +94,14 @@ export const participantParams = {
     breaks: 'The participant releases its locks as soon as it has voted.',
   }),
   decidesAlone: onOff({
-    title: 'Decides alone',
-    help: 'After some time in doubt, the participant aborts without the decision to free its locks. Databases call this a heuristic decision.',
+    title: 'Heuristic abort',
+    help: 'After some time in doubt, the participant aborts without the decision to release its locks. Databases call this a heuristic decision.',
     default: false,
     breaks: 'The participant aborts a transaction that may be committed elsewhere.',
   }),
   givesUpMs: real({
-    title: 'Decides alone after',
-    help: 'How long the participant stays in doubt before it decides alone.',
+    title: 'Heuristic abort after',
+    help: 'How long the participant stays in doubt before it aborts unilaterally.',
     unit: 'ms',
     min: 1,
     max: 600_000,

@@ -59,7 +59,7 @@ export const sayMet: StepFormatter<Turn & { from: number; says: CommitMessage }>
   const [me, from, of] = [`{${id}}`, `{${namer(ctx)(turn.from)}}`, tripName(part.id)];
   if (says === 'ask')
     return {
-      says: `${me} is asked by ${from} about ${of}, and has no vote on it. So it may abort alone.`,
+      says: `${me} is asked by ${from} about ${of}, and has no vote on it. So it may abort unilaterally.`,
       of,
     };
   if (says === 'commit')
@@ -69,7 +69,7 @@ export const sayMet: StepFormatter<Turn & { from: number; says: CommitMessage }>
     };
   if (says === 'abort')
     return {
-      says: `${me} learns from ${from} that ${of} is aborted. It has nothing to undo.`,
+      says: `${me} learns from ${from} that ${of} is aborted. It has nothing to roll back.`,
       of,
       ends: isOver(part.id, nodes),
     };
@@ -107,8 +107,8 @@ export const sayAnswer: StepFormatter<Answer> = (answer, me) => {
     return { says: `{${me}} knows how ${of} has ended, and tells ${to}: ${sent}.`, of };
   if (sent === 'no') return { says: `{${me}} has aborted ${of} already, so it votes no.`, of };
   if (sent === 'done')
-    return { says: `{${me}} has ended ${of} already, and tells ${to} that it has finished.`, of };
-  if (sent === 'ready') return { says: `{${me}} tells ${to} that it is ready to commit ${of}.`, of };
+    return { says: `{${me}} has ended ${of} already, and sends an ack to ${to}.`, of };
+  if (sent === 'ready') return { says: `{${me}} tells ${to} that it has pre-committed ${of}.`, of };
   const says = sent ? `tells ${to} that it does not know the decision on` : 'learns no decision on';
   return { says: `{${me}} ${says} ${of}.`, of, isMinor: true };
 };
@@ -128,24 +128,24 @@ function moved(turn: Reaction, me: string, nodes: readonly SeenNode[]): Protocol
     case 'working':
     case 'preparing':
       return {
-        says: `${me} has finished its part of ${trip}. It writes its yes to disk first.`,
+        says: `${me} has finished its part of ${trip}. It writes its yes vote to disk first.`,
         isMinor: true,
       };
     case 'prepared':
       return input.type === 'timeout' ? asked(turn, me, nodes) : voted(turn, me, nodes);
     case 'ready':
       return {
-        says: `${me} learns that the votes for ${trip} are in. It tells ${told} that it is ready to commit.`,
+        says: `${me} learns that the votes for ${trip} are in. It tells ${told} that it has pre-committed.`,
       };
     case 'leading':
       return {
-        says: `${me} has no decision on ${trip} after ${lasting(ctx.nowUs - part.doubtSinceUs)}. It takes over, and asks ${told || 'nobody'} how far they are.`,
+        says: `${me} has no decision on ${trip} after ${lasting(ctx.nowUs - part.doubtSinceUs)}. It takes over, and asks ${told || 'nobody'} for their state.`,
         notices: true,
         needsPast: true,
       };
     case 'pushing':
       return {
-        says: `${me} knows that the votes for ${trip} are in. It tells ${told || 'nobody'} to get ready.`,
+        says: `${me} knows that the votes for ${trip} are in. It tells ${told || 'nobody'} to pre-commit.`,
       };
     case 'committing':
       return { says: `${decided(turn, me, 'commit')} It writes the commit to disk.` };
@@ -160,7 +160,7 @@ function moved(turn: Reaction, me: string, nodes: readonly SeenNode[]): Protocol
 function voted({ ctx, state, part, input }: Reaction, me: string, nodes: readonly SeenNode[]): ProtocolStep {
   const disk = input.type === 'written' ? 'with its vote on disk' : 'before its vote is on disk';
   const lock =
-    holderOf(state, part) === part.id ? `keeps ${rowOf(part)} locked` : `frees ${rowOf(part)} too early`;
+    holderOf(state, part) === part.id ? `keeps ${rowOf(part)} locked` : `releases ${rowOf(part)} too early`;
   const down = downAmong([ctx.params.coordinator], nodes);
   const votes = `${me} votes yes for ${tripName(part.id)}, ${disk}.`;
   return {
@@ -186,7 +186,7 @@ function asked(
   const lacks = `has no decision on ${trip} after ${lasting(waitedUs)}`;
   if (part.asked === 1)
     return {
-      says: `${me} ${lacks}. It voted yes, so it may not give up: others may have committed. It asks ${told}.`,
+      says: `${me} ${lacks}. It voted yes, so it may not abort: others may have committed. It asks ${told}.`,
       notices: true,
       needsPast: true,
     };
@@ -204,7 +204,7 @@ function decided({ ctx, part, input }: Reaction, me: string, decision: 'commit' 
   if (input.type === 'hears')
     return `${me} learns from {${namer(ctx)(input.from)}} that the decision on ${trip} is ${decision}.`;
   const why =
-    decision === 'commit' ? 'has given the others time to get ready' : 'knows of nobody who is ready';
+    decision === 'commit' ? 'has given the others time to pre-commit' : 'knows of no pre-commit';
   return `${me} ${why}, and decides to ${decision} ${trip}.`;
 }
 
@@ -214,18 +214,18 @@ function aborting(turn: Reaction, me: string): ProtocolStep {
   if (event?.type === 'worked') {
     const why = held
       ? `cannot book its part of ${trip}`
-      : `has waited too long to lock ${rowOf(part)} for ${trip}`;
+      : `times out waiting to lock ${rowOf(part)} for ${trip}`;
     return {
-      says: `${me} ${why}. It has promised nothing yet, so it may abort alone.`,
+      says: `${me} ${why}. It has not voted yet, so it may abort unilaterally.`,
       notices: true,
       needsPast: true,
     };
   }
   if (event?.type === 'asked')
-    return { says: `${me} is asked about ${trip} before it has voted. So it may abort alone.` };
+    return { says: `${me} is asked about ${trip} before it has voted. So it may abort unilaterally.` };
   if (event?.type === 'givesUp')
     return {
-      says: `${me} gives up ${trip} without knowing the decision. This breaks its promise: others may commit.`,
+      says: `${me} rolls back ${trip} without knowing the decision. This heuristic decision is unsafe: others may commit.`,
       notices: true,
     };
   return { says: `${decided(turn, me, 'abort')} It writes the abort to disk.` };
@@ -234,12 +234,12 @@ function aborting(turn: Reaction, me: string): ProtocolStep {
 function ended(turn: Reaction, me: string): string {
   const { ctx, part, input, effects, held } = turn;
   const decision = part.participation.mode === 'committed' ? 'commit' : 'abort';
-  const frees = held ? `, and frees ${rowOf(part)}` : '';
+  const frees = held ? `, and releases ${rowOf(part)}` : '';
   const does =
     input.type === 'written'
       ? `${me} ${decision}s ${tripName(part.id)}${frees}.`
       : `${decided(turn, me, decision)} It ${decision}s${frees}.`;
   const [sent, told] = [firstSent(effects), receivers(effects, namer(ctx))];
   if (sent === 'no') return `${does} It votes no.`;
-  return sent ? `${does} It tells ${told}${sent === 'done' ? ' that it has finished' : ''}.` : does;
+  return sent ? `${does} It ${sent === 'done' ? 'sends an ack to' : 'notifies'} ${told}.` : does;
 }

@@ -12,8 +12,8 @@ export const participantMetrics = {
   committed: counter('transactions', 'transactions committed at this participant', 'more'),
   aborted: counter('transactions', 'transactions aborted at this participant', 'less'),
   refusals: counter('transactions', 'transactions that this participant voted against', 'less'),
-  lockTimeouts: counter('requests', 'transactions and requests that waited too long for a lock', 'less'),
-  alone: counter('transactions', 'transactions this participant decided alone while in doubt', 'less'),
+  lockTimeouts: counter('requests', 'transactions and requests that timed out waiting for a lock', 'less'),
+  alone: counter('transactions', 'transactions this participant decided heuristically while in doubt', 'less'),
   messages: counter('messages', 'messages sent for transactions', 'less'),
   forcedWrites: counter('writes', 'log records written with a forced write', 'less'),
   lockMs: histogram('ms', 'time a transaction holds a lock', 'less'),
@@ -67,19 +67,19 @@ export function summary(state: ParticipantState, params: ParticipantContext['par
     if (blocked > 0) return { text: `${blocked} blocked`, tone: 'bad' };
     if (!params.keepsLocks) return { text: 'frees locks early', tone: 'warn' };
     if (!params.logsFirst) return { text: 'votes before logging', tone: 'warn' };
-    return params.decidesAlone ? { text: 'decides alone', tone: 'warn' } : undefined;
+    return params.decidesAlone ? { text: 'heuristic abort', tone: 'warn' } : undefined;
   };
   const tones = lockTones(state);
   return {
     headline: {
       value: inDoubt,
-      unit: 'undecided',
+      unit: 'in doubt',
       help: 'transactions this participant voted for without knowing the decision',
     },
     chip: chip(),
     meters: [
       {
-        label: 'wait for a lock',
+        label: 'lock waits',
         text: String(waiting),
         tone: waiting > 2 ? 'bad' : waiting > 0 ? 'warn' : 'calm',
       },

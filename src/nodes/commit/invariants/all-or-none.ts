@@ -18,9 +18,10 @@ const WATCHED = 2000;
 /** The central invariant of atomic commit. */
 export const invariant = defineInvariant<Memo>({
   id: 'all-or-none',
-  title: 'All or none',
+  title: 'Atomicity',
   explain:
-    'When one node has committed a transaction, no other node aborts it: neither a participant nor the coordinator, which told the client.',
+    'All or none: when one node has committed a transaction, no other node aborts it: neither a participant ' +
+'nor the coordinator, which responded to the client.',
   on: ['state'],
   init: () => ({
     seen: new Map<number, number>(),

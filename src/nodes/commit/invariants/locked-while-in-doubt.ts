@@ -7,7 +7,7 @@ export const invariant = defineInvariant<{ most: number }>({
   id: 'locked-while-in-doubt',
   title: 'Data in doubt stays locked',
   explain:
-    'A participant that has voted yes keeps its data locked until it knows the decision, so that nobody builds on a change that may still be undone.',
+    'A participant that has voted yes keeps its data locked until it knows the decision, so that nobody builds on a change that may still be rolled back.',
   on: ['state'],
   init: () => ({ most: 0 }),
   check: (memo, world, only) => {

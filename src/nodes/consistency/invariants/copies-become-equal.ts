@@ -23,9 +23,9 @@ interface Replica extends Pick<PeerReplicaState, 'asked'> {
  */
 export const invariant = defineInvariant<Memo>({
   id: 'copies-become-equal',
-  title: 'Copies become equal',
+  title: 'Replicas converge',
   explain:
-    'When writes have stopped and every replica has since asked every other one, all replicas hold the same values.',
+    'When writes have stopped and every replica has since synced with every other one, all replicas hold the same values.',
   on: ['state'],
   init: () => ({
     wrote: new Map<string, { stamp: number; atUs: number }>(),
@@ -50,8 +50,8 @@ export const invariant = defineInvariant<Memo>({
   blames,
   holds: ({ compared }) =>
     compared === 0
-      ? 'Judged when writes stop: then all copies must become equal.'
-      : `Writes stopped, and the copies were equal. Comparisons: ${compared}.`,
+      ? 'Checked when writes stop: then all replicas must converge.'
+      : `Writes stopped, and the replicas converged. Comparisons: ${compared}.`,
 });
 
 function replicaAt(node: SeenNode): Replica | null {

@@ -13,9 +13,9 @@ interface Memo {
 /** Sessions may see some anomalies, but never those that their model forbids. */
 export const invariant = defineInvariant<Memo>({
   id: 'sessions-get-their-model',
-  title: 'Sessions get what the model promises',
+  title: 'Sessions get their consistency model',
   explain:
-    'Every answer to a session fits the consistency model, given all earlier answers to this session and to others.',
+    'Every response to a session fits the consistency model, given all earlier responses to this session and to others.',
   on: ['state'],
   init: () => ({ checked: 0, trail: createTrail() }),
   check: (memo, world, only) => {
@@ -25,7 +25,7 @@ export const invariant = defineInvariant<Memo>({
     }
   },
   blames,
-  holds: () => 'Nobody was told anything that the model forbids.',
+  holds: () => 'No response violated the model.',
 });
 
 function look(memo: Memo, { findings }: RoamingClientState['durable'], model: Model): void {

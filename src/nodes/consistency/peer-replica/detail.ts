@@ -16,19 +16,19 @@ function noteOf({ node, names, shows }: Watched, visit: Visit, had: number, got:
   const { first, then, isHarmed: isImpacted, waitedUs } = visit;
   const [mine, read] = [valueWords(names, had), got > 0 ? valueWords(names, got) : 'nothing'];
   if (node.id === then.replica && isImpacted) {
-    const words = [`answered ${read}: it did not have ${mine} yet`, `answered ${read}`];
+    const words = [`returned ${read}: it did not have ${mine} yet`, `returned ${read}`];
     return { from: got || had, to: got || had, words, stress: 'hurts' };
   }
   if (node.id === then.replica && node.id !== first.replica) {
     const over = { from: got, to: got };
-    if (waitedUs === 0) return { ...over, words: [`answered ${read}`] };
+    if (waitedUs === 0) return { ...over, words: [`returned ${read}`] };
     if (shows.includes('wait'))
       return {
         ...over,
         words: [`you waited ${lasting(waitedUs)} until ${mine} came`, 'you waited'],
         stress: 'warns',
       };
-    return { ...over, words: [`it waited for your ${mine}, and only then answered`, `waited for ${mine}`] };
+    return { ...over, words: [`it waited for your ${mine}, and only then replied`, `waited for ${mine}`] };
   }
   const words = [
     first.kind === 'write'

@@ -137,13 +137,13 @@ function summary({ durable, held, waiting }: PeerReplicaState): NodeSummary {
   return {
     headline: {
       value: { metric: 'served', stat: 'rate' },
-      unit: 'answers/s',
+      unit: 'req/s',
       help: 'reads and writes served',
     },
     chip:
       waiting.length > 0
-        ? { text: `${waiting.length} waiting`, tone: 'warn' }
-        : { text: holds > 0 ? `holds ${holds} back` : 'nobody waits', tone: 'muted' },
+        ? { text: `${waiting.length} blocked`, tone: 'warn' }
+        : { text: holds > 0 ? `holds ${holds} back` : 'none blocked', tone: 'muted' },
     meters: Array.from({ length: KEYS_SHOWN }, (_, key) => ({
       label: `key ${key}`,
       text: String(latest.get(key)?.value ?? '–'),
@@ -207,10 +207,10 @@ export const kind = defineNode({
   narration: {
     explains: ({ count, isGone, it, me }) =>
       count('waited') > 0 && (isGone ? it !== me : it === '')
-        ? 'a replica does not answer until it has the writes that the client needs'
+        ? 'a replica does not respond until it has the writes that the client needs'
         : null,
   },
-  unaffectedBy: { slow: 'answers from memory, which takes no time here' },
+  unaffectedBy: { slow: 'responds from memory, which takes no time here' },
   steps: {
     messages: { pull: 'request for missing writes' },
     events: { pull: '{me} asks the other replicas for their writes' },

@@ -20,12 +20,12 @@ export const peerReplicaParams = {
     title: 'Apply writes at once',
     help: 'A replica applies a write without waiting for the writes it depends on.',
     default: false,
-    breaks: 'an answer can be visible before its question',
+    breaks: 'a reply can be visible before its question',
   }),
   lastComerWins: onOff({
     title: 'Last arrival wins',
     help: 'A replica keeps the write that arrived last, not the write that was made last.',
     default: false,
-    breaks: 'writes arrive at the replicas in different orders, so the copies stay different for ever',
+    breaks: 'writes arrive at the replicas in different orders, so they stay diverged for ever',
   }),
 };

@@ -74,11 +74,11 @@ function arrows(seen: Clients): Arrow[] {
   const copy: Arrow = {
     from: first.replica,
     to: then.replica,
-    text: `copy of ${had}`,
+    text: `sync of ${had}`,
     look: 'asks',
     across: 0.6,
     ...(isImpacted
-      ? { fate: 'on-its-way', note: 'was still on its way|on its way' }
+      ? { fate: 'on-its-way', note: 'was still in flight|in flight' }
       : { note: waitedUs > 0 ? `came after ${lasting(waitedUs)}|came late` : 'came in time' }),
   };
   return [

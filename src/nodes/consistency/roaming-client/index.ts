@@ -170,11 +170,11 @@ function summary({ durable, avoided }: RoamingClientState, { model }: ClientCont
   const broken = GUARANTEES.filter((one) => promises(model, one) && counts[one] > 0).length;
   const title = titleOf(model);
   return {
-    headline: { value: { metric: 'answered', stat: 'rate' }, unit: '/s', help: 'operations answered' },
+    headline: { value: { metric: 'answered', stat: 'rate' }, unit: '/s', help: 'successful operations' },
     chip: { text: broken > 0 ? `not ${title}` : title, tone: broken > 0 ? 'bad' : 'good' },
     meters: [
-      { label: 'in progress', text: String(durable.open.filter((one) => one !== null).length) },
-      { label: 'answer', text: { metric: 'responseTimeMs', stat: 'mean' }, unit: 'ms' },
+      { label: 'in flight', text: String(durable.open.filter((one) => one !== null).length) },
+      { label: 'latency', text: { metric: 'responseTimeMs', stat: 'mean' }, unit: 'ms' },
       { label: 'avoids', text: avoided.size > 0 ? [...avoided.keys()].join(', ') : 'none' },
     ],
   };
@@ -216,7 +216,7 @@ export const kind = defineNode({
   data: READS_AND_WRITES,
   params: roamingClientParams,
   metrics: {
-    answered: counter('operations', 'operations with a successful answer', 'more'),
+    answered: counter('operations', 'successful operations', 'more'),
     failed: counter('operations', 'operations that had no effect', 'less'),
     unknown: counter('operations', 'writes whose result is unknown', 'less'),
     readYourWrites: counter('operations', 'reads that missed an earlier write of the same session', 'less'),
@@ -230,9 +230,9 @@ export const kind = defineNode({
       'operations that found writes of one session out of order',
       'less',
     ),
-    writesFollowReads: counter('operations', 'operations that found an answer without its question', 'less'),
+    writesFollowReads: counter('operations', 'operations that found a reply without its question', 'less'),
     oneOrder: counter('operations', 'operations that contradict a single order of all operations', 'less'),
-    withinBound: counter('reads', 'reads whose value was out of date for longer than the bound', 'less'),
+    withinBound: counter('reads', 'reads whose value was stale for longer than the bound', 'less'),
     newest: counter(
       'operations',
       'operations that missed a value that was known before they started',

@@ -21,7 +21,7 @@ export const roamingClientParams = {
     help: 'What is guaranteed to each session, whichever replica it uses.',
     restarts: true,
     options: [
-      { value: 'eventual', title: 'eventual', help: 'all copies become equal after writes and faults stop' },
+      { value: 'eventual', title: 'eventual', help: 'all replicas converge after writes and faults stop' },
       { value: 'readYourWrites', title: 'read your writes', help: 'a session sees its own earlier writes' },
       {
         value: 'monotonicReads',
@@ -36,23 +36,23 @@ export const roamingClientParams = {
       {
         value: 'writesFollowReads',
         title: 'writes follow reads',
-        help: 'no replica has an answer without its question',
+        help: 'no replica has a reply without its question',
       },
       {
         value: 'bounded',
         title: 'bounded staleness',
-        help: 'no read is out of date for longer than the bound',
+        help: 'no read is stale for longer than the bound',
       },
       { value: 'causal', title: 'causal', help: 'all four session guarantees together' },
       {
         value: 'sequential',
         title: 'sequential',
-        help: 'all writes have one order, and any replica can answer reads',
+        help: 'all writes have one total order, and any replica can serve reads',
       },
       {
         value: 'linearizable',
         title: 'linearizable',
-        help: 'the primary answers all requests and always has the newest value',
+        help: 'the primary serves all requests and always has the newest value',
       },
     ],
     default: 'causal',
@@ -64,13 +64,13 @@ export const roamingClientParams = {
     options: [
       {
         value: 'token',
-        title: 'a token',
+        title: 'a session token',
         help: 'the session sends what it has seen; the replica waits until it has the same data',
       },
       {
         value: 'sticky',
-        title: 'the same replica',
-        help: 'the session keeps its replica as long as the replica answers',
+        title: 'a sticky session',
+        help: 'the session keeps its replica as long as the replica responds',
       },
       {
         value: 'primary',
@@ -83,12 +83,12 @@ export const roamingClientParams = {
     advice: [
       {
         is: ['sticky'],
-        says: 'This works only while the replica is up. Other sessions can still see an answer before its question.',
+        says: 'This works only while the replica is up. Other sessions can still see a reply before its question.',
       },
     ],
   }),
   boundMs: int({
-    title: 'Bound',
+    title: 'Staleness bound',
     help: 'A read sees every write that is older than this.',
     unit: 'ms',
     min: 1,
@@ -100,8 +100,8 @@ export const roamingClientParams = {
   ...sessionParams,
   keys: keysParam,
   moveRatio: real({
-    title: 'Replica changes',
-    help: 'Share of operations for which a session uses another replica than before.',
+    title: 'Replica switch rate',
+    help: 'Fraction of operations for which a session uses another replica than before.',
     unit: '',
     min: 0,
     max: 1,
@@ -109,7 +109,7 @@ export const roamingClientParams = {
   }),
   timeoutMs: int({
     title: 'Timeout',
-    help: 'How long a session waits for an answer. A write without an answer may still have happened.',
+    help: 'How long a session waits for a response. A write that times out may still have been applied.',
     unit: 'ms',
     min: 1,
     max: 600_000,

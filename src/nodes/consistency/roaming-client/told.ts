@@ -78,10 +78,10 @@ const TITLES: Readonly<Record<Guarantee, readonly [title: string, help: string]>
   readYourWrites: ['Read your writes', 'A session sees its own earlier writes.'],
   monotonicReads: ['Monotonic reads', 'A session never reads an older value than before.'],
   monotonicWrites: ['Monotonic writes', 'All replicas apply the writes of a session in their order.'],
-  writesFollowReads: ['Writes follow reads', 'An answer is never visible without its question.'],
-  oneOrder: ['One order for all', 'One order of all operations explains the results of every session.'],
-  withinBound: ['Within the bound', 'No read is out of date for longer than the bound.'],
-  newest: ['Always the newest', 'Each operation sees every value that was known before it started.'],
+  writesFollowReads: ['Writes follow reads', 'A reply is never visible without its question.'],
+  oneOrder: ['Total order', 'One order of all operations explains the results of every session.'],
+  withinBound: ['Bounded staleness', 'No read is stale for longer than the bound.'],
+  newest: ['Real-time order', 'Each operation sees every value that was known before it started.'],
 };
 
 /** The most anomalies per guarantee that a view gets. */

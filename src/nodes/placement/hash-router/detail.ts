@@ -17,7 +17,7 @@ const OVERFULL = 1.8;
 function head({ state: { layout }, params }: Router): Pick<CardDetail, 'setting' | 'said'> {
   const rules: Partial<Record<string, string>> = {
     modulo: `owner = hash modulo ${layout.ids.length}`,
-    ring: `a ring: each node has ${counted(params.virtualNodes, 'part')} of it`,
+    ring: `a ring: ${counted(params.virtualNodes, 'virtual node')} each`,
   };
   return { setting: rules[params.scheme] ?? `owner by ${params.scheme}`, said: NO_NUMBER };
 }
@@ -58,13 +58,13 @@ function captionOf(
   const moved = counts.reduce((sum, one) => sum + one.moved, 0);
   if (most > OVERFULL * mean) {
     const words = `One node has ${most} keys`;
-    return { words: [`${words}, where ${Math.round(mean)} would be fair`, words], stress: 'warns' };
+    return { words: [`${words}, where ${Math.round(mean)} would be even`, words], stress: 'warns' };
   }
   if (moved === 0)
     return { words: ['Each node caches the keys that it owns. A dot is a key.', 'A dot is a key'] };
   const words = `${counted(moved, 'key')} moved`;
   if (moved > (mean * counts.length) / 2)
-    return { words: [`${words}, and each must be loaded again`, words], stress: 'hurts' };
+    return { words: [`${words}, and each must be reloaded`, words], stress: 'hurts' };
   return {
     words: [
       `Only ${words}. The other ${Math.round(mean * counts.length) - moved} stay where they are.`,

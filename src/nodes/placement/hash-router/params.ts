@@ -33,7 +33,7 @@ const schemeParams = {
       {
         value: 'ring',
         title: 'ring',
-        help: 'the owner of the next point clockwise from the hash of the key',
+        help: 'the owner of the next virtual node clockwise from the hash of the key',
       },
       { value: 'rendezvous', title: 'rendezvous', help: 'the node with the highest score for the key' },
       {
@@ -55,18 +55,18 @@ const schemeParams = {
     default: 'ring',
   }),
   virtualNodes: int({
-    title: 'Points per node',
-    help: 'Number of points that each node has on the ring (virtual nodes).',
-    unit: 'points',
+    title: 'Virtual nodes',
+    help: 'Number of virtual nodes of each node: its positions on the ring.',
+    unit: 'vnodes',
     min: 1,
     max: 1000,
     default: 100,
-    high: 'more points need memory and hardly improve the balance.',
+    high: 'more virtual nodes need memory and hardly improve the balance.',
     logScale: true,
     when: onRing,
   }),
   hash: choice({
-    title: 'Hash',
+    title: 'Hash function',
     help: 'The function that turns names into positions.',
     options: [
       { value: 'murmur3', title: 'Murmur3', help: 'fast; distributes similar names well' },
@@ -107,8 +107,8 @@ const schemeParams = {
     when: { param: 'scheme', is: ['ring', 'rendezvous', 'maglev'] },
   }),
   pointsByPosition: onOff({
-    title: 'Name points by position',
-    help: 'Ring points are named after the position of a node in the list, not after its id.',
+    title: 'Name virtual nodes by position',
+    help: 'Virtual nodes are named after the position of a node in the list, not after its id.',
     default: false,
     breaks: 'when a node leaves, keys also move between the other nodes',
     when: onRing,
@@ -117,8 +117,8 @@ const schemeParams = {
 
 const loadParams = {
   copies: int({
-    title: 'Copies',
-    help: 'Number of nodes that store each key. Any of them can answer a read.',
+    title: 'Replication factor',
+    help: 'Number of nodes that store each key. Any of them can serve a read.',
     unit: 'nodes',
     min: 1,
     max: 10,
@@ -127,10 +127,10 @@ const loadParams = {
     when: unbounded,
   }),
   nextPoints: onOff({
-    title: 'Copies on the next points',
-    help: 'Copies go to the owners of the next points, even if the same node owns several of them.',
+    title: 'Replicas on the next virtual nodes',
+    help: 'Replicas go to the owners of the next virtual nodes, even if the same node owns several of them.',
     default: false,
-    breaks: 'all copies of a key can be on one node',
+    breaks: 'all replicas of a key can be on one node',
     when: [onRing, unbounded],
   }),
   bound: choice({
@@ -141,7 +141,7 @@ const loadParams = {
       {
         value: 'inFlight',
         title: 'of requests in flight',
-        help: 'a node with too many requests passes them on',
+        help: 'a node with too many requests spills them to the next',
       },
       {
         value: 'keys',
@@ -173,7 +173,7 @@ const loadParams = {
   }),
   ejectAfter: int({
     title: 'Eject after',
-    help: 'After this number of failures in a row, a node is removed and other nodes get its keys. 0 never removes it.',
+    help: 'After this number of consecutive failures, a node is ejected and other nodes get its keys. 0 never ejects it.',
     unit: 'failures',
     min: 0,
     max: 1000,

@@ -22,7 +22,7 @@ export function summary({ nodes, layout, last }: HashRouterState, params: Params
   return {
     headline: {
       value: { metric: 'requests.arrived', stat: 'rate' },
-      unit: 'requests/s',
+      unit: 'req/s',
       help: 'requests forwarded per second',
     },
     chip: { text: `by ${titleOf(params.scheme)}`, tone: 'muted' },

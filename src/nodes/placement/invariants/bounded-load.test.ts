@@ -9,7 +9,7 @@ describe('no node is far above the mean', () => {
   it('and none is when requests in flight are bounded', () => {
     const { held, says } = standingAfter(ID, 10, { ...HOT, 'router.bound': 'inFlight' });
     expect(held).toBe(true);
-    expect(says).toMatch(/^\d{3} requests went to nodes that had room\.$/);
+    expect(says).toMatch(/^\d{3} requests went to nodes that had spare capacity\.$/);
   });
 
   it('and one is when keys are bounded instead', () => {

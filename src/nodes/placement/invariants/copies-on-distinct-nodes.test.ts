@@ -7,13 +7,13 @@ describe('copies are on different nodes', () => {
   it('and they are, on the next different nodes', () => {
     const { held, says } = standingAfter(ID, 5, { 'router.copies': 3 });
     expect(held).toBe(true);
-    expect(says).toMatch(/^Requests for keys with copies: \d{2,3}\. Each has them on different nodes\.$/);
+    expect(says).toMatch(/^Requests for keys with replicas: \d{2,3}\. Each has them on different nodes\.$/);
   });
 
   it('and not on the next points', () => {
     const { held, says } = standingAfter(ID, 5, { 'router.copies': 3, 'router.nextPoints': true });
     expect(held).toBe(false);
-    expect(says).toMatch(/^The 3 copies of key-\d+ are on node-\d( and node-\d)? alone\.$/);
+    expect(says).toMatch(/^The 3 replicas of key-\d+ are on node-\d( and node-\d)? alone\.$/);
   });
 
   it('and asks for no more nodes than there are', () => {
@@ -28,7 +28,7 @@ describe('copies are on different nodes', () => {
       const knobs = { 'router.copies': copies, 'router.bound': bound, 'router.nextPoints': true };
       const { held, says } = standingAfter(ID, 5, knobs);
       expect(held).toBe(true);
-      expect(says).toContain('copies: 0.');
+      expect(says).toContain('replicas: 0.');
     }
   });
 });

@@ -7,8 +7,8 @@ import { keyOf, routerSending } from './support/hash-router';
 /** Copies on the same node are lost together. */
 export const invariant = defineInvariant<{ asked: number }>({
   id: 'copies-on-distinct-nodes',
-  title: 'Copies are on different nodes',
-  explain: 'The copies of a key are on different nodes, as long as there are enough nodes.',
+  title: 'Replicas are on distinct nodes',
+  explain: 'The replicas of a key are on different nodes, as long as there are enough nodes.',
   on: ['send'],
   init: () => ({ asked: 0 }),
   observe: (memo, entry, world) => {
@@ -24,8 +24,8 @@ export const invariant = defineInvariant<{ asked: number }>({
       (place) => ids[place],
     );
     if (new Set(holders).size < Math.min(Number(copies), ids.length)) {
-      memo.broken ||= `The ${counted(Number(copies), 'copy', 'copies')} of ${name} are on ${[...new Set(holders)].join(' and ')} alone.`;
+      memo.broken ||= `The ${counted(Number(copies), 'replica')} of ${name} are on ${[...new Set(holders)].join(' and ')} alone.`;
     }
   },
-  holds: ({ asked }) => `Requests for keys with copies: ${asked}. Each has them on different nodes.`,
+  holds: ({ asked }) => `Requests for keys with replicas: ${asked}. Each has them on different nodes.`,
 });

@@ -9,7 +9,7 @@ describe('only keys that must move, move', () => {
   it.each(['ring', 'rendezvous'])('and they do under %s', (scheme) => {
     const { held, says } = standingAfter(ID, 4, { 'router.scheme': scheme }, changes);
     expect(held).toBe(true);
-    expect(says).toMatch(/^Changes of nodes: 3\. They moved \d+ keys, each for a reason\.$/);
+    expect(says).toMatch(/^Membership changes: 3\. They moved \d+ keys, none unnecessarily\.$/);
   });
 
   it.each([
@@ -36,7 +36,7 @@ describe('only keys that must move, move', () => {
   it('and other rules are no change of nodes', () => {
     const { held, says } = standingAfter(ID, 4, {}, ['2s set router.scheme modulo']);
     expect(held).toBe(true);
-    expect(says).toContain('Changes of nodes: 0.');
+    expect(says).toContain('Membership changes: 0.');
   });
 
   it('and a single key that moves for nothing is enough', () => {

@@ -14,7 +14,7 @@ interface Memo {
 /** Consistent hashing moves few keys. A layout never changes, so the invariant can keep it without a copy. */
 export const invariant = defineInvariant<Memo>({
   id: 'only-needed-keys-move',
-  title: 'Only keys that must move, move',
+  title: 'Key movement is minimal',
   explain: 'When nodes join or leave, a key moves only if its node has left or if a new node takes it.',
   on: ['node', 'log'],
   init: () => ({ known: new Map<string, Layout>(), changes: 0, moved: 0 }),
@@ -27,7 +27,7 @@ export const invariant = defineInvariant<Memo>({
     }
   },
   holds: ({ changes, moved }) =>
-    `Changes of nodes: ${changes}. They moved ${counted(moved, 'key')}, each for a reason.`,
+    `Membership changes: ${changes}. They moved ${counted(moved, 'key')}, none unnecessarily.`,
 });
 
 function compare(memo: Memo, before: Layout, after: Layout): void {

@@ -21,7 +21,7 @@ export function standingAfter(
 ): { held: boolean; brokenAtSec: number; says: string } {
   const { sim } = runFor(lab, seconds, { knobs, inputs });
   const standing = invariantStatuses(sim).find((one) => one.id === id);
-  if (!standing) throw new Error(`The lab has no promise called ${id}.`);
+  if (!standing) throw new Error(`The lab has no invariant called ${id}.`);
   const { brokenAtUs, says } = standing;
   return { held: brokenAtUs < 0, brokenAtSec: brokenAtUs / 1_000_000, says };
 }

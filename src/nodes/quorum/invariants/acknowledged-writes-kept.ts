@@ -34,7 +34,7 @@ interface Memo {
 /** The meaning of an acknowledgement. Different clocks, failed disks and quorums that do not overlap break it. */
 export const invariant = defineInvariant<Memo>({
   id: 'acknowledged-writes-kept',
-  title: 'Acknowledged writes are kept',
+  title: 'Acknowledged writes are durable',
   explain:
     'An acknowledged write stays on a disk until a write replaces it that came later or at the same time. With siblings, the writer of the replacement must have seen it.',
   on: ['send', 'deliver', 'work', 'node'],

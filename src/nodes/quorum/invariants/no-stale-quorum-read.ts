@@ -28,7 +28,7 @@ interface Memo {
 /** The guarantee of R + W > N, while clocks agree, disks do not fail, and no stand-in counts. */
 export const invariant = defineInvariant<Memo>({
   id: 'no-stale-quorum-read',
-  title: 'Reads find the newest write',
+  title: 'Reads see the newest write',
   explain:
     'A read returns the newest write that had been acknowledged to any client when the read began, or one that came later or at the same time.',
   on: ['send', 'deliver'],
@@ -54,7 +54,7 @@ export const invariant = defineInvariant<Memo>({
     else judge(memo, exchange, begunUs, versions, from);
   },
   blames,
-  holds: ({ reads }) => `Reads answered: ${reads}. None was stale.`,
+  holds: ({ reads }) => `Reads served: ${reads}. None was stale.`,
 });
 
 function noteWritten(
@@ -102,6 +102,6 @@ function judge(
   if (!isStale) return;
   const found = valuesOf(versions).join(' and ') || 'nothing';
   const known = newest.lastDeletes ? 'a delete' : String(newest.lastValue);
-  memo.broken ||= `${from} told ${client} that key ${key} holds ${found}; ${known} had been acknowledged before the client asked.`;
+  memo.broken ||= `${from} told ${client} that key ${key} holds ${found}; ${known} had been acknowledged before the read began.`;
   blameTimes(memo.trail, memo.ackedUs.get(newest.lastValue) ?? newest.ackedUs);
 }

@@ -26,7 +26,7 @@ interface Memo {
  */
 export const invariant = defineInvariant<Memo>({
   id: 'no-write-replaced-unseen',
-  title: 'No write is replaced unseen',
+  title: 'No write is silently overwritten',
   explain:
     'In a store that accepts writes on both sides of a partition, an acknowledged write stays until it is replaced by somebody who knew of it: the writer of a newer value, or whoever resolved the conflict.',
   on: ['reply', 'work'],
@@ -49,7 +49,7 @@ export const invariant = defineInvariant<Memo>({
     memo.stirred = false;
   },
   blames,
-  holds: ({ acknowledged }) => `Writes acknowledged: ${acknowledged}. None was replaced unseen.`,
+  holds: ({ acknowledged }) => `Writes acknowledged: ${acknowledged}. None was silently overwritten.`,
 });
 
 function goesOn({ params }: SeenNode): boolean {
@@ -64,7 +64,7 @@ function lookForOwed(memo: Memo, world: SeenWorld): void {
     if (isOnDisks(disks, key, version)) return true;
     const there = versionsThere(world, store, key);
     if (!there.some(({ context }) => countIn(context, version.node) >= version.count)) {
-      memo.broken ||= `Key ${key}: ${version.value} was acknowledged, and what took its place knew nothing of it.`;
+      memo.broken ||= `Key ${key}: ${version.value} was acknowledged, and was overwritten by a write that had not seen it.`;
       blame(memo.trail, world, ...[version, ...there].map(({ value }) => value));
     }
     return false;

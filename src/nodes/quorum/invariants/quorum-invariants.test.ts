@@ -27,14 +27,14 @@ describe('reads find the newest write', () => {
   it('with quorums that overlap', () => {
     const { held, says } = standing(fresh, {});
     expect(held).toBe(true);
-    expect(says).toMatch(/^Reads answered: \d{3}\. None was stale\.$/);
+    expect(says).toMatch(/^Reads served: \d{3}\. None was stale\.$/);
   });
 
   it('and not with ONE and ONE', () => {
     const { held, says } = standing(fresh, { node: LOOSE });
     expect(held).toBe(false);
     expect(says).toMatch(
-      /^s\d told c\d that key 0 holds (nothing|\d+); \d+ had been acknowledged before the client asked\.$/,
+      /^s\d told c\d that key 0 holds (nothing|\d+); \d+ had been acknowledged before the read began\.$/,
     );
   });
 });

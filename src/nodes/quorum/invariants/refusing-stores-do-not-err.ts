@@ -41,9 +41,9 @@ const picture: Picture<Scoreboard, Memo> = {
 
 export const invariant = defineInvariant<Memo>({
   id: 'refusing-stores-do-not-err',
-  title: 'Stores that refuse give no wrong answers',
+  title: 'Stores that reject stay consistent',
   explain:
-    'The answers of a store that refuses requests during a partition are linearizable: one order of all operations explains them. Answers that it marks as possibly stale do not count.',
+    'The responses of a store that rejects requests during a partition are linearizable: one order of all operations explains them. Responses that it marks as possibly stale do not count.',
   on: ['reply', 'call', 'node'],
   init: () => ({ scores: createScores(), trail: createTrail() }),
   check: (memo, world, only) => {
@@ -54,7 +54,7 @@ export const invariant = defineInvariant<Memo>({
   blames,
   holds: ({ scores }) => {
     const asked = [...scores.clients.values()].reduce((sum, one) => sum + one.asked, 0);
-    return `Operations counted: ${asked}. None errs where it must not.`;
+    return `Operations counted: ${asked}. None violates linearizability.`;
   },
   picture,
 });

@@ -36,7 +36,7 @@ describe('advice on quorums', () => {
   it('says what R + W > N does not promise', () => {
     expect(adviceFor({ readRepair: 'off' }).readRepair).toMatch(/still not linearizable/);
     expect(adviceFor({ handoff: 'sloppy' }).handoff).toMatch(/guarantees nothing/);
-    expect(adviceFor({ readLevel: 'one', writeLevel: 'all' }).readLevel).toMatch(/in progress/);
+    expect(adviceFor({ readLevel: 'one', writeLevel: 'all' }).readLevel).toMatch(/in flight/);
     expect(adviceFor({ readLevel: 'all', writeLevel: 'one' }).writeLevel).toMatch(/accept writes/);
     expect(counted(3, 1).writeCount).toMatch(/accept writes/);
     expect(counted(3, 1, { conflicts: 'vectorClocks' }).writeCount).toBeUndefined();

@@ -35,7 +35,7 @@ export function isSuspect(ctx: QuorumContext, { suspects }: QuorumNodeState, nod
 export function suspect(ctx: QuorumContext, state: QuorumNodeState, node: string): void {
   if (!state.silent.has(node)) state.silent.set(node, { sinceUs: ctx.nowUs, givenUp: false });
   if (ctx.params.suspectForMs === 0) return;
-  if (!isSuspect(ctx, state, node)) ctx.log(`stopped asking ${node}`, { about: node });
+  if (!isSuspect(ctx, state, node)) ctx.log(`marks ${node} as down`, { about: node });
   state.suspects.set(node, ctx.nowUs + ctx.params.suspectForMs * US_PER_MS);
 }
 
@@ -65,7 +65,7 @@ export function writesHintsFor(ctx: QuorumContext, state: QuorumNodeState, node:
   if (hintWindowMs === 0 || silence === undefined) return true;
   if (ctx.nowUs - silence.sinceUs <= hintWindowMs * US_PER_MS) return true;
   if (!silence.givenUp)
-    ctx.log(`stores no more hints for ${node}: it has not answered for too long`, { about: node });
+    ctx.log(`stores no more hints for ${node}: it has not responded for too long`, { about: node });
   silence.givenUp = true;
   return false;
 }

@@ -14,7 +14,7 @@ const RULES: Readonly<Record<QuorumParams['whenSplit'], string>> = {
   goOn: 'Available (AP)|AP',
   majority: 'Consistent (CP)|CP',
   readOnly: 'Writes need a majority',
-  stop: 'CA: needs all copies',
+  stop: 'CA: needs all nodes',
 };
 
 function takenBy(node: SeenNode) {
@@ -24,13 +24,13 @@ function takenBy(node: SeenNode) {
 
 function actionOf({ node, params }: Node, isMinority: boolean): LogStep {
   const taken = takenBy(node);
-  if (taken === 'markedReads') return { text: 'Only reads', state: 'waits' };
+  if (taken === 'markedReads') return { text: 'Read-only', state: 'waits' };
   if (taken === 'nothing')
-    return { text: isMinority ? 'Minority: refuses|It refuses' : 'It refuses', state: 'waits' };
-  if (!isSplit(node)) return { text: 'It answers', state: 'settled' };
+    return { text: isMinority ? 'Minority: rejects|It rejects' : 'It rejects', state: 'waits' };
+  if (!isSplit(node)) return { text: 'It serves', state: 'settled' };
   return params.whenSplit === 'goOn'
-    ? { text: 'Answers anyway|It answers', state: 'settled' }
-    : { text: 'Majority: answers|It answers', state: 'good' };
+    ? { text: 'Serves anyway|It serves', state: 'settled' }
+    : { text: 'Majority: serves|It serves', state: 'good' };
 }
 
 function entriesOf(seen: Node, sides: readonly Side[]): LogEntry[] {
@@ -44,16 +44,16 @@ function entriesOf(seen: Node, sides: readonly Side[]): LogEntry[] {
   const held: LogEntry = {
     at: 1,
     text: sharedWordsFor(seen, own),
-    end: isBehind ? 'old copy' : 'its copy',
+    end: isBehind ? 'stale' : 'its value',
     state,
   };
   if (writer?.server === node.id && writer.wrote?.outcome !== 'ok') {
     const text = sharedWordsFor(seen, writtenBy(writer.wrote));
-    const end = writer.wrote?.outcome === 'failed' ? 'refused' : 'in doubt';
+    const end = writer.wrote?.outcome === 'failed' ? 'rejected' : 'in doubt';
     return [...(isBehind ? [] : [held]), { at: 2, text, end, state: 'waits' }];
   }
   if (!isBehind) return [held];
-  const end = isSplit(node) ? 'missing' : 'on its way';
+  const end = isSplit(node) ? 'missing' : 'in flight';
   return [held, { at: 2, text: sharedWordsFor(seen, newest), end, state: isServed ? 'gap' : 'due' }];
 }
 

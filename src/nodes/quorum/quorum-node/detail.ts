@@ -34,7 +34,7 @@ function loopsOf({ node, names }: Node, { read, write, isStale }: SeenRead): Log
     loops.left = { text: `write ${wordsFor(names, write.value)}|write`, state: 'fresh' };
   if (read.replicas.includes(node.id))
     loops.right = read.hasFailed
-      ? { text: 'read refused|refused', state: 'waits' }
+      ? { text: 'read rejected|rejected', state: 'waits' }
       : { text: `read ${wordsFor(names, read.value)}|read`, state: isStale ? 'harm' : 'good' };
   return loops;
 }
@@ -49,17 +49,17 @@ function noteOf({ node, params, world }: Node, { read, write, isStale }: SeenRea
     if (read.server === node.id)
       return note(
         'warns',
-        `a read needs ${needsOf(params)[0]} copies, and it reaches too few`,
-        'too few copies',
+        `a read needs ${needsOf(params)[0]} replicas; it reaches too few`,
+        'no quorum',
       );
     const server = world.nodes.find(({ id }) => id === read.server);
     const isSilent = server && stateOf(server, QUORUM_NODE)?.silent.has(node.id);
-    return isSilent ? note('calm', `${read.server} cannot reach this copy`) : undefined;
+    return isSilent ? note('calm', `${read.server} cannot reach this replica`) : undefined;
   }
   if (!read.replicas.includes(node.id)) return undefined;
-  if (isStale) return note('hurts', 'no overlap: the write is on another copy', 'no overlap');
+  if (isStale) return note('hurts', 'no overlap: another replica has the write', 'no overlap');
   return write?.replicas.includes(node.id)
-    ? note('calm', 'overlap: the read meets the write', 'overlap')
+    ? note('calm', 'overlap: the read sees the write', 'overlap')
     : undefined;
 }
 
@@ -72,15 +72,15 @@ function copy(seen: Node): LogRows | null {
         loops: loopsOf(seen, followed),
         note: noteOf(seen, followed),
       }
-    : { entries: [], empty: 'no read of this user has come of late|no recent read' };
+    : { entries: [], empty: 'no recent read by this user|no recent read' };
   return { is: 'log', form: 'row', group: seen.params.group, rows: [row], most: 1 };
 }
 
 function head({ params, node }: Node) {
   if (detectsSplits(node)) return { said: NO_NUMBER };
   const [[r, w], n] = [needsOf(params), String(params.replicas)];
-  if (r !== w) return { setting: `a write needs ${w} of ${n} copies, a read ${r}`, said: NO_NUMBER };
-  return { setting: `${r} of ${n} must answer`, said: NO_NUMBER };
+  if (r !== w) return { setting: `a write needs ${w} of ${n} replicas, a read ${r}`, said: NO_NUMBER };
+  return { setting: `${r} of ${n} must respond`, said: NO_NUMBER };
 }
 
 export const detail = defineDetail({

@@ -11,7 +11,7 @@ const levels = [
 
 const MISSES = 'R + W is not greater than N, so a read can miss the last write.';
 const UNDER_WAY =
-  'R is not more than half of N: one read can see a write in progress and the next read can miss it, even with repair.';
+  'R is not more than half of N: one read can see a write in flight and the next read can miss it, even with repair.';
 const TWO_SIDES =
   'W is not more than half of N: both sides of a network partition accept writes, and the later timestamp overwrites one of them.';
 const STAMPS = { param: 'conflicts', is: ['lastWriteWins'] };
@@ -30,18 +30,18 @@ const quorumParams = {
     restarts: true,
   }),
   replicas: int({
-    title: 'Replicas (N)',
+    title: 'Replication factor (N)',
     help: 'Number of nodes that store each key: the first ones on the ring.',
     unit: '',
     min: 1,
     max: 9,
     default: 3,
-    high: 'more than nine copies cost more than they help.',
+    high: 'more than nine replicas cost more than they help.',
     restarts: true,
   }),
   readLevel: choice({
-    title: 'Reads wait for',
-    help: 'Number of replicas that must answer before the client gets its result.',
+    title: 'Read consistency level',
+    help: 'Number of replicas that must respond before the client gets its result.',
     options: levels,
     default: 'quorum',
     advice: [
@@ -51,8 +51,8 @@ const quorumParams = {
     ],
   }),
   readCount: int({
-    title: 'Replicas of a read (R)',
-    help: 'Number of answers that a read waits for.',
+    title: 'Read quorum (R)',
+    help: 'Number of responses that a read waits for.',
     unit: '',
     min: 1,
     max: 9,
@@ -70,14 +70,14 @@ const quorumParams = {
     ],
   }),
   writeLevel: choice({
-    title: 'Writes wait for',
+    title: 'Write consistency level',
     help: 'Number of replicas that must store a write before the client gets its acknowledgement.',
     options: levels,
     default: 'quorum',
     advice: [{ is: ['one'], when: STAMPS, says: TWO_SIDES }],
   }),
   writeCount: int({
-    title: 'Replicas of a write (W)',
+    title: 'Write quorum (W)',
     help: 'Number of acknowledgements that a write waits for.',
     unit: '',
     min: 1,
@@ -97,7 +97,7 @@ const quorumParams = {
       {
         value: 'all',
         title: 'all replicas',
-        help: 'all replicas get the request, and the fastest answers count',
+        help: 'all replicas get the request, and the fastest responses count',
       },
       {
         value: 'needed',
@@ -108,13 +108,13 @@ const quorumParams = {
     default: 'all',
   }),
   conflicts: choice({
-    title: 'Conflicting versions',
-    help: 'What happens to versions that were written independently.',
+    title: 'Conflict resolution',
+    help: 'What happens to versions that were written concurrently.',
     options: [
       {
         value: 'lastWriteWins',
-        title: 'the later timestamp wins',
-        help: 'by the clocks of the coordinators',
+        title: 'last write wins',
+        help: 'the later timestamp wins, by the clocks of the coordinators',
       },
       {
         value: 'vectorClocks',
@@ -129,10 +129,10 @@ const quorumParams = {
 const healingParams = {
   readRepair: choice({
     title: 'Read repair',
-    help: 'When replicas with old data get the newest version that a read has found.',
+    help: 'When replicas with stale data get the newest version that a read has found.',
     options: [
-      { value: 'beforeReply', title: 'before the reply', help: 'the client waits until the repair is done' },
-      { value: 'afterReply', title: 'after the reply', help: 'the client does not wait for the repair' },
+      { value: 'beforeReply', title: 'blocking', help: 'the client waits until the repair is done' },
+      { value: 'afterReply', title: 'in the background', help: 'the client does not wait for the repair' },
       { value: 'off', title: 'off', help: 'reads repair no replicas' },
     ],
     default: 'beforeReply',
@@ -156,7 +156,7 @@ const healingParams = {
       },
       {
         value: 'sloppy',
-        title: 'stored by a substitute, and counts',
+        title: 'stored by a fallback node, and counts',
         help: 'a sloppy quorum: any N reachable nodes count',
       },
     ],
@@ -165,13 +165,13 @@ const healingParams = {
       {
         is: ['sloppy'],
         when: overlapping,
-        says: 'When substitutes count, R + W > N guarantees nothing: reads can miss the writes that substitutes have.',
+        says: 'When fallback nodes count, R + W > N guarantees nothing: reads can miss the writes that fallback nodes have.',
       },
     ],
   }),
   handoffEveryMs: int({
     title: 'Handoff interval',
-    help: 'How often a node tries to send stored writes to their owners.',
+    help: 'How often a node tries to send hints to their owners.',
     unit: 'ms',
     min: 10,
     max: 600_000,
@@ -182,7 +182,7 @@ const healingParams = {
   }),
   hintWindowMs: int({
     title: 'Hint window',
-    help: 'When a replica has not answered for this time, coordinators store no more hints for it until it answers again. Existing hints stay until they are sent. 0 sets no limit.',
+    help: 'When a replica has not responded for this time, coordinators store no more hints for it until it responds again. Existing hints stay until they are sent. 0 sets no limit.',
     unit: 'ms',
     min: 0,
     max: 600_000,
@@ -231,8 +231,8 @@ const timeParams = {
     logScale: true,
   }),
   suspectForMs: int({
-    title: 'Treated as down for',
-    help: 'How long a replica that did not answer gets no requests, unless it sends a message earlier. 0 switches this off.',
+    title: 'Marked down for',
+    help: 'How long a replica that did not respond gets no requests, unless it sends a message earlier. 0 switches this off.',
     unit: 'ms',
     min: 0,
     max: 600_000,
@@ -240,7 +240,7 @@ const timeParams = {
     logScale: true,
   }),
   writeTimeMs: real({
-    title: 'Disk write time',
+    title: 'Disk write latency',
     help: 'Mean time of one write. A replica writes one after the other and acknowledges a write when it is on disk.',
     unit: 'ms',
     min: 0,
@@ -248,7 +248,7 @@ const timeParams = {
     default: 2,
     logScale: true,
   }),
-  writeShape: shapeParam('Distribution of that time', 'constant'),
+  writeShape: shapeParam('Disk latency distribution', 'constant'),
 };
 
 const brokenRules = {
@@ -265,8 +265,8 @@ const brokenRules = {
     breaks: 'quorums rely on disks: after a restart, only W − 1 replicas have a write that W replicas had',
   }),
   clocksOnly: onOff({
-    title: 'Compare whole clocks',
-    help: 'Two independent writes through one coordinator look as if one followed the other.',
+    title: 'Version vectors without dots',
+    help: 'Two concurrent writes through one coordinator look as if one followed the other.',
     default: false,
     breaks: 'the first of the two writes is lost without a warning',
     when: { param: 'conflicts', is: ['vectorClocks'] },

@@ -14,11 +14,11 @@ export const splitParams = {
         title: 'all sides continue',
         help: 'all sides accept reads and writes and resolve conflicts later',
       },
-      { value: 'majority', title: 'the majority continues', help: 'all other sides refuse requests' },
+      { value: 'majority', title: 'the majority continues', help: 'all other sides reject requests' },
       {
         value: 'readOnly',
-        title: 'the minority only reads',
-        help: 'reads on the minority side are marked as possibly outdated; the same applies to two equal halves',
+        title: 'the minority is read-only',
+        help: 'reads on the minority side are marked as possibly stale; the same applies to two equal halves',
       },
       {
         value: 'stop',
@@ -40,7 +40,7 @@ export const splitParams = {
     when: looksForSplits,
   }),
   silenceMs: int({
-    title: 'Unreachable after',
+    title: 'Heartbeat timeout',
     help: 'A node that sends no heartbeat for this time is treated as unreachable.',
     unit: 'ms',
     min: 10,
@@ -52,7 +52,7 @@ export const splitParams = {
     advice: [
       {
         below: 500,
-        says: 'A late heartbeat looks like a partition, so nodes refuse requests without need.',
+        says: 'A late heartbeat looks like a partition, so nodes reject requests unnecessarily.',
       },
     ],
   }),

@@ -13,12 +13,12 @@ export function summary(state: QuorumNodeState, params: QuorumParams): NodeSumma
   return {
     headline: {
       value: { metric: 'coordinated', stat: 'rate' },
-      unit: 'requests/s',
+      unit: 'req/s',
       help: 'reads and writes coordinated per second',
     },
     chip: splitChip(state, params) ?? {
       text:
-        read === write ? `reads ${read} ${read === 1 ? 'copy' : 'copies'}` : `reads ${read}, writes ${write}`,
+        read === write ? `R = W = ${read}` : `R = ${read}, W = ${write}`,
       tone: read + write > n || split !== null ? 'muted' : 'warn',
     },
     meters: [
@@ -35,9 +35,9 @@ export function summary(state: QuorumNodeState, params: QuorumParams): NodeSumma
 }
 
 const TAKES: Readonly<Record<Taken, { says: string; tone: Tone }>> = {
-  all: { says: 'answers', tone: 'calm' },
-  markedReads: { says: 'reads only', tone: 'warn' },
-  nothing: { says: 'refuses', tone: 'bad' },
+  all: { says: 'serves', tone: 'calm' },
+  markedReads: { says: 'read-only', tone: 'warn' },
+  nothing: { says: 'rejects', tone: 'bad' },
 };
 
 /** The behaviour of this side during a partition; null without a partition, or without detection. */
@@ -56,7 +56,7 @@ function lastMeter(
     const waiting = conflicts.length;
     return { label: 'conflicts', text: String(waiting), tone: waiting > 0 ? 'warn' : 'calm' };
   }
-  if (split !== null) return { label: 'refused', text: { metric: 'refusedSplit', stat: 'rate' }, unit: '/s' };
+  if (split !== null) return { label: 'rejected', text: { metric: 'refusedSplit', stat: 'rate' }, unit: '/s' };
   return { label: 'disk queue', text: String(disk.queue.length) };
 }
 
@@ -96,12 +96,12 @@ export function explains({
   facesClients,
 }: FaultContext<QuorumNodeState, QuorumParams>): string | null {
   if (state?.split?.side.length === 1 && takenNow(state, params) === 'all')
-    return '{me} answers alone, with old data';
+    return '{me} responds alone, with stale data';
   if (!isGone || state?.split !== null || state.silent.size !== 1 || !state.silent.has(it)) return null;
   const n = replicaCount(state, params);
   const { read, write } = needsOf(params, n);
   const needed = Math.max(read, write);
   return needed < n
-    ? `${facesClients ? 'clients' : 'callers'} still try {it} now and then; all other servers answer, since ${needed} of ${counted(n, 'copy is', 'copies are')} enough`
+    ? `${facesClients ? 'clients' : 'callers'} still try {it} now and then; all other servers respond, since ${needed} of ${counted(n, 'replica is', 'replicas are')} enough`
     : null;
 }

@@ -40,7 +40,7 @@ function asWriter(seen: Clients, { wrote }: Side): Pick<Screen, 'items' | 'verdi
     };
   const isRefused = wrote?.outcome === 'failed';
   return {
-    items: [{ ...item, end: isRefused ? 'refused' : 'no answer', state: 'waits' }],
+    items: [{ ...item, end: isRefused ? 'rejected' : 'timed out', state: 'waits' }],
     verdict: { text: isRefused ? 'Nothing changed. Try again later.' : 'Try again later.', stress: 'warns' },
   };
 }
@@ -48,7 +48,7 @@ function asWriter(seen: Clients, { wrote }: Side): Pick<Screen, 'items' | 'verdi
 function asReader(seen: Clients, own: Side, all: readonly Side[]): Pick<Screen, 'items' | 'verdict'> {
   const [small, noun] = [titleOf(seen), nounOf(seen)];
   if (own.isRefused) {
-    const text = isUnanswered(seen, seen.node) ? 'No answer' : 'Refused';
+    const text = isUnanswered(seen, seen.node) ? 'Timed out' : 'Rejected';
     return {
       items: [{ form: 'value', small, text, end: 'try again later', state: 'waits' }],
       verdict: { text: `You get no ${noun}.`, stress: 'warns' },
@@ -62,7 +62,7 @@ function asReader(seen: Clients, own: Side, all: readonly Side[]): Pick<Screen, 
         { ...shown, state: 'harm' },
         { form: 'hole', text: `It was changed to ${sharedWordsFor(seen, own.newer)}` },
       ],
-      verdict: { text: `You see an old ${noun}.`, stress: 'hurts' },
+      verdict: { text: `You see a stale ${noun}.`, stress: 'hurts' },
     };
   return all.some(({ values }) => Math.max(...values) > Math.max(...own.values))
     ? { items: [{ ...shown, end: 'read before the change' }] }
@@ -84,7 +84,7 @@ function copying(seen: Clients, own: Side, all: readonly Side[]): Arrow[] {
   const text = sharedWordsFor(seen, value);
   return others.map((other): Arrow => {
     const sent = { from: own.server, to: other.id, text, look: 'asks' } as const;
-    if (heldBy(other, all) === value) return { ...sent, note: 'copied' };
+    if (heldBy(other, all) === value) return { ...sent, note: 'replicated' };
     const isCut = !!server && hasFaultyLink(seen.world, server, other);
     return { ...sent, isCut, fate: isCut || !other.up ? 'lost' : 'on-its-way' };
   });
@@ -98,8 +98,8 @@ export function sideArrows(seen: Clients): Arrow[] {
     { from: own.server, to: own.client },
   ];
   const failed = isUnanswered(seen, seen.node)
-    ? ({ look: 'refused', fate: 'lost', note: 'no answer' } as const)
-    : ({ look: 'refused', fate: 'turned-back', note: 'refused' } as const);
+    ? ({ look: 'refused', fate: 'lost', note: 'timed out' } as const)
+    : ({ look: 'refused', fate: 'turned-back', note: 'rejected' } as const);
   if (isWriter(own)) {
     const value = sharedWordsFor(seen, writtenBy(own.wrote));
     const set = { ...there, text: `set ${value}|${value}` };

@@ -14,7 +14,7 @@ function screen(seen: Clients): Screen | null {
     return {
       ...empty,
       items: [
-        { form: 'value', small: 'You ask', text: 'No answer', end: 'no server replies', state: 'harm' },
+        { form: 'value', small: 'You read', text: 'Timed out', end: 'no server replies', state: 'harm' },
       ],
       verdict: { text: `You get no ${nounOf(seen)}.`, stress: 'hurts' },
     };
@@ -32,7 +32,7 @@ function screen(seen: Clients): Screen | null {
   if (read.hasFailed)
     return {
       ...empty,
-      items: [...changed, { ...got, text: 'Refused', end: `by ${read.server}`, state: 'waits' }],
+      items: [...changed, { ...got, text: 'Rejected', end: `by ${read.server}`, state: 'waits' }],
       verdict: { text: `You get no ${noun}.`, stress: 'warns' },
     };
   const value = { ...got, text: wordsFor(seen.names, read.value), end: `from ${listed(read.replicas)}` };
@@ -40,7 +40,7 @@ function screen(seen: Clients): Screen | null {
     ...empty,
     items: [...changed, isStale ? { ...value, state: 'harm' } : value],
     verdict: isStale
-      ? { text: `You see an old ${noun}.`, stress: 'hurts' }
+      ? { text: `You see a stale ${noun}.`, stress: 'hurts' }
       : { text: `The right ${noun}.`, stress: 'calm' },
   };
 }

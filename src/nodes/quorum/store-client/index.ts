@@ -221,11 +221,11 @@ export const kind = defineNode({
   data: READS_AND_WRITES,
   params: storeClientParams,
   metrics: {
-    answered: counter('operations', 'operations with a successful answer', 'more'),
+    answered: counter('operations', 'successful operations', 'more'),
     failed: counter('operations', 'operations that had no effect', 'less'),
     unknown: counter('operations', 'writes whose result is unknown', 'less'),
-    tookMs: histogram('ms', 'time from a request to its successful answer', 'less'),
-    reads: counter('reads', 'reads answered', 'more'),
+    tookMs: histogram('ms', 'latency of successful requests', 'less'),
+    reads: counter('reads', 'reads served', 'more'),
     staleReads: counter(
       'reads',
       'reads that returned older data than the newest write acknowledged to this client before the read',
@@ -238,7 +238,7 @@ export const kind = defineNode({
     ),
     wrongAnswers: counter(
       'operations',
-      'answers that contradict earlier answers of the store to any client',
+      'responses that contradict earlier responses of the store to any client',
       'less',
     ),
     deletedReads: counter(
@@ -246,7 +246,7 @@ export const kind = defineNode({
       'stale reads that returned a value although the newest write known to this client was a delete',
       'less',
     ),
-    markedReads: counter('reads', 'reads marked as possibly outdated', 'less'),
+    markedReads: counter('reads', 'reads marked as possibly stale', 'less'),
     ownWritesMissed: counter('reads', 'reads that missed the last write of their own session', 'less'),
     siblingReads: counter('reads', 'reads that returned more than one version', 'less'),
   },

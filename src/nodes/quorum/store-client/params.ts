@@ -10,7 +10,7 @@ export const storeClientParams = {
   ...sessionParams,
   deleteRatio: real({
     title: 'Deletes',
-    help: 'Share of operations that delete their key. Operations that neither write nor delete are reads.',
+    help: 'Fraction of operations that delete their key. Operations that neither write nor delete are reads.',
     unit: '',
     min: 0,
     max: 1,
@@ -19,7 +19,7 @@ export const storeClientParams = {
   keys: keysParam,
   timeoutMs: int({
     title: 'Timeout',
-    help: 'How long a session waits for an answer. A write without an answer may still have happened.',
+    help: 'How long a session waits for a response. A write that times out may still have been applied.',
     unit: 'ms',
     min: 1,
     max: 600_000,
@@ -36,21 +36,21 @@ export const storeClientParams = {
     logScale: true,
   }),
   readsItsWrites: choice({
-    title: 'Read own writes',
+    title: 'Read your writes',
     help: 'How a session makes sure that it sees at least what it has already seen.',
     options: [
-      { value: 'byChance', title: 'not ensured', help: 'only quorums can ensure it' },
-      { value: 'pinned', title: 'by using the same node', help: 'for some time after a write' },
+      { value: 'byChance', title: 'not guaranteed', help: 'only quorums can ensure it' },
+      { value: 'pinned', title: 'with a sticky session', help: 'for some time after a write' },
       {
         value: 'token',
-        title: 'with a token',
+        title: 'with a session token',
         help: 'reads contain what the session has seen, and wait until a replica has it',
       },
     ],
     default: 'byChance',
   }),
   pinMs: int({
-    title: 'Same node for',
+    title: 'Sticky for',
     help: 'How long after a write a session uses the node that coordinated it.',
     unit: 'ms',
     min: 0,
@@ -61,7 +61,7 @@ export const storeClientParams = {
   }),
   script: int({
     title: 'Script',
-    help: 'Clients with the same script send the same requests at the same times, whatever the answers are. A session sends its next request only after its last one must have ended. 0 uses no script.',
+    help: 'Clients with the same script send the same requests at the same times, whatever the responses are. A session sends its next request only after its last one must have ended. 0 uses no script.',
     unit: '',
     min: 0,
     max: 99,

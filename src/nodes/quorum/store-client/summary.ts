@@ -10,7 +10,7 @@ export function summary(
 ): NodeSummary {
   const { open, history } = durable;
   return {
-    headline: { value: { metric: 'answered', stat: 'rate' }, unit: '/s', help: 'operations answered' },
+    headline: { value: { metric: 'answered', stat: 'rate' }, unit: '/s', help: 'successful operations' },
     chip:
       script > 0
         ? lastOutcome(durable)
@@ -19,7 +19,7 @@ export function summary(
             tone: 'muted',
           },
     meters: [
-      { label: 'in progress', text: String(open.filter((one) => one !== null).length) },
+      { label: 'in flight', text: String(open.filter((one) => one !== null).length) },
       { label: 'done', text: String(history.length) },
       { label: 'stale', text: { metric: 'staleReads', stat: 'rate' }, unit: '/s' },
     ],
@@ -27,16 +27,16 @@ export function summary(
 }
 
 const OUTCOMES: Readonly<Record<ClientOutcome, NonNullable<NodeSummary['chip']>>> = {
-  ok: { text: 'answered', tone: 'good' },
-  failed: { text: 'refused', tone: 'bad' },
-  unknown: { text: 'no answer', tone: 'bad' },
+  ok: { text: 'succeeded', tone: 'good' },
+  failed: { text: 'rejected', tone: 'bad' },
+  unknown: { text: 'timed out', tone: 'bad' },
 };
 
 /** The result of the last operation. */
 function lastOutcome({ history }: ClientHistory): NodeSummary['chip'] {
   const last = logItem(history, history.length - 1);
-  if (last === undefined) return { text: 'asks', tone: 'muted' };
-  return last.result?.maybeOld ? { text: 'possibly old', tone: 'warn' } : OUTCOMES[last.outcome];
+  if (last === undefined) return { text: 'pending', tone: 'muted' };
+  return last.result?.maybeOld ? { text: 'possibly stale', tone: 'warn' } : OUTCOMES[last.outcome];
 }
 
 export function inspect({ durable, sessions, avoided }: StoreClientState): Plain {

@@ -305,13 +305,14 @@ export const kind = defineNode({
   actions: {
     failOver: {
       title: 'Fail over',
-      help: 'Makes another replica the primary. The old primary first sends all missing writes, if it can, so that no write is lost.',
+      help: 'Promotes another replica (a planned switchover). The old primary first sends all missing writes, if ' +
+'it can, so that no write is lost.',
       refuse: refuseWhileChoosing,
       run: (ctx, state) => failOver(ctx, state, 'handOver'),
     },
     failOverAtOnce: {
-      title: 'Fail over at once',
-      help: 'Makes another replica the primary at once. Writes that it lacks are lost, even acknowledged ones.',
+      title: 'Force failover',
+      help: 'Promotes another replica at once. Writes that it lacks are lost, even acknowledged ones.',
       refuse: refuseWhileChoosing,
       run: (ctx, state) => failOver(ctx, state, 'stop'),
     },
@@ -340,8 +341,8 @@ export const kind = defineNode({
   unaffectedBy: { skew: 'measures leases with timers', slow: 'does no processing of its own' },
   steps: {
     events: {
-      lease: 'the lease that {me} has given runs out',
-      again: 'it is time for {me} to ask the replicas again',
+      lease: 'the lease that {me} granted expires',
+      again: 'it is time for {me} to poll the replicas again',
     },
   },
 });

@@ -53,7 +53,7 @@ export const invariant = defineRawInvariant<Memo>({
   says: ({ acknowledged, lost, primary }) => {
     if (lost === 0) return `${counted(acknowledged, 'write was', 'writes were')} acknowledged, none is lost.`;
     const [are, them] = lost === 1 ? ['write is', 'it'] : ['writes are', 'them'];
-    return `${lost} acknowledged ${are} lost: ${primary} took over before it had a copy of ${them}.`;
+    return `${lost} acknowledged ${are} lost: ${primary} was promoted before it had received ${them}.`;
   },
 });
 

@@ -30,7 +30,7 @@ const picture: Picture<Recovery, Memo> = {
 export const invariant = defineInvariant<Memo>({
   id: 'users-follow-the-name',
   title: 'Users move within the TTL',
-  explain: 'When the name service drops a region, all users leave it within the time to live and one second.',
+  explain: 'When DNS drops a region, all users leave it within the TTL plus one second.',
   on: ['state', 'input'],
   init: () => ({
     dueUs: new Map<string, number>(),
@@ -55,7 +55,7 @@ export const invariant = defineInvariant<Memo>({
       else memo.dueUs.set(id, dueUs);
       const left = memo.dueUs.has(id) && world.nowUs > dueUs ? usersAt(world.nodes, id) : 0;
       if (left > 0)
-        memo.broken ||= `${counted(left, 'user still goes', 'users still go')} to ${id}, although the TTL is over.`;
+        memo.broken ||= `${counted(left, 'user still goes', 'users still go')} to ${id}, although the TTL has expired.`;
     }
   },
   holds: () => 'No user has stayed at a dropped region for longer than the TTL.',

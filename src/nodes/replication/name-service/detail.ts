@@ -14,9 +14,9 @@ const SPAN_SEC = 9;
 const FAST_MS = 5000;
 
 function healthOf({ state }: Names, id: string): Lanes['rows'][number]['note'] {
-  if (!isHealthy(state, id)) return { words: ['no answers: declared lost', 'lost'], stress: 'hurts' };
+  if (!isHealthy(state, id)) return { words: ['no response: marked down', 'down'], stress: 'hurts' };
   return failedChecks(state, id) > 0
-    ? { words: ['no answer'], stress: 'warns' }
+    ? { words: ['timed out'], stress: 'warns' }
     : { words: ['healthy'], stress: 'calm' };
 }
 
@@ -35,7 +35,7 @@ function checks(seen: Names): Lanes {
     const signs = [...rounds].map(([atUs, hasFailed]) => ({ atUs, hasFailed }));
     return { name, signs, note: healthOf(seen, name) };
   });
-  return { is: 'attempts', form: 'lanes', word: 'probe', spanUs, rows };
+  return { is: 'attempts', form: 'lanes', word: 'check', spanUs, rows };
 }
 
 export const detail = defineDetail<NameServiceState, Names['params']>({
@@ -45,8 +45,8 @@ export const detail = defineDetail<NameServiceState, Names['params']>({
     const isFast = needed * checkEveryMs + ttlMs <= FAST_MS;
     const name = `${isFast ? 'Fast' : 'Slow'} failover`;
     const says = [
-      `${name}: a probe every ${every}, and users keep an address for ${kept}`,
-      `${name}: a probe every ${every}`,
+      `${name}: health check every ${every}, and a DNS TTL of ${kept}`,
+      `${name}: a check every ${every}`,
       name,
     ];
     return {

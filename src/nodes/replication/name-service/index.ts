@@ -19,32 +19,32 @@ const MS = { unit: 'ms', min: 100, max: 600_000, logScale: true } as const;
 const params = {
   regions: ref({
     title: 'Regions',
-    help: 'The group of regions. The first one leads at the start.',
+    help: 'The group of regions. The first one is the primary at the start.',
     restarts: true,
   }),
   ttlMs: int({
     ...MS,
     title: 'Time to live (TTL)',
-    help: 'How long a user keeps an answer before asking again.',
+    help: 'How long a user caches a DNS response before the next lookup.',
     default: 6000,
-    low: 'users would ask before nearly every request.',
-    high: 'users would go to a lost region for ten minutes.',
+    low: 'users would do a lookup before nearly every request.',
+    high: 'users would go to a failed region for ten minutes.',
   }),
   checkEveryMs: int({
     ...MS,
-    title: 'Check interval',
+    title: 'Health check interval',
     help: 'How often each region is checked.',
     default: 3000,
   }),
   checkTimeoutMs: int({
     ...MS,
-    title: 'Check timeout',
-    help: 'How long a check waits for its answer.',
+    title: 'Health check timeout',
+    help: 'How long a check waits for its response.',
     default: 400,
   }),
   failedChecks: int({
-    title: 'Failed checks',
-    help: 'Number of checks in a row after which a region counts as unhealthy, or as healthy again.',
+    title: 'Unhealthy threshold',
+    help: 'Number of consecutive health checks after which a region counts as unhealthy, or as healthy again.',
     unit: 'checks',
     min: 1,
     max: 10,
@@ -52,7 +52,7 @@ const params = {
     low: 'a short hiccup would move all users.',
   }),
   checkers: int({
-    title: 'Checkers',
+    title: 'Health checkers',
     help: 'Number of checkers. They check at the same time, and a region is healthy while one of them says so.',
     unit: '',
     min: 1,
@@ -147,7 +147,7 @@ function onOutcome(ctx: NamesContext, state: NameServiceState, end: Ended<Replic
 function healthOf(state: NameServiceState, id: string): { text: string; tone: 'calm' | 'warn' | 'bad' } {
   const failed = failedChecks(state, id);
   if (!isHealthy(state, id))
-    return failed > 0 ? { text: 'unhealthy', tone: 'bad' } : { text: 'recovers', tone: 'warn' };
+    return failed > 0 ? { text: 'unhealthy', tone: 'bad' } : { text: 'recovering', tone: 'warn' };
   return failed > 0
     ? { text: `failed ${counted(failed, 'check')}`, tone: 'warn' }
     : { text: 'healthy', tone: 'calm' };
@@ -161,7 +161,7 @@ function summary(state: NameServiceState): NodeSummary {
     headline: {
       value: percentAt(state, leader),
       unit: `% sent to ${leader || 'nobody'}`,
-      help: 'the part of the users who get this region when they ask; the others get another region',
+      help: 'the fraction of users whose lookup returns this region; the others get another region',
     },
     chip: worst
       ? { text: `${worst.label} ${worst.text}`, tone: worst.tone }
@@ -176,7 +176,7 @@ export const kind = defineNode({
   glyph: 'balancer',
   params,
   metrics: {
-    lookups: counter('lookups', 'questions of users for their region'),
+    lookups: counter('lookups', 'DNS lookups by users'),
     alarms: counter('times', 'times that a region became unhealthy', 'less'),
     switches: counter('times', 'times that another region was named as the leader', 'less'),
   },
@@ -192,7 +192,7 @@ export const kind = defineNode({
   }),
   noteMeaning: () => 'news',
   narration: {
-    neededOnly: 'when users must move to another region. Until then they keep their last address',
+    neededOnly: 'when users must move to another region. Until then they use their cached address',
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   steps: { messages: MESSAGE_NAMES, events: { check: '{me} checks the health of the regions' } },

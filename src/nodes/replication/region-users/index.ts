@@ -24,20 +24,20 @@ import type { RegionUsersState } from './state';
 const USERS = { unit: 'users', max: 200, restarts: true } as const;
 
 const params = {
-  names: ref({ title: 'Name service', help: 'The node that tells users their region.', restarts: true }),
+  names: ref({ title: 'Name service', help: 'The node that resolves the service’s name to a region (DNS).', restarts: true }),
   regions: ref({ title: 'Regions', help: 'The group of regions that users can reach.', restarts: true }),
-  near: ref({ title: 'Nearest region', help: 'The region with the shortest way.', talks: false }),
+  near: ref({ title: 'Nearest region', help: 'The region with the lowest latency.', talks: false }),
   users: int({
     ...USERS,
     title: 'Users',
-    help: 'Number of users. Each keeps an answer of its own.',
+    help: 'Number of users. Each has its own DNS cache.',
     min: 1,
     default: 20,
   }),
   ignoreTtl: int({
     ...USERS,
     title: 'Users who ignore the TTL',
-    help: 'So many users keep their first answer for ever.',
+    help: 'This many users cache their first DNS response for ever.',
     min: 0,
     default: 0,
   }),
@@ -136,7 +136,7 @@ function summary(state: RegionUsersState): NodeSummary {
       help: 'requests per second',
     },
     meters: [
-      { label: 'answered', text: { metric: 'requests.completed', stat: 'rate' }, unit: '/s' },
+      { label: 'succeeded', text: { metric: 'requests.completed', stat: 'rate' }, unit: '/s' },
       ...byRegion(state)
         .slice(0, 2)
         .map(([id, users]) => ({ label: `users at ${id}`, text: String(users) })),
@@ -152,11 +152,11 @@ export const kind = defineNode({
   data: READS_AND_WRITES,
   params,
   metrics: {
-    moves: counter('users', 'users who have got another region'),
+    moves: counter('users', 'users who switched to another region'),
   },
   runMetrics: {
     writesAcknowledged: counter('writes', 'writes acknowledged to a client', 'more'),
-    writeMs: histogram('ms', 'time until a user has the acknowledgement of a write', 'less'),
+    writeMs: histogram('ms', 'write latency, until the user has the acknowledgement', 'less'),
   },
   traits: [timeout(CALLS, TIMEOUT_MS)],
   state: (ctx): RegionUsersState => ({
@@ -172,5 +172,5 @@ export const kind = defineNode({
   inspect: (state) => ({ usersAt: Object.fromEntries(byRegion(state)) }),
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   roots: ['arrival', 'lookup'],
-  steps: { events: { arrival: ASKING.arrival, lookup: 'a user of {me} looks the name of the service up' } },
+  steps: { events: { arrival: ASKING.arrival, lookup: 'a user of {me} does a DNS lookup' } },
 });

@@ -36,7 +36,7 @@ function writeAll(
 }
 
 function unlessLeading({ role }: RegionState): string | null {
-  return role === 'primary' ? null : 'Only the region that leads can change the data.';
+  return role === 'primary' ? null : 'Only the primary region can change the data.';
 }
 
 export const actions: Record<string, NodeAction<RegionState, typeof regionParams, ReplicationMessages>> = {

@@ -19,7 +19,7 @@ function servers(seen: Region): Crowd {
   // While all regions are live, each has the servers for the users of the others too.
   const hasSpares = params.readiness === 'activeActive' && named(params.group).every(({ up }) => up);
   const busy = Math.min(count, Math.round((count * rate('load')) / 100));
-  const running: CrowdPart = { state: 'reached', count, says: ['servers run', 'run'] };
+  const running: CrowdPart = { state: 'reached', count, says: ['servers up', 'up'] };
   const off = Math.max(0, params.servers - state.servers);
   return {
     is: 'crowd',
@@ -53,15 +53,15 @@ function stranded({ node, world, params }: Watched<RegionContext['params']>): Lo
     : (['waits', 'stuck', 'warns'] as const);
   const places = count > LISTED ? [1, count] : Array.from({ length: count }, (_, i) => i + 1);
   const entries = places.map((i): LogEntry => ({ at: copied + i, text: `write ${copied + i}`, end, state }));
-  const says = `${writes} ${isReplaced ? 'never copied' : 'not copied yet'}`;
+  const says = `${writes} ${isReplaced ? 'not replicated' : 'not yet sent'}`;
   return { is: 'log', form: 'list', entries, said: { value: count, says, stress } };
 }
 
 function roleOf(seen: Region): string {
   if (seen.node.mode === 'warmingUp') return 'is only now taking over';
   if (leads(seen) || seen.node.mode === 'writer')
-    return `${seen.params.readiness === 'activeActive' ? 'is live' : 'the primary'}: it takes the writes`;
-  return `${seen.params.readiness === 'activeActive' ? 'is live' : 'a standby'}: it copies the writes`;
+    return `${seen.params.readiness === 'activeActive' ? 'is live' : 'the primary'}: it accepts writes`;
+  return `${seen.params.readiness === 'activeActive' ? 'is live' : 'a standby'}: it replicates writes`;
 }
 
 export const detail = defineDetail<RegionState, RegionContext['params']>({

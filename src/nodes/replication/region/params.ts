@@ -7,14 +7,14 @@ export const regionParams = {
   ...replicaParams,
   names: ref({
     title: 'Name service',
-    help: 'The node to which the region reports whether it leads.',
+    help: 'The node to which the region reports whether it is the primary.',
     restarts: true,
   }),
   readiness: choice({
-    title: 'Readiness',
-    help: 'What a region keeps running while the other one leads.',
+    title: 'Standby strategy',
+    help: 'What a region keeps running while the other one is the primary.',
     options: [
-      { value: 'pilotLight', title: 'pilot light', help: 'the data is copied, and no server runs' },
+      { value: 'pilotLight', title: 'pilot light', help: 'the data is replicated, and no server runs' },
       { value: 'warmStandby', title: 'warm standby', help: 'half of the servers run, for every fourth user' },
       { value: 'activeActive', title: 'active-active', help: 'all servers run, for the users nearby' },
     ],
@@ -23,18 +23,18 @@ export const regionParams = {
   }),
   writesAt: choice({
     title: 'Writes go to',
-    help: 'Which region takes a write. Without a primary, both regions are active and the witness is not used.',
+    help: 'Which region accepts a write. Without a primary, both regions are active and the witness is not used.',
     options: [
-      { value: 'primary', title: 'the primary', help: 'one region takes all writes' },
-      { value: 'nearest', title: 'any region', help: 'of two writes of a key, the later timestamp wins' },
-      { value: 'home', title: 'the key’s home', help: 'each key has one region that takes its writes' },
+      { value: 'primary', title: 'the primary', help: 'one region accepts all writes' },
+      { value: 'nearest', title: 'any region', help: 'last write wins: of two writes of a key, the later timestamp wins' },
+      { value: 'home', title: 'the key’s home', help: 'each key has one region that accepts its writes' },
     ],
     default: 'primary',
     restarts: true,
   }),
   clockErrorMs: int({
     ...MS,
-    title: 'Clock error to wait out',
+    title: 'Clock uncertainty',
     help: 'How far a clock may be off. A write is acknowledged twice this time after its timestamp: the commit wait.',
     default: 0,
     when: { param: 'writesAt', is: ['nearest', 'home'] },
@@ -43,8 +43,8 @@ export const regionParams = {
     title: 'Replication',
     help: 'Whether the other region must have a write before it is acknowledged.',
     options: [
-      { value: 'none', title: 'asynchronous', help: 'acknowledged at once, copied later' },
-      { value: 'all', title: 'synchronous', help: 'copied at once, acknowledged after the round trip' },
+      { value: 'none', title: 'asynchronous', help: 'acknowledged at once, replicated later' },
+      { value: 'all', title: 'synchronous', help: 'replicated at once, acknowledged after the round trip' },
     ],
     default: 'none',
   }),
@@ -60,13 +60,13 @@ export const regionParams = {
   }),
   requestMs: real({
     ...MS,
-    title: 'Time of a request',
+    title: 'Service time',
     help: 'How long a server works on one request.',
     default: 150,
   }),
   scaleUpMs: int({
     ...MS,
-    title: 'Time to start servers',
+    title: 'Scale-up time',
     help: 'How long a region needs to reach its full size.',
     default: 12_000,
   }),
@@ -80,17 +80,17 @@ export const regionParams = {
   }),
   keepsBackups: onOff({
     title: 'Keep backups',
-    help: 'A region keeps old states of its data, besides the copy in the other region.',
+    help: 'A region keeps snapshots of its data, besides the replica in the other region.',
     default: true,
-    breaks: 'the copy deletes what the original deletes, and nothing brings it back',
+    breaks: 'deletes are replicated too, and nothing brings the data back',
   }),
   hasWitness: onOff({
-    title: 'Ask the witness',
-    help: 'A third place decides which region leads. Without it, a standby takes over when the other region is silent.',
+    title: 'Use a witness',
+    help: 'A third site decides which region is the primary. Without it, a standby takes over when the other region is silent.',
     default: true,
     restarts: true,
     when: { param: 'writesAt', is: ['primary'] },
-    breaks: 'a cut between the regions makes both take writes',
+    breaks: 'a partition between the regions causes a split brain: both accept writes',
   }),
 };
 

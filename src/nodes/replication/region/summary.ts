@@ -13,12 +13,12 @@ import type { RegionContext, RegionState } from './state';
 
 export const regionMetrics = {
   ...replicaMetrics,
-  load: counter('%', 'work that arrives, in per cent of what the running servers can do in a second'),
-  overloaded: counter('requests', 'requests refused for lack of servers', 'less'),
+  load: counter('%', 'offered load, as a percentage of the capacity of the running servers'),
+  overloaded: counter('requests', 'requests rejected for lack of servers', 'less'),
   droppedWrites: counter('writes', 'writes of this region that lost to a later timestamp', 'less'),
-  runningServers: gauge('servers', 'servers that run', 'neither', 'memory'),
-  busyServers: gauge('servers', 'servers that work on a request', 'neither', 'memory'),
-  waitingForServers: gauge('requests', 'requests that wait for a server', 'less', 'memory'),
+  runningServers: gauge('servers', 'running servers', 'neither', 'memory'),
+  busyServers: gauge('servers', 'busy servers', 'neither', 'memory'),
+  waitingForServers: gauge('requests', 'requests queued for a server', 'less', 'memory'),
   rows: gauge('rows', 'rows that readers find', 'neither', 'disk'),
   deletedRows: gauge('rows', 'rows that are deleted', 'less', 'disk'),
   rowsDeleted: counter('rows', 'rows deleted by mistake', 'less'),
@@ -28,10 +28,10 @@ export const regionMetrics = {
 
 const CHIPS: Readonly<Record<Role, NodeSummary['chip']>> = {
   replica: { text: 'standby', tone: 'calm' },
-  warmingUp: { text: 'takes over', tone: 'warn' },
+  warmingUp: { text: 'promoting', tone: 'warn' },
   primary: { text: 'primary', tone: 'good' },
-  fenced: { text: 'refuses writes', tone: 'bad' },
-  leaving: { text: 'hands over', tone: 'warn' },
+  fenced: { text: 'rejects writes', tone: 'bad' },
+  leaving: { text: 'switchover', tone: 'warn' },
 };
 
 function isOverloaded({ front }: Readonly<RegionState>): boolean {
@@ -43,9 +43,9 @@ function chipOf(state: RegionState, params: RegionContext['params']): NodeSummar
   if (role !== 'primary' && role !== 'replica') return CHIPS[role];
   if (deleted > 0) return { text: `${counted(deleted, 'row')} deleted`, tone: 'bad' };
   if (isOverloaded(state)) return { text: 'overloaded', tone: 'warn' };
-  if (!hasPrimary(params)) return { text: 'takes writes', tone: 'good' };
+  if (!hasPrimary(params)) return { text: 'accepts writes', tone: 'good' };
   return role === 'replica' && params.readiness === 'activeActive'
-    ? { text: 'active copy', tone: 'calm' }
+    ? { text: 'active replica', tone: 'calm' }
     : CHIPS[role];
 }
 
@@ -55,7 +55,7 @@ export function summary(state: RegionState, params: RegionContext['params']): No
     headline: {
       value: { metric: 'load', stat: 'rate' },
       unit: `% load on ${counted(servers, 'server').replace(' ', '\u00a0')}`,
-      help: 'work that arrives, in per cent of what the running servers can do',
+      help: 'offered load, as a percentage of the capacity of the running servers',
     },
     leads: role === 'primary',
     chip: chipOf(state, params),
@@ -80,7 +80,7 @@ function whileGone({ gone, nodes, count }: DowntimeContext): string | null {
   const { leader } = record.durable;
   if (isOffered(record, gone.id)) {
     if (!isHealthy(record, gone.id))
-      return `{${names.id}} has noticed it, but moves the users only when a standby is ready`;
+      return `{${names.id}} has detected it, but fails over only when a standby is ready`;
     const [failed, needed] = [failedChecks(record, gone.id), Number(names.params.failedChecks)];
     const sent = `${percentAt(record, gone.id)} % of the users`;
     if (failed === 0) return `${sent} still go there: no health check has failed yet`;
@@ -88,8 +88,8 @@ function whileGone({ gone, nodes, count }: DowntimeContext): string | null {
     return `{${names.id}} still sends ${sent} there: only ${checks}`;
   }
   const hasSwitched = count(names, 'switches') > 0;
-  const news = hasSwitched ? `{${leader}} has taken over` : `{${names.id}} has given it up`;
-  if (usersAt(nodes, gone.id) > 0) return `${news}, but some users keep the old address`;
+  const news = hasSwitched ? `{${leader}} has taken over` : `{${names.id}} has marked it unhealthy`;
+  if (usersAt(nodes, gone.id) > 0) return `${news}, but some users have the old address cached`;
   const next = nodes.find(({ id }) => id === leader);
   const state = next && stateOf(next, REGION);
   if (!state) return null;
@@ -112,12 +112,12 @@ export const narration: KindNarration<RegionState, RegionContext['params']> = {
     { metric: 'droppedWrites', one: 'write was dropped', many: 'writes were dropped', stays: true },
     { metric: 'deletedRows', one: 'row is deleted', many: 'rows are deleted' },
   ],
-  leads: { mode: 'primary', says: 'takes the writes', risks: 'primary-has-acknowledged-writes' },
-  answers: { fenced: '{me} takes no more writes' },
+  leads: { mode: 'primary', says: 'accepts the writes', risks: 'primary-has-acknowledged-writes' },
+  answers: { fenced: '{me} accepts no more writes' },
   explains: ({ state, count }) => {
-    if (state?.role === 'fenced') return '{me} refuses writes: it has no lease from the witness';
+    if (state?.role === 'fenced') return '{me} rejects writes: it has no lease from the witness';
     const refused = count('overloaded');
-    return refused > 0 ? `{me} refused ${counted(refused, 'request')} while all its servers were busy` : null;
+    return refused > 0 ? `{me} rejected ${counted(refused, 'request')} while all its servers were busy` : null;
   },
   whileGone,
 };

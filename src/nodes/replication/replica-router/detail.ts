@@ -33,7 +33,7 @@ function outcomeOf(seen: Router, copies: Copies, saved: Saved): Pick<Screen, 'it
       small: 'Saving took',
       text: lasting(tookUs),
       waited: waitedUs / tookUs,
-      end: `${lasting(waitedUs)} of it for the copy`,
+      end: `${lasting(waitedUs)} of it for the replica`,
       state: 'waits',
     };
     return {
@@ -62,12 +62,12 @@ function screen(seen: Router): Screen {
 function copyingOf({ all, primary }: Copies, { copy, entry, waitedUs }: Saved, number: number): Arrow[] {
   const other = copy === primary ? all.find((one) => one !== copy && one.kept >= entry.index) : primary;
   if (!other) return [];
-  const sent = { from: copy.id, to: other.id, text: `copy of ${number}`, across: 0.3 };
+  const sent = { from: copy.id, to: other.id, text: `replicate ${number}`, across: 0.3 };
   if (entry.index > copy.kept)
     return [
-      { ...sent, text: `the copy of ${number} never came|no copy`, look: 'wrong', fate: 'lost', across: 0.5 },
+      { ...sent, text: `${number} was never replicated|not sent`, look: 'wrong', fate: 'lost', across: 0.5 },
     ];
-  const confirmed: Arrow = { from: other.id, to: copy.id, text: `“I have ${number}”`, look: 'answers' };
+  const confirmed: Arrow = { from: other.id, to: copy.id, text: `ack ${number}`, look: 'answers' };
   return waitedUs > 0
     ? [
         { ...sent, look: 'asks' },
@@ -81,7 +81,7 @@ function arrows(seen: Router): Arrow[] {
   if (!one) return [];
   const { copies, saved, number } = one;
   const [user, primary] = [seen.node.id, saved.copy.id];
-  const note = saved.waitedUs > 0 ? 'after the copy|later' : 'before any copy|at once';
+  const note = saved.waitedUs > 0 ? 'after the ack|later' : 'before any ack|at once';
   const look = saved.entry.index > saved.copy.kept ? 'wrong' : 'answers';
   return [
     { from: user, to: primary, text: `${valueWords(seen.names, number)}|${number}`, look: 'asks' },

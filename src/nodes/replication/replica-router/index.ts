@@ -249,12 +249,12 @@ function summary({ lead, note: problem }: ReplicaRouterState): NodeSummary {
   return {
     headline: {
       value: { metric: 'requests.arrived', stat: 'rate' },
-      unit: 'requests/s',
+      unit: 'req/s',
       help: 'requests forwarded per second',
     },
     chip: { text: lead.primary === '' ? 'knows no primary' : `writes to ${lead.primary}`, tone: 'muted' },
     meters: [
-      { label: 'answered', text: { metric: 'requests.completed', stat: 'rate' }, unit: '/s' },
+      { label: 'succeeded', text: { metric: 'requests.completed', stat: 'rate' }, unit: '/s' },
       { label: 'own write missed', text: { metric: 'ownWritesMissed', stat: 'rate' }, unit: '/s' },
     ],
     note: problem === '' ? undefined : problem,
@@ -271,7 +271,7 @@ export const kind = defineNode({
     inFlight: gauge('requests', 'requests that wait for a database', 'less', 'memory'),
     askedAgain: counter(
       'requests',
-      'requests sent to another database because the first one refused or did not answer',
+      'requests sent to another database because the first one rejected them or timed out',
       'less',
     ),
     ownReads: counter('reads', 'reads of a key that the same client wrote before'),

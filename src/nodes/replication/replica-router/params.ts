@@ -7,37 +7,37 @@ export const replicaRouterParams = {
   replicas: ref({ title: 'Replicas', help: 'The group of databases that the server uses.', restarts: true }),
   readsFrom: choice({
     title: 'Reads from',
-    help: 'Which databases answer reads.',
+    help: 'Which databases serve reads.',
     options: [
       {
         value: 'replicas',
         title: 'replicas',
-        help: 'any replica except the primary, which answers only when a replica cannot',
+        help: 'any replica except the primary, which serves them only when a replica cannot',
       },
       { value: 'any', title: 'all', help: 'any replica, including the primary' },
-      { value: 'primary', title: 'the primary', help: 'only the primary: reads never return old data' },
+      { value: 'primary', title: 'the primary', help: 'only the primary: reads never return stale data' },
       {
         value: 'primaryFirst',
         title: 'the primary first',
-        help: 'the primary; while it does not answer, a replica, whose data can be old',
+        help: 'the primary; while it does not respond, a replica, whose data can be stale',
       },
     ],
     default: 'replicas',
   }),
   ownWrites: choice({
-    title: 'Reads of own writes',
+    title: 'Read your writes',
     help: 'How a client that has just written can see its own write.',
     options: [
-      { value: 'nothing', title: 'nothing', help: 'a client can miss its own write' },
+      { value: 'nothing', title: 'not guaranteed', help: 'a client can miss its own write' },
       {
         value: 'pinned',
         title: 'from the primary for some time',
-        help: 'for some time after a write, the client reads from the primary, if that answers',
+        help: 'for some time after a write, the client reads from the primary, if that responds',
       },
       {
         value: 'token',
         title: 'by token',
-        help: 'a replica that lacks the write says so; then the primary is asked',
+        help: 'a replica that lacks the write says so; then the primary is queried',
       },
     ],
     default: 'nothing',

@@ -57,7 +57,7 @@ export function takeRecords(
 /** [RP17] The primary finds the log empty, and sends all of its own. */
 export const rebuild = {
   title: 'Rebuild',
-  help: 'Sets the diverged log aside, and copies all data of the primary again.',
+  help: 'Sets the diverged log aside, and does a full resync from the primary.',
   offered: ({ keepsDiverged }: { keepsDiverged: boolean }) => keepsDiverged,
   refuse: ({ divergedIn, durable }: ReplicaState) =>
     divergedIn === durable.term ? null : 'Its log has not diverged.',

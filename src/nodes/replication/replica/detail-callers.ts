@@ -52,7 +52,7 @@ function callsOf(seen: Watched, { all, primary }: Copies): Calls | null {
 
 function callArrow({ node, names }: Watched, { to, isRefused, count, eachUs }: Calls): Arrow {
   const ends = { from: node.id, to, across: 0.12 };
-  if (isRefused) return { ...ends, text: 'calls refused|refused', look: 'refused', fate: 'turned-back' };
+  if (isRefused) return { ...ends, text: 'calls rejected|rejected', look: 'refused', fate: 'turned-back' };
   if (count * eachUs === 0) return { ...ends, text: 'calls', look: 'asks', fate: 'on-its-way' };
   const [each, isSlow] = [lasting(eachUs), eachUs >= SLOW_US];
   return {
@@ -90,9 +90,9 @@ function noteOf({ count, secondUs }: Watched, calls: Calls, { primary, fork }: C
   const wait = lasting(calls.count * eachUs);
   if (eachUs >= SLOW_US)
     return count('requests.rejected', secondUs) > 0
-      ? remark('hurts', `each waits ${wait}, so the workers are often all busy`, 'many requests are refused')
+      ? remark('hurts', `each waits ${wait}, so the workers are often all busy`, 'many requests are rejected')
       : remark('hurts', `still slow: each request waits ${wait}`, 'still slow');
-  const missing = counted(tailOf(fork), 'saved write');
+  const missing = counted(tailOf(fork), 'acked write');
   return tailOf(fork) > 0
     ? remark('hurts', `fast, but users miss ${missing}`, `${missing} missing`)
     : remark('calm', `fast: a request waits only ${wait} for ${to}`, 'fast');

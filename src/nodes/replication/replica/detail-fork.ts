@@ -44,13 +44,13 @@ function captionOf({ node, nowUs }: Replica, own: Copy, { primary, fork: old }: 
   const lacks = `lacks ${counted(tailOf(old), 'write')}`;
   if (own === primary && tailOf(old) > 0) return { words: [`${lacks} of ${old.id}`, lacks], stress: 'hurts' };
   if (own === primary)
-    return { words: setAside ? ['rebuilt first, and now primary again', 'rebuilt'] : ['takes the writes'] };
+    return { words: setAside ? ['rebuilt first, and now primary again', 'rebuilt'] : ['accepts writes'] };
   if (state?.divergedIn)
-    return { words: ['cannot copy: the logs have diverged', 'cannot copy'], stress: 'hurts' };
+    return { words: ['cannot replicate: logs diverged', 'diverged'], stress: 'hurts' };
   if (tailOf(own) > 0)
     return { words: [`${primary.id} took over without some writes`, 'was replaced'], stress: 'hurts' };
   const isBehind = (entryAt(primary.disk.store, store.applied + 1)?.version ?? nowUs) < nowUs - TRAVEL_US;
-  return isBehind ? { words: ['is behind'], stress: 'warns' } : { words: [`copies ${primary.id}`] };
+  return isBehind ? { words: ['is lagging'], stress: 'warns' } : { words: [`follows ${primary.id}`] };
 }
 
 function pairOf({ world, params, node }: Replica): { copies: Copies; own: Copy; other: Copy } | null {
@@ -74,7 +74,7 @@ export function fork(seen: Replica): Slots | null {
       ? [
           tile('aside', aside, 'repeat', {
             state: 'warns',
-            note: ['set aside, to merge by hand', 'set aside'],
+            note: ['set aside, to merge manually', 'set aside'],
           }),
         ]
       : []),
@@ -95,11 +95,11 @@ export function copyArrows(seen: Replica): Arrow[] {
   if (!pair || pair.own !== pair.copies.primary) return [];
   const { own, other } = pair;
   const [replica] = seen.named(other.id);
-  const copy = { from: own.id, to: other.id, text: 'copies', look: 'asks' } as const;
+  const copy = { from: own.id, to: other.id, text: 'log', look: 'asks' } as const;
   if (hasFaultyLink(seen.world, seen.node, replica)) return [{ ...copy, fate: 'lost', isCut: true }];
   return [
     tailOf(other) > 0
-      ? { ...copy, text: 'copies refused|refused', look: 'refused', fate: 'turned-back' }
+      ? { ...copy, text: 'log rejected|rejected', look: 'refused', fate: 'turned-back' }
       : copy,
   ];
 }

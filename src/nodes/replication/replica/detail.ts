@@ -17,7 +17,7 @@ type Params = ReplicaContext['params'];
 /** So many of the newest entries are given, and so many on each side of the end of a log that stands still. */
 const WINDOW = { newest: 120, around: 12 };
 
-const WAITS = ['first copied, then “saved”', 'waits for a copy'];
+const WAITS = ['replicate, then “saved”', 'waits for an ack'];
 
 function shownOf(copy: Copy, { primary, former, fork }: Copies): Entry[] {
   const [last, end] = [lastIndex(primary.disk.store), (former ?? fork).kept];
@@ -54,10 +54,10 @@ function noteOf(entries: readonly LogEntry[], own: Copy, { primary, former }: Co
   const hasAll = own === primary && former !== undefined && saved > 0 && saved <= former.kept;
   return (
     noteOver(entries, 'harm', ['users were told “saved”'], 'hurts') ??
-    noteOver(entries, 'gap', ['never copied'], 'hurts') ??
-    (hasAll ? { from: saved - 2, to: saved, words: ['has every write that was “saved”'] } : undefined) ??
-    noteOver(entries, 'tentative', own === primary ? WAITS : ['never confirmed']) ??
-    noteOver(entries, 'fresh', ['“saved”, but not copied yet', 'not copied yet'], 'warns')
+    noteOver(entries, 'gap', ['not replicated'], 'hurts') ??
+    (hasAll ? { from: saved - 2, to: saved, words: ['has every acknowledged write'] } : undefined) ??
+    noteOver(entries, 'tentative', own === primary ? WAITS : ['never acked']) ??
+    noteOver(entries, 'fresh', ['acked, not yet replicated', 'not yet sent'], 'warns')
   );
 }
 
@@ -65,10 +65,10 @@ function labelledValueOf(own: Copy, { primary, former }: Copies): LogRow['said']
   const [lost, behind] = [own.disk.acknowledged - own.kept, primary.kept - own.kept];
   if (lost > 0) return { value: lost, says: 'lost', stress: 'hurts' };
   if (own === former) return { value: 0, says: 'lost' };
-  if (own === primary) return { value: '', says: own.isUp ? 'takes the writes' : '' };
+  if (own === primary) return { value: '', says: own.isUp ? 'accepts writes' : '' };
   // After a failover a second count would be taken for that of the lost writes.
-  if (former && behind > 0) return { value: '', says: own.isUp ? 'catches up' : '' };
-  return behind > 0 ? { value: behind, says: 'behind' } : { value: '', says: 'up to date' };
+  if (former && behind > 0) return { value: '', says: own.isUp ? 'catching up' : '' };
+  return behind > 0 ? { value: behind, says: 'lagging' } : { value: '', says: 'up to date' };
 }
 
 function log(seen: Watched<Params>): LogRows | null {
@@ -90,16 +90,16 @@ function log(seen: Watched<Params>): LogRows | null {
 }
 
 function head({ state, params }: Seen<ReplicaState, Params>): Pick<CardDetail, 'setting' | 'said'> {
-  if (state.role === 'replica') return { setting: 'replica: copies the primary’s writes', said: NO_NUMBER };
+  if (state.role === 'replica') return { setting: 'replica: applies the primary’s writes', said: NO_NUMBER };
   const role = state.durable.term > 1 ? 'new primary' : 'primary';
   const every = lasting(params.shipEveryMs * US_PER_MS);
   if (params.waitsFor === 'none')
     return {
-      setting: params.shipEveryMs > 0 ? `${role}: sends copies every ${every}` : role,
+      setting: params.shipEveryMs > 0 ? `${role}: ships its log every ${every}` : role,
       said: NO_NUMBER,
     };
   return {
-    setting: `${role}: waits for a copy of each write`,
+    setting: `${role}: waits for a replica’s ack`,
     said: NO_NUMBER,
   };
 }

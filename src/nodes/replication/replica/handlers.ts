@@ -123,9 +123,9 @@ export function noteMeaning({ type, body }: Received<ReplicationMessages>): Note
 /** The timers and the work of a replica in words, for `steps.events` of a kind. */
 export const REPLICA_EVENTS = {
   ...STORING,
-  lease: 'the lease of {me} runs out',
-  renew: 'it is time for {me} to renew its lease, if it leads',
-  ship: 'it is time for {me} to send new writes on, if it leads',
+  lease: 'the lease of {me} expires',
+  renew: 'it is time for {me} to renew its lease, if it is the primary',
+  ship: 'it is time for {me} to ship its log, if it is the primary',
   apply: '{me} has applied a write of the primary',
   warmUp: '{me} has warmed up',
 };

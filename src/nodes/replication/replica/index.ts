@@ -61,7 +61,7 @@ export const kind = defineNode({
   actions: { rebuild },
   summary,
   narration: {
-    spare: 'the other copies do its work',
+    spare: 'the other replicas do its work',
     impact: [
       {
         metric: 'lostWrites',
@@ -75,8 +75,8 @@ export const kind = defineNode({
         many: 'writes cannot be read yet',
       },
     ],
-    leads: { mode: 'primary', says: 'takes the writes', risks: 'primary-has-acknowledged-writes' },
-    answers: { fenced: '{me} takes no more writes' },
+    leads: { mode: 'primary', says: 'accepts the writes', risks: 'primary-has-acknowledged-writes' },
+    answers: { fenced: '{me} accepts no more writes' },
   },
   inspect,
   machines,

@@ -8,7 +8,7 @@ const MANY_MS = { min: 0, max: 600_000, unit: 'ms', logScale: true } as const;
 export const replicaParams = {
   group: ref({
     title: 'Group',
-    help: 'The group of all copies of the data. The first member is the primary at the start. Empty means its own group.',
+    help: 'The group of all replicas of the data. The first member is the primary at the start. Empty means its own group.',
     isOwnGroup: true,
     restarts: true,
   }),
@@ -21,7 +21,7 @@ export const replicaParams = {
     title: 'A write waits for',
     help: 'Number of replicas that must have a write before it is acknowledged.',
     options: [
-      { value: 'none', title: 'none', help: 'asynchronous: acknowledged at once, copied later' },
+      { value: 'none', title: 'none', help: 'asynchronous: acknowledged at once, replicated later' },
       { value: 'some', title: 'some', help: 'semi-synchronous: the fastest replicas, as many as set below' },
       { value: 'all', title: 'all', help: 'synchronous: all replicas, including the slowest one' },
     ],
@@ -38,28 +38,28 @@ export const replicaParams = {
     when: { param: 'waitsFor', is: ['some'] },
   }),
   confirms: choice({
-    title: 'Replicas confirm',
-    help: 'What a replica has done when it confirms a write.',
+    title: 'Replicas acknowledge',
+    help: 'What a replica has done when it acknowledges a write.',
     options: [
       {
         value: 'received',
         title: 'received writes',
         help: 'the write is in the log, but readers may not see it yet',
       },
-      { value: 'applied', title: 'visible writes', help: 'readers can see the write' },
+      { value: 'applied', title: 'applied writes', help: 'readers can see the write' },
     ],
     default: 'received',
   }),
   hidesWaiting: onOff({
-    title: 'Hide waiting writes',
+    title: 'Hide unacknowledged writes',
     help: 'Readers at the primary see a write only when it is acknowledged, as in PostgreSQL. Otherwise they can read a write that a failover loses.',
     default: false,
     when: { param: 'waitsFor', is: ['some', 'all'] },
   }),
   fallsBackMs: int({
     ...MANY_MS,
-    title: 'Stop waiting after',
-    help: 'When no replica answers for this time, the primary continues without replicas. 0 never does this.',
+    title: 'Fall back to async after',
+    help: 'When no replica responds for this time, the primary continues without replicas. 0 never does this.',
     default: 0,
     when: { param: 'waitsFor', is: ['some', 'all'] },
     advice: [{ above: 0, says: 'Writes acknowledged in that time exist on one machine only.' }],
@@ -74,7 +74,7 @@ export const replicaParams = {
   applyTimeMs: real({
     ...MANY_MS,
     title: 'Apply time',
-    help: 'Mean time that a replica needs to make one write visible. It handles one write after the other.',
+    help: 'Mean time that a replica needs to make one write visible. It applies one write after the other.',
     default: 5,
   }),
   applyShape: shapeParam('Apply time shape', 'exponential'),
@@ -102,19 +102,19 @@ export const replicaParams = {
     logScale: true,
   }),
   outlivesWitness: onOff({
-    title: 'Go on without the witness',
-    help: 'While the witness is silent, the primary keeps its lease as long as all replicas confirm it.',
+    title: 'Continue without the witness',
+    help: 'While the witness is unreachable, the primary keeps its lease as long as all replicas confirm it.',
     default: false,
   }),
   keepsDiverged: onOff({
     title: 'Keep diverged writes',
-    help: 'A replica with writes that the new primary lacks keeps them, and copies nothing until it is rebuilt. Otherwise it deletes them.',
+    help: 'A replica with writes that the new primary lacks keeps them, and stops replicating until it is rebuilt. Otherwise it deletes them.',
     default: false,
   }),
   ignoresLease: onOff({
     title: 'Ignore the lease',
     help: 'A primary still acknowledges writes after its lease has expired.',
     default: false,
-    breaks: 'an isolated old primary works beside the new one, and its acknowledged writes are lost',
+    breaks: 'an isolated old primary works alongside the new one, and its acknowledged writes are lost',
   }),
 };

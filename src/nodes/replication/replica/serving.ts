@@ -96,7 +96,7 @@ export function settle(ctx: ReplicaContext, state: ReplicaState): void {
   const confirmed = confirmedBy(matches, count, last);
   if (state.alone && confirmed >= last) {
     state.alone = false;
-    ctx.log('Replicas answer again: writes wait for them');
+    ctx.log('Replicas respond again: writes wait for them');
   }
   const upTo = state.alone ? last : confirmed;
   if (waiting.length > 0 && waiting[0].index <= upTo && holdsLease(ctx, state)) {
@@ -130,7 +130,7 @@ export function giveUpWaiting(ctx: ReplicaContext, state: ReplicaState): void {
   if (fallsBackMs === 0 || waitsFor === 'none' || state.alone || state.waiting.length === 0) return;
   if (ctx.nowUs - state.waiting[0].sinceUs < fallsBackMs * US_PER_MS) return;
   state.alone = true;
-  ctx.log('Replicas do not answer: works without them');
+  ctx.log('Replicas do not respond: falls back to asynchronous');
   settle(ctx, state);
 }
 

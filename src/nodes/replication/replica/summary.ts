@@ -31,7 +31,7 @@ export const replicaMetrics = {
   ),
   toApply: gauge('writes', 'writes received but not visible to readers yet', 'less', 'disk'),
   waiting: gauge('writes', 'writes that wait for an acknowledgement from replicas', 'less', 'memory'),
-  tooFarBehind: counter('reads', 'reads refused because the client had already seen newer data', 'less'),
+  tooFarBehind: counter('reads', 'reads rejected because the client had already seen newer data', 'less'),
   lagMs: histogram('ms', 'time from a write at the primary until readers see it on this replica', 'less'),
   waitsForReplicasMs: histogram(
     'ms',
@@ -48,7 +48,7 @@ export const replicaRunMetrics = {
     'less',
   ),
   detectionMs: histogram('ms', 'first part of the outage: until the old primary is considered down', 'less'),
-  promotionMs: histogram('ms', 'second part of the outage: until a new primary is chosen and told', 'less'),
+  promotionMs: histogram('ms', 'second part of the outage: until a new primary is chosen and promoted', 'less'),
   warmUpMs: histogram('ms', 'last part of the outage: until the new primary acknowledges a write', 'less'),
 };
 
@@ -65,11 +65,11 @@ export function summary(state: ReplicaState, params: ReplicaContext['params']): 
       busyMeter(station, params.workers),
       leads
         ? {
-            label: alone ? 'works without replicas' : 'waiting for replicas',
+            label: alone ? 'fell back to async' : 'waiting for replicas',
             text: String(waiting.length),
             tone: alone || waiting.length > 10 ? 'warn' : 'calm',
           }
-        : { label: 'not visible yet', text: String(behind), tone: behind > 10 ? 'warn' : 'calm' },
+        : { label: 'not applied yet', text: String(behind), tone: behind > 10 ? 'warn' : 'calm' },
       ...(leads ? [] : [{ label: 'lag', text: { metric: 'lagMs', stat: 'mean' as const }, unit: 'ms' }]),
     ],
     note: note === '' ? undefined : note,

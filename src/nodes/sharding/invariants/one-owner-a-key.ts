@@ -28,7 +28,7 @@ export const invariant = defineInvariant<Memo>({
     }
   },
   blames,
-  holds: ({ version }) => `Every key has one owner by map ${version}.`,
+  holds: ({ version }) => `Every key has one owner in map version ${version}.`,
 });
 
 /** @returns what is wrong, or nothing */
@@ -46,9 +46,9 @@ function judge(memo: Memo, world: SeenWorld): string {
     const owners = shards.filter(({ id, store }) => standingAt(store, id, position) === 'own');
     if (owners.length > 1) blame(memo.trail, world, ...owners.map(({ id }) => id));
     if (owners.length > 1)
-      return `${owners.map(({ id }) => id).join(' and ')} both take writes for the same keys, from ${position} on.`;
+      return `${owners.map(({ id }) => id).join(' and ')} both accept writes for the same keys, from ${position} on.`;
     if (owners.length === 0 && move === null && memo.isSettled)
-      return `No shard takes writes for the keys from ${position} on, and none is about to.`;
+      return `No shard accepts writes for the keys from ${position} on, and none is about to.`;
   }
   return '';
 }

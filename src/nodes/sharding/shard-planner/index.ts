@@ -166,8 +166,8 @@ export const kind = defineNode({
   steps: {
     messages: MESSAGE_NAMES,
     events: {
-      poll: '{me} asks the shards for their load',
-      again: 'it is time for {me} to go on with its move',
+      poll: '{me} polls the shards for their load',
+      again: 'it is time for {me} to resume its migration',
       letGo: 'it is time for {me} to remove the shards that are empty',
     },
   },

@@ -30,7 +30,7 @@ export function goOn(ctx: PlannerContext, state: PlannerState): void {
       return;
     }
     durable.move = createMove(++durable.moves, transfer, ctx.nowUs);
-    ctx.log(`Keys move from ${transfer.from} to ${transfer.to}`);
+    ctx.log(`Keys migrate from ${transfer.from} to ${transfer.to}`);
     show(ctx, state, durable.move, happen(durable.move, { type: 'begun' }));
   }
   if (!isHere(ctx, nodeToAsk(durable.move))) {

@@ -25,17 +25,17 @@ const TITLES: Readonly<Record<string, string>> = Object.fromEntries(
 );
 
 export const plannerMetrics = {
-  moves: counter('moves', 'completed moves of keys from one shard to another'),
+  moves: counter('moves', 'completed migrations of keys from one shard to another'),
   rowsMoved: counter('rows', 'rows copied to another shard, including later changes', 'less'),
-  unanswered: counter('questions', 'requests during a move that were not answered in time', 'less'),
+  unanswered: counter('questions', 'requests during a migration that timed out', 'less'),
   putOff: counter(
     'switches',
-    'switches that took too long, so that the old owner kept serving the keys',
+    'cutovers that took too long, so that the old owner kept serving the keys',
     'less',
   ),
   behind: gauge('changes', 'changes that the new owner does not have yet', 'less', 'knowledge'),
-  closedMs: histogram('ms', 'time during which no shard served the keys of a move', 'less'),
-  moveMs: histogram('ms', 'time from the start of a move to its end', 'less'),
+  closedMs: histogram('ms', 'time during which no shard served the keys of a migration', 'less'),
+  moveMs: histogram('ms', 'time from the start of a migration to its end', 'less'),
 };
 
 /** The part of the rows that has gone over. */
@@ -50,19 +50,19 @@ export function summary({ durable, note }: PlannerState): NodeSummary {
     move === null
       ? [{ label: 'ranges', text: String(map.ranges.length) }]
       : [
-          { label: 'move', text: `${move.transfer.from} → ${move.transfer.to}` },
+          { label: 'migration', text: `${move.transfer.from} → ${move.transfer.to}` },
           {
             label: 'copied',
             text: `${Math.min(move.copied, move.total)} of ${move.total}`,
             ratio: progressOf(move),
           },
-          { label: 'missing changes', text: String(move.behind), tone: move.behind > 0 ? 'warn' : 'calm' },
+          { label: 'pending changes', text: String(move.behind), tone: move.behind > 0 ? 'warn' : 'calm' },
         ];
   return {
     headline: {
       value: String(map.version),
       unit: 'map version',
-      help: 'the version increases with every move',
+      help: 'the version increases with every migration',
     },
     chip: { text: TITLES[mode], tone: TONES[mode] },
     meters,
@@ -146,6 +146,6 @@ function drawMap(state: PlannerDisk): ShardMapPicture {
 export function machines({ durable, stateSinceUs: modeSinceUs, lastChange }: PlannerState): MachineView[] {
   const mode = durable.move?.mode ?? 'idle';
   return [
-    { id: 'move', title: 'Move of keys', chart: moveChart, mode, sinceUs: modeSinceUs, last: lastChange },
+    { id: 'move', title: 'Key migration', chart: moveChart, mode, sinceUs: modeSinceUs, last: lastChange },
   ];
 }

@@ -26,7 +26,7 @@ function askedOf(seen: Watched, some: readonly Routed[]): Slot {
     { id: 'asked', state: 'held' } as const,
   ];
   if (some[0].type === 'scan')
-    return { ...place, title: 'report', note: [`reads neighbouring ${word}s`, 'reads neighbours'] };
+    return { ...place, title: 'report', note: [`scans a range of ${word}s`, 'range scan'] };
   return {
     ...place,
     title: `a sample of ${some.length}`,
@@ -41,10 +41,10 @@ function lookup(seen: Seen<RouterState>): Slots {
   const [shards, refused] = [shardsOf(some), some.filter((one) => refusersOf(one).length > 0).length];
   const rule: Slot = keepsOrder(map)
     ? { id: 'rule', title: 'no hash', note: [`the ${map.scheme} decides`], state: 'off' }
-    : { id: 'rule', title: 'hash', note: ['mixes the numbers'], state: 'loading' };
+    : { id: 'rule', title: 'hash', note: ['scatters the keys'], state: 'loading' };
   const found: Slot =
     some[0].type === 'scan' && !keepsOrder(map) && shards.length > 1
-      ? { id: 'found', title: `asks all ${shards.length} shards`, state: 'warns' }
+      ? { id: 'found', title: `to all ${shards.length} shards`, state: 'warns' }
       : {
           id: 'found',
           title: shards.length > 1 ? `to ${shards.length} shards` : `all to ${shards[0]}`,
@@ -52,7 +52,7 @@ function lookup(seen: Seen<RouterState>): Slots {
         };
   const impact: Partial<Slot> | false = refused > 0 && {
     state: 'stale',
-    note: [`it refuses ${refused} of these ${some.length}`, `${refused} refused`],
+    note: [`it rejects ${refused} of these ${some.length}`, `${refused} rejected`],
   };
   return { is: 'slots', slots: [askedOf(seen, some), rule, { ...found, ...impact }], more: 0, isChain: true };
 }
@@ -65,7 +65,7 @@ function arrows(seen: Watched): Arrow[] {
     const [from, isScan] = [seen.node.id, own[0].type === 'scan'];
     const text = isScan ? 'report' : `${counted(own.length, rowWord(seen))}|${own.length}`;
     const fate = seen.named(to).some(({ up }) => up) ? undefined : 'lost';
-    if (refused > 0) return { from, to, text, look: 'wrong', fate, note: `${refused} refused` };
+    if (refused > 0) return { from, to, text, look: 'wrong', fate, note: `${refused} rejected` };
     return { from, to, text, look: isScan && own[0].ends.size > 1 ? 'repeat' : 'asks', fate };
   });
 }

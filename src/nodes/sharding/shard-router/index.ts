@@ -34,12 +34,12 @@ function summary({ map, note }: RouterState): NodeSummary {
   return {
     headline: {
       value: { metric: 'requests.arrived', stat: 'rate' },
-      unit: 'requests/s',
+      unit: 'req/s',
       help: 'requests forwarded per second',
     },
     chip: {
       text:
-        map === null ? 'knows no map' : map.version === 1 ? 'routes by key' : `map version ${map.version}`,
+        map === null ? 'no shard map' : map.version === 1 ? 'routes by key' : `map version ${map.version}`,
       tone: 'muted',
     },
     meters: [
@@ -65,8 +65,8 @@ export const kind = defineNode({
     redirected: counter('requests', 'requests sent again because a shard no longer had the keys', 'less'),
     unknownKeys: counter('requests', 'requests for keys that no shard has', 'less'),
     crossShardWrites: counter('requests', 'writes to keys on more than one shard', 'less'),
-    halfWrites: counter('requests', 'writes that only some of their shards completed', 'less'),
-    shardsAScan: histogram('shards', 'number of shards asked for one range of keys', 'less'),
+    halfWrites: counter('requests', 'partial writes, which only some of their shards completed', 'less'),
+    shardsAScan: histogram('shards', 'number of shards queried for one range of keys', 'less'),
   },
   traits: [passingOn(SHARD, 'shardTimeoutMs')],
   state: (): RouterState => ({
@@ -101,8 +101,8 @@ export const kind = defineNode({
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   steps: {
     events: {
-      again: 'it is time for {me} to send a request again',
-      begin: 'it is time for {me} to ask for the map of the shards',
+      again: 'it is time for {me} to retry a request',
+      begin: 'it is time for {me} to fetch the shard map',
     },
   },
 });

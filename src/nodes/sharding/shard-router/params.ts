@@ -24,8 +24,8 @@ export const shardRouterParams = {
     advice: [{ is: [1], says: 'A request that reaches the old owner of a key fails.' }],
   }),
   retryMs: int({
-    title: 'Retry wait',
-    help: 'Pause after a shard has refused a request and the router knows no newer map.',
+    title: 'Retry delay',
+    help: 'Pause after a shard has rejected a request and the router knows no newer map.',
     unit: 'ms',
     min: 1,
     max: 600_000,

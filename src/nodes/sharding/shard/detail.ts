@@ -18,9 +18,9 @@ function slotOf(seen: Watched, one: Routed): Slot {
   const { request: id, type, key, ends } = one;
   const end = ends.get(seen.node.id);
   const named = type === 'scan' ? { id, title: 'report' } : { id, title: rowWord(seen), value: String(key) };
-  if (refusersOf(one).includes(seen.node.id)) return { ...named, state: 'stale', note: ['refused'] };
-  if (!end && !seen.node.up) return { ...named, state: 'missed', note: ['no answer', 'lost'] };
-  if (!end) return { ...named, state: 'warns', note: ['waits'] };
+  if (refusersOf(one).includes(seen.node.id)) return { ...named, state: 'stale', note: ['rejected'] };
+  if (!end && !seen.node.up) return { ...named, state: 'missed', note: ['timed out', 'lost'] };
+  if (!end) return { ...named, state: 'warns', note: ['queued'] };
   if (type !== 'scan') return { ...named, state: 'held' };
   const map = diskOf(seen.node, SHARD)?.map;
   const isSpread = map && !keepsOrder(map) && ends.size > 1;

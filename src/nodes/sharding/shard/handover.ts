@@ -27,7 +27,7 @@ export function doAsAsked(ctx: ShardContext, state: ShardState, message: MoveReq
   } else if (durable.leaving?.closed === true && !wasClosed) {
     ctx.log(`Stops serving the keys that move to ${durable.leaving.transfer.to}`);
   } else if (wasClosed && durable.leaving?.closed === false)
-    ctx.log('Serves the keys again: the switch took too long');
+    ctx.log('Serves the keys again: the cutover took too long');
   ctx.reply(message, 'completed', answer);
   if (state.held.length > 0) releaseHeld(ctx, state);
 }

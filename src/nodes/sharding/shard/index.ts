@@ -65,7 +65,7 @@ export const kind = defineNode({
   metrics: {
     writes: counter('rows', 'rows written for clients'),
     refused: counter('requests', 'requests for keys that this shard does not have', 'less'),
-    held: gauge('requests', 'requests that wait for a switch', 'less', 'memory'),
+    held: gauge('requests', 'requests that wait for a cutover', 'less', 'memory'),
   },
   traits: [pool],
   disk: createStore,
@@ -101,7 +101,7 @@ export const kind = defineNode({
   pictures: [picture],
   narration: {
     explains: ({ me, it, isGone }) =>
-      isGone && me === it ? 'their keys are on {it}, and no other shard has a copy' : null,
+      isGone && me === it ? 'their keys are on {it}, and no other shard has a replica' : null,
   },
   unaffectedBy: { skew: 'compares no clocks', drift: 'has no timers' },
   steps: {

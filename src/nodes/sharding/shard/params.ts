@@ -23,7 +23,7 @@ export const shardParams = {
     logScale: true,
   }),
   duringSwitch: choice({
-    title: 'During a switch',
+    title: 'During a cutover',
     help: 'What happens to requests for keys whose owner is about to change.',
     options: [
       {
@@ -31,7 +31,7 @@ export const shardParams = {
         title: 'requests wait',
         help: 'they wait until the new owner is known and are then sent there',
       },
-      { value: 'refuse', title: 'requests are refused', help: 'the sender must try again' },
+      { value: 'refuse', title: 'requests are rejected', help: 'the sender must retry' },
     ],
     default: 'wait',
   }),

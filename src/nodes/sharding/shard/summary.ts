@@ -10,11 +10,11 @@ function chipOf({ durable, received, rows }: ShardState): NodeSummary['chip'] {
   if (leaving !== null) {
     const { to } = leaving.transfer;
     return leaving.closed
-      ? { text: `closed for ${to}`, tone: 'warn' }
+      ? { text: `cutover to ${to}`, tone: 'warn' }
       : { text: `copies to ${to}`, tone: 'calm' };
   }
   if (received > 0) return { text: `receives ${received}`, tone: 'calm' };
-  return rows === 0 ? { text: map === null ? 'knows no map' : 'empty', tone: 'muted' } : undefined;
+  return rows === 0 ? { text: map === null ? 'no shard map' : 'empty', tone: 'muted' } : undefined;
 }
 
 export function summary(state: ShardState, params: ShardContext['params']): NodeSummary {
@@ -22,7 +22,7 @@ export function summary(state: ShardState, params: ShardContext['params']): Node
   return {
     headline: {
       value: { metric: 'requests.arrived', stat: 'rate' },
-      unit: 'requests/s',
+      unit: 'req/s',
       help: 'requests for keys',
     },
     chip: chipOf(state),
@@ -30,7 +30,7 @@ export function summary(state: ShardState, params: ShardContext['params']): Node
       busyMeter(station, params.workers),
       { label: 'keys', text: String(rows) },
       ...(held.length > 0
-        ? [{ label: 'waiting for the switch', text: String(held.length), tone: 'warn' as const }]
+        ? [{ label: 'waiting for the cutover', text: String(held.length), tone: 'warn' as const }]
         : []),
     ],
     slots: queueSlots(station, params.queueCapacity),

@@ -56,7 +56,7 @@ const picture: Picture<Matrix, Memo> = {
 export const invariant = defineRawInvariant<Memo>({
   id: 'money-conserved',
   title: 'No money is lost',
-  explain: 'The sum of all accounts of a database stays the same, apart from transfers that are under way.',
+  explain: 'The sum of all accounts of a database stays the same, apart from transfers that are in flight.',
   on: ['state', 'request', 'deliver', 'drop', 'input'],
   init: () => ({
     uneven: new Map(),

@@ -77,16 +77,16 @@ function itemsOf(seen: Watched<Params>, transfer: Transfer, step: number): Items
       { text: 'commit', look: 'asks' },
     ];
   if (status === 'completed' || step < trips) return [{ text: 'write', look: 'asks' }];
-  if (trips > 0) return [{ text: 'no answer', look: 'wrong' }];
+  if (trips > 0) return [{ text: 'timed out', look: 'wrong' }];
   if (status === 'timedOut' || shardsOf(seen, transfer)[step]?.up === false)
-    return [{ text: step > 0 && !isTransaction ? 'not tried' : 'no answer', look: 'dim' }];
-  return [{ text: isTransaction ? 'undone' : step === 0 ? 'failed' : 'not tried', look: 'dim' }];
+    return [{ text: step > 0 && !isTransaction ? 'not tried' : 'timed out', look: 'dim' }];
+  return [{ text: isTransaction ? 'aborted' : step === 0 ? 'failed' : 'not tried', look: 'dim' }];
 }
 
 function verdictOf(seen: Watched<Params>, transfer: Transfer): Coins['verdict'] {
   const { status, trips, isTransaction } = transfer;
   if (status !== 'completed' && trips > 0)
-    return { words: ['The first write stays', 'Half done'], stress: 'hurts' };
+    return { words: ['The first write stays', 'Partial'], stress: 'hurts' };
   if (status !== 'completed')
     return {
       words: isTransaction ? ['Both writes or neither', 'Both or neither'] : ['It has failed'],
@@ -94,7 +94,7 @@ function verdictOf(seen: Watched<Params>, transfer: Transfer): Coins['verdict'] 
     };
   const calls = `${isTransaction ? 2 * new Set(shardsOf(seen, transfer)).size : 2} calls`;
   return calls === '4 calls' && SINGLE_WRITERS.includes(seen.params.family)
-    ? { words: [`${calls} to shards, in place of 2`, `${calls}, not 2`], stress: 'warns' }
+    ? { words: [`${calls} to shards, instead of 2`, `${calls}, not 2`], stress: 'warns' }
     : { words: [`${calls} to shards`, calls], stress: 'calm' };
 }
 
@@ -129,7 +129,7 @@ function transfer(seen: Watched<Params>): Coins {
     verdict: one ? verdictOf(seen, one) : { words: ['No transfer yet'], stress: 'calm' },
     lost: {
       value,
-      says: `${value === 1 ? 'transfer' : 'transfers'} half done`,
+      says: `partial ${value === 1 ? 'transfer' : 'transfers'}`,
       stress: value > 0 ? 'hurts' : 'calm',
     },
   };

@@ -81,7 +81,7 @@ function onOutcome(ctx: FrontContext, state: FrontState, end: Ended<ShardMessage
 
 export const kind = defineNode({
   kind: STORE_FRONT,
-  title: 'Front of a database',
+  title: 'Database front end',
   glyph: 'database',
   params: frontParams,
   metrics: {
@@ -111,8 +111,8 @@ export const kind = defineNode({
   summary: ({ troubled }, { transactions }) => ({
     headline: {
       value: { metric: 'requests.completed', stat: 'rate' },
-      unit: 'trips/s',
-      help: 'queries answered per second; each is one round trip',
+      unit: 'queries/s',
+      help: 'queries served per second; each is one round trip',
     },
     chip:
       troubled > 0
@@ -132,6 +132,6 @@ export const kind = defineNode({
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   steps: {
     messages: { hello: 'greeting', fetch: 'read', settle: 'step of two-phase commit' },
-    events: { silence: 'the time that {me} waits for its shards is over' },
+    events: { silence: '{me} times out waiting for its shards' },
   },
 });

@@ -30,16 +30,16 @@ export const frontParams = {
   }),
   transactions: onOff({
     title: 'Transactions',
-    help: 'The two writes of a transfer take effect together or not at all.',
+    help: 'The two writes of a transfer are atomic: they commit together or not at all.',
     default: true,
     breaks: 'A crash between the two writes of a transfer loses its money.',
   }),
   ordersBy: choice({
     title: 'Shard key of orders',
-    help: 'The field that decides on which shard an order lies.',
+    help: 'The field that decides which shard stores an order.',
     options: [
-      { value: 'customer', title: 'customer', help: 'all orders of a customer lie on one shard' },
-      { value: 'order', title: 'order number', help: 'the orders of a customer lie on all shards' },
+      { value: 'customer', title: 'customer', help: 'all orders of a customer are on one shard' },
+      { value: 'order', title: 'order number', help: 'the orders of a customer are on all shards' },
     ],
     default: 'customer',
     restarts: true,

@@ -90,7 +90,7 @@ function settle(
 
 export const kind = defineNode<typeof params, StoreShardState, ShardMessages>({
   kind: STORE_SHARD,
-  title: 'Machine with shards',
+  title: 'Shard server',
   glyph: 'server',
   params,
   metrics: {

@@ -34,7 +34,7 @@ const params = {
   ...userParams,
   timeoutMs: real({
     title: 'Timeout',
-    help: 'How long the application waits for one round trip. Then it gives the task up.',
+    help: 'How long the application waits for one round trip. Then it abandons the task.',
     unit: 'ms',
     min: 1,
     max: 600_000,
@@ -150,7 +150,7 @@ function onOutcome(ctx: ClientContext, state: TaskClientState, end: Ended<FrontM
   if (job.task === 'transfer' && job.trips > 0) {
     ctx.count('halfTransfers');
     ctx.gauge('halfDone', ++state.durable.halfDone);
-    ctx.log(`gives up a transfer on ${job.database} after its first write`, { detail: true });
+    ctx.log(`abandons a transfer on ${job.database} after its first write`, { detail: true });
   }
   finish(ctx, state, request, job, end.status === 'completed' ? 'failed' : end.status);
 }
@@ -179,9 +179,9 @@ export const kind = defineNode({
   glyph: 'clients',
   params,
   metrics: {
-    inFlight: gauge('tasks', 'tasks that are under way', 'less', 'memory'),
-    halfTransfers: counter('transfers', 'transfers given up between their two writes', 'less'),
-    halfDone: gauge('transfers', 'all transfers that were given up between their two writes', 'less', 'disk'),
+    inFlight: gauge('tasks', 'tasks in flight', 'less', 'memory'),
+    halfTransfers: counter('transfers', 'transfers abandoned between their two writes', 'less'),
+    halfDone: gauge('transfers', 'all transfers that were abandoned between their two writes', 'less', 'disk'),
     ...times,
   },
   traits: [timeout(QUERY), users(ask)],
@@ -198,7 +198,7 @@ export const kind = defineNode({
   onOutcome,
   summary: ({ waiting }) => ({
     headline: { value: { metric: 'requests.arrived', stat: 'rate' }, unit: '/s', help: 'tasks per second' },
-    meters: [{ label: 'under way', text: String(waiting) }],
+    meters: [{ label: 'in flight', text: String(waiting) }],
   }),
   inspect: ({ waiting, durable }) => ({ underWay: waiting, halfDoneTransfers: durable.halfDone }),
   pictures: [adviser],

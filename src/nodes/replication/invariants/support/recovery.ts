@@ -89,7 +89,7 @@ function whyStuck({ nodes, links }: SeenWorld, lost: SeenNode): string | null {
       links.some(
         (link) => [index, node.index].every((end) => link.from === end || link.to === end) && isCut(link),
       );
-    if (standbys.every(isApart)) return `${node.id} is cut off from ${standbys[0].id}`;
+    if (standbys.every(isApart)) return `${node.id} is partitioned from ${standbys[0].id}`;
   }
   return null;
 }
