@@ -3,7 +3,7 @@ import type { LabCard } from '../../scenario/types';
 export const card: LabCard = {
   title: 'CQRS',
   family: 'messaging',
-  summary: 'Write to one model and read from others: each is simple and fast, but reads are slightly late.',
+  summary: 'Write to one model and read from others: each is simple and fast, but reads can be stale.',
   question: 'I saved it. Why can’t I see it?',
   order: 5,
 };

@@ -48,7 +48,7 @@ export const claims: Claims = {
     const [reads, fewer] = [run, other].map((view) => view.count('store.reads'));
     return {
       held: missing(run) === 0 && missing(other) === 0 && own > instead * 1.5 && reads > fewer * 1.8,
-      says: `All users found their change. A read took ${own.toFixed(0)} ms and the store answered ${reads} reads; with the read model ${instead.toFixed(0)} ms and ${fewer}.`,
+      says: `All users found their change. A read took ${own.toFixed(0)} ms and the store served ${reads} reads; with the read model ${instead.toFixed(0)} ms and ${fewer}.`,
     };
   },
   duplicates: (run, other) => {
@@ -65,7 +65,7 @@ export const claims: Claims = {
     );
     return {
       held: early > 70 && allHeld(run) && behind < 5 && !other.held(MATCHES) && instead > 20,
-      says: `${early} events waited for earlier ones, and the read models were ${told(run.held(MATCHES))}. When they applied any newer event, they skipped ${instead.toFixed(0)} and were ${told(other.held(MATCHES))}.`,
+      says: `${early} events were buffered for earlier ones, and the read models were ${told(run.held(MATCHES))}. When they applied any newer event, they skipped ${instead.toFixed(0)} and were ${told(other.held(MATCHES))}.`,
     };
   },
   crash: (run, other) => {
@@ -88,7 +88,7 @@ export const claims: Claims = {
     const [own, instead] = [run, other].map((view) => view.quantile('responseTimeMs', 0.99, 5, 30));
     return {
       held: behind > 50 && others < 500 && other.mean('balances.lag', 25, 30) < 5 && own <= instead * 1.1,
-      says: `Balances were ${behind.toFixed(0)} events behind, and the other read models ${others.toFixed(0)} ms late. The p99 of all answers was ${own.toFixed(0)} ms, and ${instead.toFixed(0)} ms when all were equally fast.`,
+      says: `Balances were ${behind.toFixed(0)} events behind, and the other read models ${others.toFixed(0)} ms behind. The p99 latency was ${own.toFixed(0)} ms, and ${instead.toFixed(0)} ms when all were equally fast.`,
     };
   },
   'write-side-down': (run) => {
@@ -98,7 +98,7 @@ export const claims: Claims = {
     );
     return {
       held: accepted === 0 && answered > 30 && answered === asked && old(run, 6, 15) === 0 && allHeld(run),
-      says: `${accepted} changes were accepted during the outage. ${answered} of ${asked} reads were answered, ${percent(old(run, 6, 15))} with old data.`,
+      says: `${accepted} changes were accepted during the outage. ${answered} of ${asked} reads succeeded, ${percent(old(run, 6, 15))} with stale data.`,
     };
   },
   'sent-once': (run, other) => {
@@ -106,7 +106,7 @@ export const claims: Claims = {
     const [right, gaps] = [run, other].map((view) => old(view, 12, 20));
     return {
       held: own === 0 && instead > 5 && right < 0.05 && gaps > 0.1 && allHeld(run),
-      says: `${own} events were lost, and ${percent(right)} of the later reads returned old data; when each was sent once, ${instead} and ${percent(gaps)}.`,
+      says: `${own} events were lost, and ${percent(right)} of the later reads returned stale data; when each was sent once, ${instead} and ${percent(gaps)}.`,
     };
   },
   polling: (run, other) => {

@@ -10,7 +10,7 @@ function onTheWay(when: string, what: string, much: string): string[] {
 export const experiments: readonly Experiment[] = [
   {
     id: 'own-change',
-    title: 'Read your own change',
+    title: 'Read your own writes',
     expect:
       'Users who wait for the version of their change always find it. Users who read at once miss it more than once in five reads.',
     knobs: { 'users.ownReads': 'waitForVersion' },
@@ -23,7 +23,7 @@ export const experiments: readonly Experiment[] = [
     id: 'write-side',
     title: 'Read from the write side',
     expect:
-      'The write side knows every change too, but has to replay the account. The read takes more than one and a half times as long as one that waits for the version, and the store answers almost twice as many reads.',
+      'The write side knows every change too, but has to replay the account. The read takes more than one and a half times as long as one that waits for the version, and the store serves almost twice as many reads.',
     knobs: { 'users.ownReads': 'writeSide' },
     beside: { title: 'wait for the version', knobs: { 'users.ownReads': 'waitForVersion' } },
     untilSec: 30,
@@ -32,7 +32,7 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'duplicates',
-    title: 'Events arrive twice',
+    title: 'Duplicate events',
     expect:
       'Half of all events arrive twice. A read model that checks versions matches the log. One that applies every event counts money and followers twice.',
     inputs: onTheWay('4s..14s', 'duplicate', '50%'),
@@ -42,9 +42,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'overtaken',
-    title: 'Events overtake each other',
+    title: 'Events arrive out of order',
     expect:
-      'A lost event is sent again a second later, after the events that follow it. The read model keeps these until it has arrived, and matches the log. One that applies any newer event skips the late one for ever.',
+      'A lost event is redelivered a second later, after the events that follow it. The read model buffers these until it has arrived, and matches the log. One that applies any newer event skips the late one for ever.',
     knobs: { 'users.accounts': 3 },
     inputs: onTheWay('4s..14s', 'loss', '20%'),
     beside: { title: 'applies any newer event', knobs: { 'models.intake': 'newer' } },
@@ -88,18 +88,18 @@ export const experiments: readonly Experiment[] = [
     id: 'write-side-down',
     title: 'The write side is down',
     expect:
-      'For ten seconds no change is possible, but reads are not affected: the read models answer all of them, none with old data.',
+      'For ten seconds no change is possible, but reads are not affected: the read models serve all of them, none with stale data.',
     inputs: ['5s..15s crash writer'],
     untilSec: 20,
     nodes: ['writer'],
   },
   {
     id: 'sent-once',
-    title: 'A bus that sends each event once',
+    title: 'At-most-once delivery',
     expect:
-      'Every fifth event is lost for four seconds. A bus that waits for acknowledgements loses none in the end. One that sends each event once leaves gaps, and long after more than one read in ten returns old data.',
+      'Every fifth event is lost for four seconds. A bus that waits for acknowledgements loses none in the end. One that sends each event once leaves gaps, and long after more than one read in ten returns stale data.',
     inputs: onTheWay('4s..8s', 'loss', '20%'),
-    beside: { title: 'send once', knobs: { 'bus.delivery': 'atMostOnce' } },
+    beside: { title: 'at most once', knobs: { 'bus.delivery': 'atMostOnce' } },
     untilSec: 20,
     nodes: ['bus'],
   },
@@ -116,7 +116,7 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'no-heed',
-    title: 'An answer that ignores the version',
+    title: 'A read that ignores the version',
     expect:
       'Readers ask for the version of their change and get an older one. A read model that waits for the version never returns an older one.',
     knobs: { 'users.ownReads': 'waitForVersion', 'models.ignoresVersion': true },

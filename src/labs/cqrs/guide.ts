@@ -2,12 +2,12 @@ import type { Guide } from '../../scenario/guide';
 
 export const guide: Guide = {
   id: 'tour',
-  title: 'Reads that run behind',
+  title: 'Reads that lag behind writes',
   stops: [
     {
       run: { knobs: { 'users.ownReads': 'readModel' } },
       atSec: 10,
-      caption: 'Changes go to writer. Reads go to read models with prepared answers, like balances.',
+      caption: 'Writes go to writer. Reads go to read models with precomputed views, like balances.',
       text: 'This split is called CQRS. store keeps each change as an event, and bus carries it to the read models.',
       question: {
         asks: 'A user saves a change and reads at once. Is the change there?',
@@ -24,10 +24,11 @@ export const guide: Guide = {
     {
       atSec: 18,
       caption: '27 of 85 such reads missed the change.',
-      text: 'The read arrived before the event; the chart calls these reads own. As a remedy, a read can wait until the read model has that change.',
+      text: 'The read arrived before the event; the chart calls these reads own. The fix is read-your-writes: a ' +
+'read waits until the read model has that change.',
       look: { chart: 'own-changes' },
       task: {
-        says: 'Let reads wait for the change of their user.',
+        says: 'Let reads wait for the user’s own write.',
         does: 'set users.ownReads waitForVersion',
       },
       shows: [
@@ -47,7 +48,7 @@ export const guide: Guide = {
     },
     {
       atSec: 31,
-      caption: 'Changes and the other reads go on. bus keeps the events for balances.',
+      caption: 'Writes and the other reads continue. bus keeps the events for balances.',
       text: 'Only the reads of balances fail.',
       look: { nodes: ['bus'] },
       pace: 2,
@@ -60,8 +61,8 @@ export const guide: Guide = {
     },
     {
       atSec: 45,
-      caption: 'balances answers again, and has got the events that it missed.',
-      text: 'Each read model can fail and recover alone. The price: it can be a few events behind.',
+      caption: 'balances serves reads again, and has caught up on the events that it missed.',
+      text: 'Each read model can fail and recover alone. Trade-off: it can lag a few events behind.',
       look: { nodes: ['balances'] },
       shows: [
         { metric: 'balances.lag', stat: 'now', atMost: 5 },

@@ -11,6 +11,7 @@ export const words: LabWords = {
     'eventual consistency',
     'projection lag',
     'read your own writes',
+    'stale read',
     'idempotent consumer',
     'reordering',
     'duplicates',

@@ -93,7 +93,7 @@ describe('cards', BUSY, () => {
     const behind = (summary: typeof names): number => Number(summary.headline.value);
     expect(behind(names)).toBeLessThan(5);
     expect(behind(balances)).toBeGreaterThan(30);
-    expect(balances.chip?.text).toBe('out of date');
+    expect(balances.chip?.text).toBe('stale');
   });
 });
 

@@ -16,7 +16,7 @@ const EARLY = models.map(({ id }) => `${id}.early`);
 const PRESETS: Lab['presets'] = [
   {
     id: 'sees-own-changes',
-    title: 'All users find their change',
+    title: 'Read your own writes',
     help: 'Commands return a version, and the next read waits until the read model has it.',
     knobs: { 'users.ownReads': 'waitForVersion' },
   },
@@ -37,21 +37,21 @@ const PRESETS: Lab['presets'] = [
 const OUTCOMES: Lab['outcomes'] = [
   {
     id: 'overtaken',
-    title: 'An event is overtaken',
-    help: 'A read model gets an event before an earlier one, and keeps it until the earlier one has arrived.',
+    title: 'An event is out of order',
+    help: 'A read model gets an event before an earlier one, and buffers it until the earlier one has arrived.',
     when: { metric: 'balances.early', above: 0 },
   },
   {
     id: 'events-lost',
     title: 'Events are lost',
-    help: 'The bus gave up events that no read model had acknowledged.',
+    help: 'The bus dropped events that no read model had acknowledged.',
     when: { metric: 'bus.lost', above: 0 },
   },
 ];
 
 export const lab: Lab = {
   invitation: {
-    is: 'Changes go to writer. Reads go to three read models, which bus updates a moment later.',
+    is: 'Writes go to writer. Reads go to three read models, which bus updates a moment later.',
     try: 'Crash bus and see them fall behind.',
   },
   firstBreak: 'crash bus',
@@ -92,7 +92,7 @@ export const lab: Lab = {
     { target: 'users.thinkTimeMs', range: [0, 10_000], section: 'Users' },
     { target: 'users.readRatio', section: 'Users' },
     { target: 'users.accounts', range: [1, 12], section: 'Users' },
-    { target: 'models.saveTimeMs', title: 'Save time of all', range: [0, 2000], section: 'Read models' },
+    { target: 'models.saveTimeMs', title: 'Save time, all models', range: [0, 2000], section: 'Read models' },
     { target: 'names.saveTimeMs', title: 'Save time of names', range: [0, 2000], section: 'Read models' },
     {
       target: 'followers.saveTimeMs',
@@ -108,9 +108,9 @@ export const lab: Lab = {
     },
     { target: 'models.applyTimeMs', range: [0, 500], section: 'Read models' },
     { target: 'models.keepsOld', section: 'Read models' },
-    { target: 'models.intake', section: 'Break a rule' },
-    { target: 'models.acknowledgesFirst', section: 'Break a rule' },
-    { target: 'models.ignoresVersion', section: 'Break a rule' },
+    { target: 'models.intake', section: 'Deliberate bugs' },
+    { target: 'models.acknowledgesFirst', section: 'Deliberate bugs' },
+    { target: 'models.ignoresVersion', section: 'Deliberate bugs' },
     { target: 'bus.pollMs', range: [0, 10_000], section: 'Event bus' },
     { target: 'bus.delivery', section: 'Event bus' },
     { target: 'bus.ackTimeoutMs', range: [50, 10_000], section: 'Event bus' },
@@ -124,7 +124,7 @@ export const lab: Lab = {
   charts: [
     {
       id: 'lag',
-      title: 'Delay of read models',
+      title: 'Read model lag',
       unit: 'ms',
       help: 'Median time from the storing of an event until a read model has saved it.',
       scale: 'log',
@@ -136,9 +136,9 @@ export const lab: Lab = {
     },
     {
       id: 'own-changes',
-      title: 'Missing changes',
+      title: 'Stale reads',
       unit: '',
-      help: 'Share of the reads that lack the reader’s own last change, or any earlier change.',
+      help: 'Fraction of the reads that lack the reader’s own last change, or any earlier change.',
       top: 1,
       series: [
         { label: 'own', metric: 'users.ownMissing', over: 'users.ownReads', stat: 'ratio', colour: 'warn' },
@@ -149,29 +149,29 @@ export const lab: Lab = {
       id: 'owed',
       title: 'Unacknowledged events',
       unit: '',
-      help: 'Events that subscribers have not acknowledged: in flight, or waiting on the bus.',
+      help: 'Events that subscribers have not acknowledged: in flight, or queued on the bus.',
       series: [
         { label: 'in flight', metric: 'bus.inFlight', stat: 'mean', colour: 'calm' },
-        { label: 'waiting', metric: 'bus.waiting', stat: 'mean', colour: 'warn' },
+        { label: 'queued', metric: 'bus.waiting', stat: 'mean', colour: 'warn' },
       ],
     },
     {
       id: 'traffic',
-      title: 'Changes and reads',
+      title: 'Throughput',
       unit: '/s',
-      help: 'Commands that the write side accepted, and reads that the read models answered.',
+      help: 'Commands that the write side accepted, and reads that the read models served.',
       series: [
-        { label: 'changes', metric: 'users.accepted', stat: 'rate', colour: 'calm' },
+        { label: 'writes', metric: 'users.accepted', stat: 'rate', colour: 'calm' },
         { label: 'reads', metric: QUERIES, stat: 'rate', colour: 'muted' },
       ],
     },
     {
       id: 'disorder',
-      title: 'Early or repeated',
+      title: 'Out of order or duplicate',
       unit: '/s',
-      help: 'Events that a read model already had, and events that it kept until earlier ones arrived.',
+      help: 'Events that a read model already had, and events that it buffered until earlier ones arrived.',
       series: [
-        { label: 'twice', metric: REPEATS, stat: 'rate', colour: 'muted' },
+        { label: 'duplicate', metric: REPEATS, stat: 'rate', colour: 'muted' },
         { label: 'early', metric: EARLY, stat: 'rate', colour: 'warn' },
       ],
     },

@@ -9,22 +9,22 @@ export const lesson: FixLesson = {
     'bus.pollMs': 0,
   },
   invitation: {
-    is: 'Changes go into the store. Users read a copy, which the bus keeps up to date.',
+    is: 'Writes go to the store. Users query a read model, which the bus updates.',
     try: 'Delay the events. Do users see their changes?',
   },
-  chart: { says: 'own changes not seen' },
+  chart: { says: 'own writes not seen' },
   break: {
     button: 'Delay the events',
     inputs: ['0s latency bus->balances 1s'],
     words: {
       trouble: 'events are late',
       during:
-        'Events now need 1 s from {bus} to {balances}. So far {#total read has|reads have} missed the user’s own change.',
-      outcome: 'The read side answered before the events came. {#total reads} missed the user’s own change.',
+        'Events now need 1 s from {bus} to {balances}. So far {#total read has|reads have} missed the user’s own write.',
+      outcome: 'The read side responded before the events came. {#total reads} missed the user’s own write.',
       atSec: 3.5,
     },
   },
-  impact: { says: 'users miss their own change', metric: 'users.ownMissing', stat: 'count' },
+  impact: { says: 'users miss their own write', metric: 'users.ownMissing', stat: 'count' },
   cure: {
     button: 'Wait for my version',
     setting: 'reads that wait',
@@ -33,22 +33,22 @@ export const lesson: FixLesson = {
       before: 'without waiting',
       now: 'with waiting',
       during:
-        'Same delay, but a read waits for the user’s own change. Not seen: {#total.before without waiting}, {#total with it}.',
+        'Same delay, but a read waits for the user’s own write. Not seen: {#total.before without waiting}, {#total with it}.',
       outcome:
-        'Each read waited until the user’s own change had come. Not seen: {#total.before without waiting}, {#total with it}.',
+        'Each read waited until the user’s own write arrived. Not seen: {#total.before without waiting}, {#total with it}.',
       atSec: 3.5,
     },
   },
   price: {
     button: 'Stop the events',
     inputs: ['0s cut bus->balances'],
-    figure: { says: 'reads held up', metric: 'balances.waits', stat: 'count' },
+    figure: { says: 'reads blocked', metric: 'balances.waits', stat: 'count' },
     words: {
-      before: 'before the cure',
+      before: 'before the fix',
       trouble: 'events stop',
       during: 'No event reaches {balances} any more. So far {#total read has|reads have} had to wait.',
       outcome:
-        'The price: when the events stop, users who just paid see no balance. Stuck at {balances}: {#total read|reads}.',
+        'Trade-off: when the events stop, users who just paid see no balance. Blocked at {balances}: {#total read|reads}.',
       atSec: 3,
     },
   },

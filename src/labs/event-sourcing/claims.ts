@@ -35,7 +35,10 @@ export const claims: Claims = {
         instead === 0 &&
         !other.held('nothing-overlooked') &&
         !other.held('never-overdrawn'),
-      says: `${own} appends were refused, and every promise was ${kept(allHeld(run))}. Without an expected version ${instead} were refused, and overdrafts were ${other.held('never-overdrawn') ? 'not found' : 'found'}.`,
+      says: `${own} appends were rejected, and ` +
+`${allHeld(run) ? 'every invariant held' : 'an invariant was violated'}. Without an expected version ` +
+`${instead} were rejected, and overdrafts were ` +
+`${other.held('never-overdrawn') ? 'not found' : 'found'}.`,
     };
   },
   overdraft: (run) => {
@@ -44,7 +47,7 @@ export const claims: Claims = {
     );
     return {
       held: refused > accepted && allHeld(run),
-      says: `In the second half ${refused} commands were refused and ${accepted} accepted. “Answers match the log” was ${kept(run.held('answers-match-log'))}.`,
+      says: `In the second half ${refused} commands were rejected and ${accepted} accepted. “Responses match the log” was ${kept(run.held('answers-match-log'))}.`,
     };
   },
   crash: (run, other) => {
@@ -61,14 +64,14 @@ export const claims: Claims = {
     const [own, instead] = [run, other].map(meanReplayed);
     return {
       held: own < 20 && instead > 50 && allHeld(run) && allHeld(other),
-      says: `A read of the past replayed ${own.toFixed(1)} events, and ${instead.toFixed(1)} without snapshots. “Answers match the log” was ${kept(run.held('answers-match-log') && other.held('answers-match-log'))}.`,
+      says: `A read of the past replayed ${own.toFixed(1)} events, and ${instead.toFixed(1)} without snapshots. “Responses match the log” was ${kept(run.held('answers-match-log') && other.held('answers-match-log'))}.`,
     };
   },
   'old-events': (run, other) => {
     const [own, instead] = [run, other].map((view) => view.count('users.refused'));
     return {
       held: allHeld(run) && !other.held('replay-matches-live') && instead > own + 2 && instead > 15,
-      says: `${own} commands were refused with upcasters, and ${instead} without. “A replay gives the same state” was ${kept(run.held('replay-matches-live'))}, and ${kept(other.held('replay-matches-live'))} without.`,
+      says: `${own} commands were rejected with upcasters, and ${instead} without. “A replay gives the same state” was ${kept(run.held('replay-matches-live'))}, and ${kept(other.held('replay-matches-live'))} without.`,
     };
   },
   'one-writer': (run, other) => {
@@ -76,7 +79,7 @@ export const claims: Claims = {
     const [fast, slow] = [run, other].map((view) => view.quantile('responseTimeMs', 0.99, 5, 30));
     return {
       held: own === 0 && instead > 100 && slow > fast,
-      says: `${own} appends were refused, and p99 was ${fast.toFixed(0)} ms; with any service ${instead}, and ${slow.toFixed(0)} ms.`,
+      says: `${own} appends were rejected, and p99 was ${fast.toFixed(0)} ms; with any service ${instead}, and ${slow.toFixed(0)} ms.`,
     };
   },
   'read-model-crash': (run, other) => {

@@ -5,7 +5,7 @@ export const experiments: readonly Experiment[] = [
     id: 'two-writers',
     title: 'Two services change the same accounts',
     expect:
-      'Each service often decides on old data. More than fifty appends are refused and decided again, and no promise breaks. Without an expected version none is refused, changes are overlooked, and an account is overdrawn.',
+      'Each service often decides on stale data. More than fifty appends are rejected and retried, and no invariant is violated. Without an expected version none is rejected, updates are lost, and an account is overdrawn.',
     knobs: { 'users.routing': 'any', 'users.accounts': 2, 'users.meanEuros': 400 },
     beside: { title: 'no expected version', knobs: { 'services.noExpectedVersion': true } },
     untilSec: 30,
@@ -15,7 +15,7 @@ export const experiments: readonly Experiment[] = [
     id: 'overdraft',
     title: 'Withdraw more than the balance',
     expect:
-      'Nine of ten commands withdraw up to 400 €. After a while most are refused. A refused command writes no event, and no account falls below 0 €.',
+      'Nine of ten commands withdraw up to 400 €. After a while most are rejected. A rejected command writes no event, and no account falls below 0 €.',
     knobs: { 'users.withdrawRatio': 0.9, 'users.meanEuros': 200 },
     untilSec: 40,
     pace: 2,
@@ -25,7 +25,7 @@ export const experiments: readonly Experiment[] = [
     id: 'crash',
     title: 'Both services lose their memory',
     expect:
-      'Accounts of 1,000 events are loaded from a snapshot and fewer than 100 events. Without snapshots all events are replayed, and the slowest answers take more than a second longer.',
+      'Accounts of 1,000 events are loaded from a snapshot and fewer than 100 events. Without snapshots all events are replayed, and tail latency rises by more than a second.',
     knobs: { 'store.pastEvents': 1000, 'services.replayTimeMs': 2, 'users.pastRatio': 0 },
     inputs: ['10s..11s crash service-1', '10s..11s crash service-2'],
     beside: { title: 'no snapshots', knobs: { 'services.snapshotEvery': 0 } },
@@ -34,7 +34,7 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'time-travel',
-    title: 'Read an earlier balance',
+    title: 'Read a past balance',
     expect:
       'Every read of the past is correct. With snapshots every 20 events it replays fewer than 20 events on average, without them more than 50.',
     knobs: {
@@ -53,7 +53,7 @@ export const experiments: readonly Experiment[] = [
     id: 'old-events',
     title: 'Events with an old schema',
     expect:
-      'Old events count euros, and upcasters convert them to cents. Without upcasters the balances are too low, and withdrawals are refused that should be accepted.',
+      'Old events count euros, and upcasters convert them to cents. Without upcasters the balances are too low, and withdrawals are rejected that should be accepted.',
     beside: { title: 'no upcasters', knobs: { 'services.withoutUpcasters': true } },
     knobs: { 'users.meanEuros': 300 },
     untilSec: 30,
@@ -63,7 +63,7 @@ export const experiments: readonly Experiment[] = [
     id: 'one-writer',
     title: 'One writer per account',
     expect:
-      'When each account belongs to one service, no append is refused. When any service may get a command, more than a hundred are, and the slowest hundredth of the answers takes longer.',
+      'When each account belongs to one service, no append is rejected. When any service may get a command, more than a hundred are, and p99 latency is higher.',
     beside: { title: 'any service', knobs: { 'users.routing': 'any' } },
     untilSec: 30,
     pace: 2,
@@ -73,7 +73,8 @@ export const experiments: readonly Experiment[] = [
     id: 'read-model-crash',
     title: 'The read model crashes',
     expect:
-      'After four seconds the read model is dozens of events behind. It catches up and is correct. When it saves its position before its balances, it skips events and stays wrong.',
+      'After four seconds the read model is dozens of events behind. It catches up and is correct. When it ' +
+'saves its position (checkpoint) before its balances, it skips events and stays wrong.',
     knobs: { 'store.pastEvents': 10, 'balances.applyTimeMs': 30 },
     inputs: ['12.3s..16.3s crash balances'],
     beside: { title: 'position first', knobs: { 'balances.savesPositionFirst': true } },

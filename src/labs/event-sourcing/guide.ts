@@ -7,7 +7,7 @@ export const guide: Guide = {
     {
       atSec: 10,
       caption: 'store keeps every deposit and withdrawal as an event. A balance is their sum.',
-      text: 'The services keep these sums in memory. The node balances is a further copy for reading; this tour leaves it alone.',
+      text: 'The services keep these sums in memory. The node balances is a read model; this tour leaves it alone.',
       pace: 0.5,
       task: { says: 'Crash service-1.', does: 'crash service-1' },
       shows: [{ promise: 'replay-matches-live', held: true }],
@@ -23,8 +23,8 @@ export const guide: Guide = {
     },
     {
       atSec: 19,
-      caption: 'service-1 added up the events again, and every balance is right.',
-      text: 'This is a replay. It starts from a saved sum, a snapshot, so that it stays short.',
+      caption: 'service-1 replayed the events, and every balance is right.',
+      text: 'A replay adds up the events again. It starts from a saved sum, a snapshot, so that it stays short.',
       look: { nodes: ['service-1'] },
       shows: [
         { metric: 'service-1.loads', stat: 'count', fromSec: 13, atLeast: 6 },
@@ -52,8 +52,9 @@ export const guide: Guide = {
     },
     {
       atSec: 7.58,
-      caption: 'An account has just fallen below zero. Each service overlooked the other’s events.',
-      text: 'The remedy comes next: each write names the last event that its service has seen, the expected version.',
+      caption: 'An account has just fallen below zero. Each service missed the other’s events.',
+      text: 'The fix is optimistic concurrency control: each write names the last event that its service has seen, ' +
+'the expected version.',
       shows: [
         { promise: 'never-overdrawn', held: false },
         { promise: 'nothing-overlooked', held: false },
@@ -62,8 +63,8 @@ export const guide: Guide = {
     {
       run: { knobs: { 'users.routing': 'any', 'users.accounts': 2, 'users.meanEuros': 300 } },
       atSec: 20,
-      caption: 'The same run with that check: store refused 98 writes, and nothing was overdrawn.',
-      text: 'The price: after each refusal the service must read the new events and decide again.',
+      caption: 'The same run with that check: store rejected 98 writes, and nothing was overdrawn.',
+      text: 'Trade-off: after each rejection the service must read the new events and retry.',
       look: { nodes: ['store'] },
       shows: [
         { metric: 'store.conflicts', stat: 'count', atMost: 98, atLeast: 98 },

@@ -11,6 +11,7 @@ export const words: LabWords = {
     'replay',
     'snapshot',
     'time travel',
+    'temporal query',
     'audit log',
     'schema evolution',
     'upcaster',

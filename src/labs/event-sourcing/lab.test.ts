@@ -109,7 +109,7 @@ describe('figures of the story', BUSY, () => {
       `*Every decision saw the newest version* after ${broken('two-writers', 'nothing-overlooked', true)}, and *No account is overdrawn* after ${broken('two-writers', 'never-overdrawn', true)}`,
     );
     expect(story).toContain(
-      `breaks *A replay gives the same state* after ${broken('without-event', 'replay-matches-live')}, [no upcasters](#experiment:old-events) after ${broken('old-events', 'replay-matches-live', true)}, and a [snapshot without a version](#experiment:snapshot-version) after ${broken('snapshot-version', 'replay-matches-live')}`,
+      `violates *A replay gives the same state* after ${broken('without-event', 'replay-matches-live')}, [no upcasters](#experiment:old-events) after ${broken('old-events', 'replay-matches-live', true)}, and a [snapshot without a version](#experiment:snapshot-version) after ${broken('snapshot-version', 'replay-matches-live')}`,
     );
     expect(story).toContain(
       `after the restart, at ${broken('read-model-crash', 'projection-matches-log', true)}`,

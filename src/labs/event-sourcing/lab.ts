@@ -50,11 +50,11 @@ export const lab: Lab = {
     { target: 'services.replayTimeMs', range: [0, 20], section: 'Services' },
     { target: 'services.decideTimeMs', range: [0, 200], section: 'Services' },
     { target: 'services.maxAttempts', range: [1, 20], section: 'Services' },
-    { target: 'services.noExpectedVersion', section: 'Break a rule' },
-    { target: 'services.changesWithoutEvent', section: 'Break a rule' },
-    { target: 'services.withoutUpcasters', section: 'Break a rule' },
-    { target: 'services.snapshotsWithoutVersion', section: 'Break a rule' },
-    { target: 'balances.savesPositionFirst', section: 'Break a rule' },
+    { target: 'services.noExpectedVersion', section: 'Deliberate bugs' },
+    { target: 'services.changesWithoutEvent', section: 'Deliberate bugs' },
+    { target: 'services.withoutUpcasters', section: 'Deliberate bugs' },
+    { target: 'services.snapshotsWithoutVersion', section: 'Deliberate bugs' },
+    { target: 'balances.savesPositionFirst', section: 'Deliberate bugs' },
     { target: 'balances.pollMs', range: [10, 10_000], section: 'Read model' },
     { target: 'balances.batch', range: [1, 1000], section: 'Read model' },
     { target: 'balances.applyTimeMs', range: [0, 100], section: 'Read model' },
@@ -88,7 +88,7 @@ export const lab: Lab = {
     {
       id: 'any-service',
       title: 'Any service gets any command',
-      help: 'Two writers per account. The expected version prevents that one overlooks a change of the other.',
+      help: 'Two writers per account. The expected version prevents lost updates.',
       knobs: { 'users.routing': 'any' },
     },
   ],
@@ -97,10 +97,10 @@ export const lab: Lab = {
       id: 'commands',
       title: 'Commands',
       unit: '/s',
-      help: 'Commands accepted, commands that the account refused, and appends refused because of an old version.',
+      help: 'Commands accepted, commands that the account rejected, and appends rejected because of a stale version.',
       series: [
         { label: 'accepted', metric: 'users.accepted', stat: 'rate', colour: 'good' },
-        { label: 'refused', metric: 'users.refused', stat: 'rate', colour: 'muted' },
+        { label: 'rejected', metric: 'users.refused', stat: 'rate', colour: 'muted' },
         { label: 'conflicts', metric: 'store.conflicts', stat: 'rate', colour: 'warn' },
       ],
     },
@@ -117,7 +117,7 @@ export const lab: Lab = {
     },
     {
       id: 'lag',
-      title: 'Read model delay',
+      title: 'Read model lag',
       unit: 'ms',
       help: 'Time from the storing of an event until the read model has applied it.',
       scale: 'log',
@@ -130,7 +130,7 @@ export const lab: Lab = {
       id: 'staleness',
       title: 'Stale balances',
       unit: '',
-      help: 'Share of the balances read that lacked an earlier acknowledged change.',
+      help: 'Fraction of the balances read that lacked an earlier acknowledged change.',
       top: 1,
       series: [
         {
@@ -161,8 +161,8 @@ export const lab: Lab = {
   outcomes: [
     {
       id: 'many-conflicts',
-      title: 'A command given up after conflicts',
-      help: 'Other commands were faster at every attempt, and the service gives up.',
+      title: 'A command fails after conflicts',
+      help: 'Every attempt hits a version conflict, and the service gives up.',
       when: { metric: 'requests.rejected', above: 0 },
     },
     {

@@ -29,12 +29,12 @@ export const lesson: FixLesson = {
       trouble: 'services restart',
       during: 'The services have lost their sums. To get one back, they replay all events of the account.',
       outcome:
-        'After the restart, each account was replayed from its first event. The slowest answer took {#figure ms}.',
+        'After the restart, each account was replayed from its first event. Max latency: {#figure ms}.',
       atSec: TOLD_SEC,
     },
   },
-  chart: { title: 'Slowest response' },
-  impact: { says: 'ms for the slowest answer', metric: 'responseTimeMs', stat: 'max', toSec: 5 },
+  chart: { title: 'Max latency' },
+  impact: { says: 'ms max latency', metric: 'responseTimeMs', stat: 'max', toSec: 5 },
   cure: {
     button: 'Keep snapshots',
     knobs: { 'services.snapshotEvery': 100 },
@@ -42,7 +42,7 @@ export const lesson: FixLesson = {
     words: {
       during: 'Same restart, but a snapshot keeps the sum of the old events. Only newer ones are replayed.',
       outcome:
-        'The replay begins at a snapshot. Slowest answer: {#figure.before ms without snapshots}, {#figure ms with them}.',
+        'The replay begins at a snapshot. Max latency: {#figure.before ms without snapshots}, {#figure ms with them}.',
       atSec: TOLD_SEC,
     },
   },

@@ -3,7 +3,7 @@ import type { LabCard } from '../../scenario/types';
 export const card: LabCard = {
   title: 'Idempotency',
   family: 'resilience',
-  summary: 'Charge every order once, although answers are lost and clients retry.',
+  summary: 'Charge every order once, although responses are lost and clients retry.',
   question: 'Why was I charged twice?',
   order: 6,
 };

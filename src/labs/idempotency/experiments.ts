@@ -8,9 +8,9 @@ function quiet(fromSec: number, untilSec: number): string {
 export const experiments: readonly Experiment[] = [
   {
     id: 'lost-answers',
-    title: 'Lost answers',
+    title: 'Lost responses',
     expect:
-      'The client retries when an answer is lost, so without keys each lost answer causes one charge too many. With keys in the ledger there is none.',
+      'The client retries when a response is lost, so without keys each lost response causes one duplicate charge. With keys in the ledger there is none.',
     knobs: { 'payments.keys': 'none' },
     inputs: ['3s..13s loss pay1->clients 25%', quiet(15, 24)],
     beside: { title: 'keys in the ledger', knobs: { 'payments.keys': 'ledger' } },
@@ -21,7 +21,7 @@ export const experiments: readonly Experiment[] = [
     id: 'restart',
     title: 'The service restarts',
     expect:
-      'With keys in memory the service recognises every repeat until it restarts. Then it charges all orders again whose clients are still waiting. Keys on disk survive the restart.',
+      'With keys in memory the service recognises every retry until it restarts. Then it charges all orders again whose clients are still waiting. Keys on disk survive the restart.',
     knobs: { 'payments.keys': 'memory' },
     inputs: ['5s..8s cut pay1->clients', '8s..9s crash pay1', quiet(15, 24)],
     beside: { title: 'keys on disk', knobs: { 'payments.keys': 'disk' } },
@@ -32,7 +32,8 @@ export const experiments: readonly Experiment[] = [
     id: 'between',
     title: 'A crash between charge and key',
     expect:
-      'The service stores keys on its own disk. When it crashes between the charge and the key, it charges again. With keys in the transaction of the ledger the same crashes do no harm.',
+      'The service stores keys on its own disk. When it crashes between the charge and the key, it charges ' +
+'again. With keys in the transaction of the ledger the same crashes cause no duplicate charge.',
     knobs: { 'payments.keys': 'disk', 'payments.diskTimeMs': 60 },
     inputs: ['5s..5.5s crash pay1', '11s..11.5s crash pay1', quiet(15, 24)],
     beside: { title: 'keys in the ledger', knobs: { 'payments.keys': 'ledger' } },
@@ -43,7 +44,7 @@ export const experiments: readonly Experiment[] = [
     id: 'doubt',
     title: 'Is the order paid?',
     expect:
-      'The ledger does not answer. When the service counts doubtful payments as paid, orders are shipped that were never charged. When it charges again, some orders are charged twice.',
+      'The ledger does not respond. When the service counts in-doubt payments as paid, orders are shipped that were never charged. When it charges again, some orders are charged twice.',
     knobs: { 'payments.keys': 'disk', 'payments.doubt': 'done' },
     inputs: ['4s..12s loss pay1<->ledger 20%', quiet(15, 24)],
     beside: { title: 'charge again', knobs: { 'payments.doubt': 'again' } },
@@ -64,7 +65,7 @@ export const experiments: readonly Experiment[] = [
     id: 'changed-basket',
     title: 'The same key with another basket',
     expect:
-      'A client sends a larger basket with a used key. Without a fingerprint it gets a receipt, but the ledger has the old amount. With a fingerprint the request is refused.',
+      'A client sends a larger basket with a used key. Without a fingerprint it gets a receipt, but the ledger has the old amount. With a fingerprint the request is rejected.',
     knobs: { 'payments.compares': false, 'clients.changeRatio': 1 },
     inputs: ['3s..10s loss pay1->clients 25%'],
     beside: { title: 'with a fingerprint', knobs: { 'payments.compares': true } },
@@ -75,7 +76,7 @@ export const experiments: readonly Experiment[] = [
     id: 'forgotten',
     title: 'Keys that expire too soon',
     expect:
-      'Answers are missing for six seconds, but keys are kept for two. Clients that still retry are charged again and again. When keys are kept for a day, no order is charged twice.',
+      'Responses are missing for six seconds, but keys are kept for two. Clients that still retry are charged again and again. When keys are kept for a day, no order is charged twice.',
     knobs: { 'payments.ttlSec': 2 },
     inputs: ['4s..10s cut pay1->clients', quiet(12, 20)],
     beside: { title: 'kept for a day', knobs: { 'payments.ttlSec': 86_400 } },
@@ -86,7 +87,7 @@ export const experiments: readonly Experiment[] = [
     id: 'short-keys',
     title: 'Keys that are too short',
     expect:
-      'With keys of 12 bits some orders get the key of another order and are refused, although there are ten times as many keys as orders. With 122 bits that never happens.',
+      'With keys of 12 bits some orders get the key of another order and are rejected, although there are ten times as many keys as orders. With 122 bits that never happens.',
     knobs: { 'clients.keyBits': 12 },
     beside: { title: '122 bits', knobs: { 'clients.keyBits': 122 } },
     untilSec: 24,
@@ -96,7 +97,7 @@ export const experiments: readonly Experiment[] = [
     id: 'new-key',
     title: 'A new key for every attempt',
     expect:
-      'The client uses a new key for every attempt. Each lost answer then causes one more charge, as without keys. With one key per order there is none.',
+      'The client uses a new key for every attempt. Each lost response then causes one more charge, as without keys. With one key per order there is none.',
     knobs: { 'clients.newKeyEachTime': true },
     inputs: ['3s..13s loss pay1->clients 25%', quiet(15, 24)],
     beside: { title: 'one key per order', knobs: { 'clients.newKeyEachTime': false } },
@@ -105,12 +106,12 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'duplicate',
-    title: 'Repeats refused as duplicates',
+    title: 'Retries rejected as duplicates',
     expect:
-      'Repeats are refused as duplicates. Customers whose answer was lost have paid, but are told that the payment failed. When a repeat gets the first answer, they get their receipt.',
+      'Retries are rejected as duplicates. Customers whose response was lost have paid, but are told that the payment failed. When a retry gets the stored response, they get their receipt.',
     knobs: { 'payments.refusesRepeats': true },
     inputs: ['3s..10s loss pay1->clients 25%'],
-    beside: { title: 'the first answer', knobs: { 'payments.refusesRepeats': false } },
+    beside: { title: 'the stored response', knobs: { 'payments.refusesRepeats': false } },
     untilSec: 15,
     nodes: ['pay1'],
   },
@@ -118,7 +119,7 @@ export const experiments: readonly Experiment[] = [
     id: 'second-instance',
     title: 'A second instance',
     expect:
-      'With keys in memory a second instance does not know the charges of the first. Repeats that reach it are charged again. With keys in the ledger both instances know all keys.',
+      'With keys in memory a second instance does not know the charges of the first. Retries that reach it are charged again. With keys in the ledger both instances know all keys.',
     knobs: { 'payments.keys': 'memory' },
     inputs: ['4s join pay2', '5s..14s loss pay1->clients 25%'],
     beside: { title: 'keys in the ledger', knobs: { 'payments.keys': 'ledger' } },

@@ -2,23 +2,23 @@ import type { Guide } from '../../scenario/guide';
 
 export const guide: Guide = {
   id: 'tour',
-  title: 'Pay once, however often you ask',
+  title: 'Pay once, however often you retry',
   stops: [
     {
       run: { knobs: { 'payments.keys': 'none' } },
       atSec: 1,
-      caption: 'Clients pay for orders through pay1. Without an answer, they try again.',
+      caption: 'Clients pay for orders through pay1. Without a response, they retry.',
       text: 'ledger records every charge.',
       pace: 0.05,
-      task: { says: 'Lose a quarter of the answers of pay1.', does: 'loss pay1->clients 25%' },
+      task: { says: 'Lose a quarter of the responses of pay1.', does: 'loss pay1->clients 25%' },
       shows: [{ metric: 'ledger.chargedAgain', stat: 'count', atMost: 0 }],
     },
     {
       atSec: 1.2,
-      caption: 'Many answers now get lost on their way back to the clients.',
+      caption: 'Many responses now get lost on their way back to the clients.',
       look: { link: ['pay1', 'clients'] },
       question: {
-        asks: 'What happens to an order whose answer is lost?',
+        asks: 'What happens to an order whose response is lost?',
         answers: [
           { text: 'It is charged once', when: [{ promise: 'charged-once', held: true }] },
           { text: 'It is charged again', when: [{ promise: 'charged-once', held: false }] },
@@ -28,8 +28,8 @@ export const guide: Guide = {
     },
     {
       atSec: 10,
-      caption: 'ledger has made 35 charges too many.',
-      text: 'A client cannot tell a lost answer from a lost request. And to pay1, the retry looks like a new order.',
+      caption: 'ledger has made 35 duplicate charges.',
+      text: 'A client cannot tell a lost response from a lost request. And to pay1, the retry looks like a new order.',
       look: { nodes: ['ledger'] },
       shows: [{ metric: 'ledger.chargedAgain', stat: 'count', atMost: 35, atLeast: 35 }],
     },
@@ -37,13 +37,13 @@ export const guide: Guide = {
       run: { inputs: ['1s loss pay1->clients 25%'] },
       atSec: 1.2,
       caption: 'The same losses. Now each order has an idempotency key.',
-      text: 'The client sends this random number with every attempt. A known key gets the old answer and no new charge.',
+      text: 'The client sends this random number with every attempt. A known key gets the stored response and no new charge.',
       shows: [{ promise: 'charged-once', held: true }],
     },
     {
       atSec: 10,
       caption: 'Clients retried 42 times, and no order was charged twice.',
-      text: 'The price: you must store each key, in the same transaction as its charge.',
+      text: 'Trade-off: you must store each key, in the same transaction as its charge.',
       look: { nodes: ['ledger'] },
       shows: [
         { metric: 'clients.retries', stat: 'count', atMost: 42, atLeast: 42 },

@@ -70,11 +70,11 @@ describe('without keys', BUSY, () => {
 
 describe('figures of the story', BUSY, () => {
   it.each([
-    ['lost-answers', 'charged-once', '(#experiment:lost-answers) break *At most one charge per order* at'],
+    ['lost-answers', 'charged-once', '(#experiment:lost-answers) violate *At most one charge per order* at'],
     ['new-key', 'charged-once', '(#experiment:new-key) at'],
     ['doubt', 'receipts-booked', '*No receipt without a charge* at'],
     ['changed-basket', 'receipts-booked', '[no fingerprint](#experiment:changed-basket) at'],
-    ['duplicate', 'repeats-answered-alike', '*Same key, same answer* at'],
+    ['duplicate', 'repeats-answered-alike', '*Same key, same response* at'],
   ])('%s breaks %s when it says, with the seed of the lab', (id, invariant, words) => {
     expect(lab.scenario.seed).toBe(7);
     const [atSec, besideSec] = [false, true].map((beside) =>

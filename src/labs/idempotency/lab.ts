@@ -12,8 +12,8 @@ function overTheInternet(service: string): ScenarioLink {
 
 export const lab: Lab = {
   invitation: {
-    is: 'Twenty clients pay. When no answer comes they retry, with the same key for the same order.',
-    try: 'Lose the answers and see whether anybody pays twice.',
+    is: 'Twenty clients pay. On a timeout they retry, with the same key for the same order.',
+    try: 'Lose the responses and see whether anybody pays twice.',
   },
   firstBreak: 'cut pay1->clients',
   opening: {
@@ -50,10 +50,10 @@ export const lab: Lab = {
     { target: 'clients.backoff', section: 'Retries' },
     { target: 'clients.baseMs', range: [1, 5000], section: 'Retries' },
     { target: 'clients.capMs', range: [1, 30_000], section: 'Retries' },
-    { target: 'clients.newKeyEachTime', section: 'Mistakes of clients' },
-    { target: 'clients.keyBits', range: [1, 128], section: 'Mistakes of clients' },
-    { target: 'clients.doubleRatio', section: 'Mistakes of clients' },
-    { target: 'clients.changeRatio', section: 'Mistakes of clients' },
+    { target: 'clients.newKeyEachTime', section: 'Client bugs' },
+    { target: 'clients.keyBits', range: [1, 128], section: 'Client bugs' },
+    { target: 'clients.doubleRatio', section: 'Client bugs' },
+    { target: 'clients.changeRatio', section: 'Client bugs' },
     { target: 'links.lossRatio', range: [0, 1], section: 'Traffic' },
     { target: 'clients.users', range: [1, 200], section: 'Traffic' },
     { target: 'clients.thinkTimeMs', range: [0, 10_000], section: 'Traffic' },
@@ -61,17 +61,17 @@ export const lab: Lab = {
       target: 'ledger.serviceTimeMs',
       title: 'Service time of the ledger',
       range: [0, 1000],
-      section: 'Times',
+      section: 'Timing',
     },
-    { target: 'payments.checkTimeMs', range: [0, 1000], section: 'Times' },
-    { target: 'payments.diskTimeMs', range: [0, 1000], section: 'Times' },
-    { target: 'payments.ledgerTimeoutMs', range: [50, 10_000], section: 'Times' },
+    { target: 'payments.checkTimeMs', range: [0, 1000], section: 'Timing' },
+    { target: 'payments.diskTimeMs', range: [0, 1000], section: 'Timing' },
+    { target: 'payments.ledgerTimeoutMs', range: [50, 10_000], section: 'Timing' },
   ],
   presets: [
     {
       id: 'naive',
       title: 'Retry without keys',
-      help: 'No keys at all: a client that gets no answer sends its request again.',
+      help: 'No keys at all: a client that times out retries its request.',
       knobs: { 'payments.keys': 'none' },
     },
     {
@@ -94,7 +94,7 @@ export const lab: Lab = {
     {
       id: 'impatient',
       title: 'Impatient clients',
-      help: 'Clients retry before an answer can arrive, so the retry meets their own first request.',
+      help: 'Clients retry before a response can arrive, so the retry overlaps their first attempt.',
       knobs: { 'clients.timeoutMs': 150 },
     },
   ],
@@ -103,29 +103,29 @@ export const lab: Lab = {
       id: 'charges',
       title: 'Charges',
       unit: '/s',
-      help: 'First charges of orders, and further charges of the same orders.',
+      help: 'First charges of orders, and duplicate charges of the same orders.',
       series: [
         { label: 'first', metric: 'ledger.ordersCharged', stat: 'rate', colour: 'good' },
-        { label: 'again', metric: 'ledger.chargedAgain', stat: 'rate', colour: 'bad' },
+        { label: 'duplicate', metric: 'ledger.chargedAgain', stat: 'rate', colour: 'bad' },
       ],
     },
     {
       id: 'attempts',
       title: 'Attempts',
       unit: '/s',
-      help: 'Attempts of clients that got no answer in time, and retries.',
+      help: 'Client attempts that timed out, and retries.',
       series: [
-        { label: 'no answer', metric: 'clients.unanswered', stat: 'rate', colour: 'warn' },
+        { label: 'timed out', metric: 'clients.unanswered', stat: 'rate', colour: 'warn' },
         { label: 'retries', metric: 'clients.retries', stat: 'rate', colour: 'calm' },
       ],
     },
     {
       id: 'repeats',
-      title: 'Repeats',
+      title: 'Duplicates',
       unit: '/s',
-      help: 'Answers to payments with a known key: the first answer again, retry later (409), or refused (422).',
+      help: 'Responses to payments with a known key: the stored response again, retry later (409), or rejected (422).',
       series: [
-        { label: 'first answer', metric: ['pay1.repeats', 'pay2.repeats'], stat: 'rate', colour: 'good' },
+        { label: 'replayed', metric: ['pay1.repeats', 'pay2.repeats'], stat: 'rate', colour: 'good' },
         {
           label: 'retry later, 409',
           metric: ['pay1.conflicts', 'pay2.conflicts'],
@@ -133,7 +133,7 @@ export const lab: Lab = {
           colour: 'warn',
         },
         {
-          label: 'refused, 422',
+          label: 'rejected, 422',
           metric: ['pay1.mismatches', 'pay2.mismatches'],
           stat: 'rate',
           colour: 'bad',
@@ -142,7 +142,7 @@ export const lab: Lab = {
     },
     {
       id: 'keys',
-      title: 'Keys kept',
+      title: 'Keys stored',
       unit: 'keys',
       help: 'Keys that the ledger and the services store. When the ledger stores the keys, services have only those of requests in progress.',
       series: [
@@ -157,21 +157,21 @@ export const lab: Lab = {
   outcomes: [
     {
       id: 'meets-itself',
-      title: 'A retry meets its own first request',
-      help: 'A repeat arrives while the first request is still in progress, and is told to retry later.',
+      title: 'A retry overlaps the first attempt',
+      help: 'A duplicate arrives while the first request is still in progress, and is told to retry later.',
       when: { metric: 'pay1.conflicts', above: 0 },
     },
     {
       id: 'gives-up',
-      title: 'A payment without any answer',
-      help: 'All attempts at a payment end without an answer, so the client does not know whether the order is paid.',
+      title: 'A payment times out on every attempt',
+      help: 'All attempts at a payment time out, so the client does not know whether the order is paid.',
       when: { metric: 'requests.timedOut', above: 0 },
     },
   ],
   experiments,
   code: [
-    { title: 'Store of keys', file: 'patterns/idempotency/keys.ts' },
-    { title: 'Life of a key', file: 'patterns/idempotency/machine.ts' },
+    { title: 'Key store', file: 'patterns/idempotency/keys.ts' },
+    { title: 'Key lifecycle', file: 'patterns/idempotency/machine.ts' },
     { title: 'Random keys', file: 'patterns/idempotency/random-keys.ts' },
   ],
 };

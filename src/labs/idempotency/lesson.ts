@@ -3,23 +3,23 @@ import type { FixLesson } from '../../scenario/lesson';
 export const lesson: FixLesson = {
   opening: { 'payments.keys': 'none', 'links.lossRatio': 0 },
   invitation: {
-    is: 'Customers pay through pay1. Without an answer, they try again.',
-    try: 'Lose the answers. Does anybody pay twice?',
+    is: 'Customers pay through pay1. Without a response, they retry.',
+    try: 'Lose the responses. Does anybody pay twice?',
   },
   broken: {
     'charged-once': 'A customer was charged twice',
-    'repeats-answered-alike': 'One payment got two different answers',
+    'repeats-answered-alike': 'One payment got two different responses',
   },
   break: {
-    button: 'Lose the answers for 1 s',
+    button: 'Lose responses for 1 s',
     inputs: ['0s..1s cut pay1->clients'],
     words: {
       breaks: 'charged-once',
-      trouble: 'answers lost',
+      trouble: 'responses lost',
       during:
-        'The answers of {pay1} are lost for 1 s, so customers try again. So far: {#total double charge|double charges}.',
+        'Responses from {pay1} are lost for 1 s, so customers retry. So far: {#total double charge|double charges}.',
       outcome:
-        'The answers were lost, so customers tried again. {pay1} took each retry for a new payment: {#total double charges}.',
+        'Responses were lost, so customers retried. {pay1} took each retry for a new payment: {#total double charges}.',
       atSec: 3,
     },
   },
@@ -32,9 +32,9 @@ export const lesson: FixLesson = {
       before: 'without keys',
       now: 'with keys',
       during:
-        'The same answers are lost, but each payment has a key. Double charges: {#total.before without keys}, {#total with keys}.',
+        'The same responses are lost, but each payment has a key. Double charges: {#total.before without keys}, {#total with keys}.',
       outcome:
-        'The app gives each payment a key, so {pay1} knows a retry. Double charges: {#total.before without keys}, {#total with keys}.',
+        'The app gives each payment a key, so {pay1} detects a retry. Double charges: {#total.before without keys}, {#total with keys}.',
       atSec: 3,
     },
   },
@@ -48,7 +48,7 @@ export const lesson: FixLesson = {
       before: 'with the same key',
       now: 'with new keys',
       during:
-        'Now the app makes a new key for each try. Double charges: {#total.before with the same key}, {#total with new keys}.',
+        'Now the app makes a new key for each attempt. Double charges: {#total.before with the same key}, {#total with new keys}.',
       outcome:
         'The pitfall: a retry must keep its key. Double charges: {#total.before with the same key}, {#total with new keys}.',
       atSec: 3,

@@ -4,6 +4,6 @@ export const card: LabCard = {
   title: 'Outbox and inbox',
   family: 'messaging',
   summary: 'Change your own data and publish an event about it: always both, or neither.',
-  question: 'Saved, but never announced?',
+  question: 'Saved, but never published?',
   order: 7,
 };

@@ -37,12 +37,12 @@ export const experiments: readonly Experiment[] = [
     id: 'bad-luck',
     title: 'Both at once: seed 13 loses an event',
     expect:
-      'The service writes to database and broker at the same time, so the result of a crash depends on chance. With seed 13 a crash at 5 s loses an event, and no event is without an order.',
+      'The service writes to database and broker at the same time, so the result of a crash is random. With seed 13 a crash at 5 s loses an event, and no event is without an order.',
     knobs: { 'orders.events': 'together' },
     inputs: [CRASH, QUIET],
     beside: OUTBOX,
     seed: 13,
-    needsSeed: 'Chance decides which of the two writes the crash cuts off.',
+    needsSeed: 'It is random which of the two writes the crash interrupts.',
     untilSec: 24,
     nodes: ['orders'],
   },
@@ -55,7 +55,7 @@ export const experiments: readonly Experiment[] = [
     inputs: [CRASH, QUIET],
     beside: OUTBOX,
     seed: 12,
-    needsSeed: 'Chance decides which of the two writes the crash cuts off.',
+    needsSeed: 'It is random which of the two writes the crash interrupts.',
     untilSec: 24,
     nodes: ['orders'],
   },
@@ -93,9 +93,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'log',
-    title: 'Poll the table or follow the log',
+    title: 'Poll the table or tail the log',
     expect:
-      'A relay that follows the log of the database publishes an event in less than half the time, without any query. A relay that polls the table makes more than one query per second.',
+      'A relay that tails the transaction log publishes an event in less than half the time, without any query. A relay that polls the table makes more than one query per second.',
     knobs: { 'relay.reads': 'log' },
     beside: { title: 'polling the table', knobs: { 'relay.reads': 'table' } },
     untilSec: 20,
@@ -114,9 +114,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'by-number',
-    title: 'Gaps in the numbers',
+    title: 'Gaps in sequence numbers',
     expect:
-      'The relay remembers only the last number that it has read. It skips events of slow transactions, and they are lost although no node fails. A relay that marks each event finds all of them.',
+      'The relay remembers only the last sequence number that it has read. It skips events of slow transactions, and they are lost although no node fails. A relay that marks each event finds all of them.',
     knobs: { 'relay.goesByNumber': true },
     inputs: [QUIET],
     beside: { title: 'marks each event', knobs: { 'relay.goesByNumber': false } },
@@ -128,7 +128,7 @@ export const experiments: readonly Experiment[] = [
     id: 'marks-first',
     title: 'An inbox that marks messages first',
     expect:
-      'The consumer marks a message as seen before it takes effect. After a crash the message comes again, counts as done, and its parcel is never sent. With both in one transaction no parcel is missing.',
+      'The consumer marks a message as seen before it is processed. After a crash the message is redelivered, counts as done, and its parcel is never sent. With both in one transaction no parcel is missing.',
     knobs: { 'shipping.marksFirst': true },
     inputs: ['5.4s..6.4s crash shipping', QUIET],
     beside: { title: 'in one transaction', knobs: { 'shipping.marksFirst': false } },

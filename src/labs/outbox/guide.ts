@@ -8,7 +8,7 @@ export const guide: Guide = {
       run: { knobs: { 'orders.events': 'after' }, inputs: ['6s restart orders', '9s spike clients 0x 5.1s'] },
       atSec: 5,
       caption: 'orders stores each order in database. Then it tells shipping with an event.',
-      text: 'These are two separate writes. No transaction covers both. relay has no work yet.',
+      text: 'This is a dual write: two separate writes. No transaction covers both. relay has no work yet.',
       look: { nodes: ['orders'] },
       pace: 0.05,
       task: { says: 'Crash orders.', does: 'crash orders' },
@@ -42,7 +42,7 @@ export const guide: Guide = {
       run: { inputs: ['6s restart orders', '9s spike clients 0x 5.1s'] },
       atSec: 5,
       caption: 'We start again. Now orders stores order and event in one transaction.',
-      text: 'The events wait in a table, the outbox. relay reads it and sends them on.',
+      text: 'The events wait in a table, the outbox. relay reads it and publishes them.',
       look: { nodes: ['database', 'relay'] },
       pace: 0.9,
       task: { says: 'Crash orders again.', does: 'crash orders' },
@@ -51,7 +51,7 @@ export const guide: Guide = {
     {
       atSec: 14,
       caption: 'database has 150 orders, and all 150 were shipped.',
-      text: 'Requests still fail while orders is down, but no event is lost. The price: relay may send one twice, so shipping must ignore repeats.',
+      text: 'Requests still fail while orders is down, but no event is lost. Trade-off: relay may send one twice, so shipping must ignore duplicates.',
       look: { nodes: ['database', 'shipping'] },
       shows: [
         { metric: 'database.committed', stat: 'count', atMost: 150, atLeast: 150 },

@@ -135,15 +135,15 @@ describe('writing to two places', BUSY, () => {
 
 describe('figures of the story', BUSY, () => {
   it.each([
-    ['bad-luck', 'no-event-lost', '[seed 13](#experiment:bad-luck) *No event lost* breaks at'],
+    ['bad-luck', 'no-event-lost', '[seed 13](#experiment:bad-luck) *No event lost* is violated at'],
     [
       'other-luck',
       'no-event-invented',
-      '[seed 12](#experiment:other-luck) *No event without its change* breaks at',
+      '[seed 12](#experiment:other-luck) *No event without its change* is violated at',
     ],
-    ['ticks-first', 'no-event-lost', '(#experiment:ticks-first) breaks *No event lost* at'],
-    ['by-number', 'no-event-lost', '(#experiment:by-number) breaks it at'],
-    ['marks-first', 'done-took-effect', '(#experiment:marks-first) breaks *Acknowledged means done* at'],
+    ['ticks-first', 'no-event-lost', '(#experiment:ticks-first) violates *No event lost* at'],
+    ['by-number', 'no-event-lost', '(#experiment:by-number) violates it at'],
+    ['marks-first', 'done-took-effect', '(#experiment:marks-first) violates *Acknowledged means processed* at'],
   ])('%s breaks %s at the second it names', (id, invariant, words) => {
     const sec = brokenSec(sharedRun(lab, experimentOf(lab, id)), invariant);
     expect(sec).toBeGreaterThan(0);

@@ -88,7 +88,7 @@ export const lab: Lab = {
     {
       id: 'debezium',
       title: 'Debezium',
-      help: 'The relay follows the log of the database, and reads events as soon as they are committed.',
+      help: 'The relay tails the transaction log (change data capture), and reads events as soon as they are committed.',
       knobs: { 'relay.reads': 'log' },
     },
     {
@@ -102,7 +102,7 @@ export const lab: Lab = {
   charts: [
     {
       id: 'waiting',
-      title: 'Events waiting',
+      title: 'Pending events',
       unit: '',
       help: 'Events in the outbox, events at the broker, and events in flight to shipping.',
       series: [
@@ -113,7 +113,7 @@ export const lab: Lab = {
     },
     {
       id: 'repeats',
-      title: 'Repeats',
+      title: 'Duplicates',
       unit: '/s',
       help: 'Events that arrived again: those that the inbox ignored, and those that caused a second parcel.',
       series: [
@@ -123,7 +123,7 @@ export const lab: Lab = {
     },
     {
       id: 'delay',
-      title: 'Delay to the broker',
+      title: 'Publish latency',
       unit: 'ms',
       help: 'Time from the commit of an order until the broker has acknowledged its event to the relay.',
       scale: 'log',
@@ -134,10 +134,10 @@ export const lab: Lab = {
     },
     {
       id: 'answers',
-      title: 'Half-done orders',
+      title: 'Incomplete orders',
       unit: '/s',
-      help: 'Orders that are only half done.',
-      series: [{ label: 'half done', metric: 'orders.halfDone', stat: 'rate', colour: 'bad' }],
+      help: 'Orders for which only one of the two writes succeeded.',
+      series: [{ label: 'incomplete', metric: 'orders.halfDone', stat: 'rate', colour: 'bad' }],
     },
     {
       id: 'flow',
@@ -165,12 +165,12 @@ export const lab: Lab = {
     {
       id: 'published-again',
       title: 'An event is published again',
-      help: 'The relay published an event but could not mark it, or a message was delivered twice. The inbox ignores the repeat.',
+      help: 'The relay published an event but could not mark it, or a message was delivered twice. The inbox ignores the duplicate.',
       when: { metric: 'shipments.repeatsKeptOut', above: 0 },
     },
     {
       id: 'half-done',
-      title: 'An order is half done',
+      title: 'An order is incomplete',
       help: 'The service has written to one of two places and gives up. This needs a service without an outbox.',
       when: { metric: 'orders.halfDone', above: 0 },
     },
@@ -186,6 +186,6 @@ export const lab: Lab = {
     { title: 'The outbox', file: 'patterns/outbox/store.ts' },
     { title: 'The relay', file: 'patterns/outbox/relay.ts' },
     { title: 'The inbox', file: 'patterns/outbox/inbox.ts' },
-    { title: 'Writing twice', file: 'patterns/outbox/plans.ts' },
+    { title: 'Dual writes', file: 'patterns/outbox/plans.ts' },
   ],
 };

@@ -9,7 +9,7 @@ export const lesson: FixLesson = {
     try: 'Crash broker. Is every order shipped?',
   },
   chart: { says: 'orders never shipped' },
-  broken: { 'no-event-lost': 'An order was stored, but never announced' },
+  broken: { 'no-event-lost': 'An order was stored, but never published' },
   break: {
     button: 'Crash the broker for 2 s',
     inputs: ['0s..2s crash broker'],
@@ -19,7 +19,7 @@ export const lesson: FixLesson = {
       during:
         '{broker} is down for 2 s, but {orders} goes on storing. So far {#total order has|orders have} no event.',
       outcome:
-        'While {broker} was down, orders were stored but never announced. {#total orders} will never be shipped.',
+        'While {broker} was down, orders were stored but never published. {#total orders} will never be shipped.',
       atSec: 5,
     },
   },
@@ -38,16 +38,16 @@ export const lesson: FixLesson = {
     },
   },
   price: {
-    button: 'Lose the broker’s answers',
+    button: 'Lose the broker’s acks',
     inputs: ['0s cut broker->relay'],
-    figure: { says: 'repeats ignored', metric: 'shipments.repeatsKeptOut', stat: 'count' },
+    figure: { says: 'duplicates ignored', metric: 'shipments.repeatsKeptOut', stat: 'count' },
     words: {
       picture: { opening: withOutbox('Repeats') },
-      trouble: 'confirmations lost',
+      trouble: 'acks lost',
       during:
-        '{relay} hears no answer from {broker}, so it sends its events again. Repeats so far: {#total}.',
+        '{relay} gets no ack from {broker}, so it republishes its events. Duplicates so far: {#total}.',
       outcome:
-        'The price: {relay} sends events again when confirmations are lost. An inbox had to ignore {#total repeat|repeats}.',
+        'Trade-off: {relay} republishes events when acks are lost. An inbox had to ignore {#total duplicate|duplicates}.',
       atSec: 4.6,
     },
   },

@@ -4,6 +4,6 @@ export const card: LabCard = {
   title: 'Partitioned log',
   family: 'messaging',
   summary: 'Brokers store records in order, and groups of consumers read them at their own speed.',
-  question: 'A reader dies. What is skipped?',
+  question: 'A consumer dies. What is skipped?',
   order: 3,
 };

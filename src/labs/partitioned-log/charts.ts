@@ -6,25 +6,25 @@ export const charts: readonly ChartSpec[] = [
     title: 'Consumer lag',
     unit: '',
     help: 'Records that are in the log and that the group has not committed yet.',
-    series: [{ label: 'behind', metric: 'group.lag', stat: 'mean', colour: 'warn' }],
+    series: [{ label: 'lag', metric: 'group.lag', stat: 'mean', colour: 'warn' }],
   },
   {
     id: 'flow',
     title: 'Written and processed',
     unit: '/s',
-    help: 'Records acknowledged to producers, and records that took effect for the first time.',
+    help: 'Records acknowledged to producers, and records that were processed for the first time.',
     series: [
       { label: 'written', metric: 'producers.acknowledged', stat: 'rate', colour: 'calm' },
-      { label: 'took effect', metric: 'results.effects', stat: 'rate', colour: 'good' },
+      { label: 'processed', metric: 'results.effects', stat: 'rate', colour: 'good' },
     ],
   },
   {
     id: 'wrong',
-    title: 'Repeated and lost',
+    title: 'Duplicates and lost',
     unit: '/s',
-    help: 'Records that took effect again, and acknowledged records that were cut off the log.',
+    help: 'Records that were processed again, and acknowledged records that were truncated from the log.',
     series: [
-      { label: 'repeated', metric: 'results.repeats', stat: 'rate', colour: 'warn' },
+      { label: 'duplicates', metric: 'results.repeats', stat: 'rate', colour: 'warn' },
       {
         label: 'lost by brokers',
         metric: ['b1.acknowledgedLost', 'b2.acknowledgedLost', 'b3.acknowledgedLost'],
@@ -35,19 +35,19 @@ export const charts: readonly ChartSpec[] = [
   },
   {
     id: 'copies',
-    title: 'Missing replicas',
+    title: 'Under-replication',
     unit: '',
-    help: 'Copies that are not in sync, and partitions without a leader.',
+    help: 'Replicas that are out of sync, and partitions without a leader.',
     series: [
-      { label: 'not in sync', metric: 'controller.missingCopies', stat: 'highest', colour: 'warn' },
+      { label: 'out of sync', metric: 'controller.missingCopies', stat: 'highest', colour: 'warn' },
       { label: 'no leader', metric: 'controller.leaderless', stat: 'highest', colour: 'bad' },
     ],
   },
   {
     id: 'age',
-    title: 'Time to take effect',
+    title: 'End-to-end latency',
     unit: 'ms',
-    help: 'Time from the creation of a record to its effect.',
+    help: 'Time from the creation of a record until it is processed.',
     scale: 'log',
     series: [
       { label: 'p50', metric: 'results.ageMs', stat: 'p50', colour: 'calm' },

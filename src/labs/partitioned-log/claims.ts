@@ -20,7 +20,7 @@ const writing: Claims = {
     const cut = sum(run, BROKERS, 'acknowledgedLost');
     return {
       held: own >= 4 && own === cut && all === 0 && other.held('records-conserved'),
-      says: `With acks 1, ${counted(own, 'record')} acknowledged and lost; with acks all, ${all}.`,
+      says: `With acks=1, ${counted(own, 'record')} acknowledged and lost; with acks=all, ${all}.`,
     };
   },
   'too-few': (run, other) => {
@@ -46,7 +46,7 @@ const writing: Claims = {
         lost(other) === 0 &&
         !run.held('readable-records-stay') &&
         other.held('readable-records-stay'),
-      says: `${counted(own, 'record')} cut off, ${lost(run)} of them before any consumer had read them. With in-sync replicas only it was ${clean}, and no record was written for a while.`,
+      says: `${counted(own, 'record')} truncated, ${lost(run)} of them before any consumer had read them. With in-sync replicas only it was ${clean}, and no record was written for a while.`,
     };
   },
   'sent-again': (run, other) => {
@@ -60,14 +60,14 @@ const writing: Claims = {
         sum(other, BROKERS, 'repeatsKeptOut') > 5 &&
         !run.held('keys-in-order') &&
         other.held('keys-in-order'),
-      says: `${counted(own, 'record')} took effect twice and ${late} out of order; with an idempotent producer, ${once} and ${inPlace}.`,
+      says: `${counted(own, 'record')} processed twice and ${late} out of order; with an idempotent producer, ${once} and ${inPlace}.`,
     };
   },
   'no-keys': (run, other) => {
     const [own, byKey] = [run, other].map((view) => view.count('results.outOfOrder'));
     return {
       held: own > 5 && byKey === 0 && !run.held('keys-in-order') && other.held('keys-in-order'),
-      says: `${counted(own, 'record')} took effect after a newer one with the same key; with partitions by key, ${byKey}.`,
+      says: `${counted(own, 'record')} processed after a newer one with the same key; with partitions by key, ${byKey}.`,
     };
   },
 };
@@ -108,7 +108,7 @@ const reading: Claims = {
     const written = run.count('producers.acknowledged', 6, 16);
     return {
       held: most > 120 && most < 200 && after < 20 && written > 120 && lost(run) < 20,
-      says: `${most.toFixed(0)} records waited, and 15 seconds later ${after.toFixed(0)}.`,
+      says: `${most.toFixed(0)} records of lag, and 15 seconds later ${after.toFixed(0)}.`,
     };
   },
   hang: (run) => {
@@ -116,7 +116,7 @@ const reading: Claims = {
     const [before, after] = [run.mean('group.lag', 10, 11), run.mean('group.lag', 20, 24)];
     return {
       held: hangs === 1 && sessions === 0 && run.lastSec('c1.hangs') > 10.9 && before > 2 * after,
-      says: `c1 left the group after ${(run.lastSec('c1.hangs') - 6).toFixed(1)} s. ${before.toFixed(0)} records were waiting then, and ${after.toFixed(0)} at the end.`,
+      says: `c1 left the group after ${(run.lastSec('c1.hangs') - 6).toFixed(1)} s. The lag was ${before.toFixed(0)} records then, and ${after.toFixed(0)} at the end.`,
     };
   },
 };

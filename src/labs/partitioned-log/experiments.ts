@@ -8,9 +8,9 @@ const writing: readonly Experiment[] = [
     id: 'leader-crash',
     title: 'A leader crashes',
     expect:
-      'Broker b1 loses the connection to its followers and crashes a second later. With acks 1 the records of that second are acknowledged and lost. With acks all no record is lost.',
+      'Broker b1 loses the connection to its followers and crashes a second later. With acks=1 the records of that second are acknowledged and lost. With acks=all no record is lost.',
     knobs: { 'producers.acks': 'leader' },
-    beside: { title: 'acks all', knobs: { 'producers.acks': 'all' } },
+    beside: { title: 'acks=all', knobs: { 'producers.acks': 'all' } },
     inputs: ['6s..11s cut b1->b2', '6s..11s cut b1->b3', '7s..11s crash b1', stop(15, 22)],
     untilSec: 22,
     nodes: ['b1', 'producers'],
@@ -19,17 +19,17 @@ const writing: readonly Experiment[] = [
     id: 'too-few',
     title: 'Two of three brokers crash',
     expect:
-      'With one broker down, writes go on. With two down, too few replicas are in sync, and no write is acknowledged until they are back. With a minimum of one, writes go on with a single copy.',
-    beside: { title: 'min in-sync 1', knobs: { 'brokers.minInSync': 1 } },
+      'With one broker down, writes go on. With two down, too few replicas are in sync, and no write is acknowledged until they are back. With a min ISR of one, writes go on with a single replica.',
+    beside: { title: 'min ISR 1', knobs: { 'brokers.minInSync': 1 } },
     inputs: ['5s..18s crash b3', '9s..18s crash b2', stop(22, 30)],
     untilSec: 30,
     nodes: ['b2', 'b3'],
   },
   {
     id: 'unclean',
-    title: 'A leader that lacks records',
+    title: 'Unclean leader election',
     expect:
-      'Broker b3 restarts after four seconds, while the brokers with its missing records are down. With unclean elections b3 leads, writes go on, and acknowledged records are lost. Without them all wait, and no record is lost.',
+      'Broker b3 restarts after four seconds, while the brokers with its missing records are down. With unclean elections b3 becomes leader, writes go on, and acknowledged records are lost. Without them all wait, and no record is lost.',
     knobs: { 'controller.unclean': true, 'brokers.minInSync': 1 },
     beside: { title: 'in-sync replicas only', knobs: { 'controller.unclean': false } },
     inputs: [
@@ -44,9 +44,9 @@ const writing: readonly Experiment[] = [
   },
   {
     id: 'sent-again',
-    title: 'Answers are lost',
+    title: 'Acks are lost',
     expect:
-      'Producers send batches again when they get no answer. Some batches are then in the log twice, others behind newer ones. An idempotent producer writes each batch once and in order.',
+      'Producers retry batches that time out. Some batches are then in the log twice, others behind newer ones. An idempotent producer writes each batch once and in order.',
     knobs: { 'producers.idempotent': false, 'producers.keys': 20 },
     beside: { title: 'idempotent', knobs: { 'producers.idempotent': true } },
     inputs: ['b1', 'b2', 'b3'].map((id) => `3s..12s loss producers<->${id} 25%`),
@@ -81,7 +81,7 @@ const reading: readonly Experiment[] = [
     id: 'zombie',
     title: 'The zombie consumer',
     expect:
-      'A consumer is paused for longer than its session lasts. Without a check it continues with old offsets and sets the group’s offsets back. With a check of the generation its commit is refused.',
+      'A consumer is paused for longer than its session timeout. Without a check it continues with stale offsets and sets the group’s offsets back. With a generation check (fencing) its commit is rejected.',
     knobs: { 'group.checksGeneration': false },
     beside: { title: 'generation checked', knobs: { 'group.checksGeneration': true } },
     inputs: ['6s..11s pause c1'],
@@ -105,7 +105,7 @@ const reading: readonly Experiment[] = [
     id: 'away',
     title: 'No consumer reads',
     expect:
-      'All consumers are down for ten seconds, and writes go on. About 160 records wait. Within 15 seconds after the restart the group has read all of them.',
+      'All consumers are down for ten seconds, and writes go on. The lag reaches about 160 records. Within 15 seconds after the restart the group has read all of them.',
     inputs: ['6s..16s crash c1', '6s..16s crash c2', '6s..16s crash c3'],
     untilSec: 34,
     pace: 2,
@@ -115,7 +115,7 @@ const reading: readonly Experiment[] = [
     id: 'hang',
     title: 'Alive but stuck',
     expect:
-      'A consumer hangs on one record while it still sends heartbeats, so its session does not end. Only the poll limit of five seconds gives its partitions to others.',
+      'A consumer hangs on one record while it still sends heartbeats, so its session does not expire. Only the max poll interval of five seconds gives its partitions to others.',
     inputs: ['6s slow c1 1000'],
     untilSec: 24,
     nodes: ['c1'],
@@ -125,9 +125,9 @@ const reading: readonly Experiment[] = [
 const keeping: readonly Experiment[] = [
   {
     id: 'replay',
-    title: 'Read the log again',
+    title: 'Replay the log',
     expect:
-      'Reading removes no record from the log. When its offsets are set back to the start, the group processes all records a second time.',
+      'Reading removes no record from the log. When its offsets are reset to the start, the group processes all records a second time.',
     inputs: ['12s do group replay'],
     untilSec: 34,
     pace: 2,
@@ -135,7 +135,7 @@ const keeping: readonly Experiment[] = [
   },
   {
     id: 'compaction',
-    title: 'Keep only the newest records',
+    title: 'Log compaction',
     expect:
       'A compacted log keeps the newest record of each key. Reading it again takes less than half as many records as the whole log.',
     knobs: { 'brokers.cleanup': 'compact', 'producers.keys': 24 },
@@ -147,7 +147,7 @@ const keeping: readonly Experiment[] = [
   },
   {
     id: 'too-late',
-    title: 'Deleted before it was read',
+    title: 'Retention that is too short',
     expect:
       'The log keeps records for five seconds, and for twenty seconds no consumer reads. Some records are deleted before they are read. When records are kept for an hour, all are still there.',
     knobs: { 'brokers.retentionSec': 5 },

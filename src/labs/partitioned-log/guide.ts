@@ -23,7 +23,7 @@ export const guide: Guide = {
     {
       atSec: 7.6,
       caption: 'c1 had processed some records since its last commit.',
-      text: 'Only c1 knew how far it had come, so the picture has lost its blue boxes.',
+      text: 'Only c1 knew how far it had come, so the diagram has lost its blue boxes.',
       look: { nodes: ['c1'] },
       question: {
         asks: 'What happens to those records?',
@@ -39,8 +39,8 @@ export const guide: Guide = {
     },
     {
       atSec: 13,
-      caption: 'c2 went on at the last commit of c1. 3 records were processed twice.',
-      text: 'All partitions were divided anew among the living consumers: a rebalance.',
+      caption: 'c2 resumed from the last commit of c1. 3 records were processed twice.',
+      text: 'All partitions were reassigned among the remaining consumers: a rebalance.',
       shows: [
         { metric: 'results.repeats', stat: 'count', atMost: 3, atLeast: 3 },
         { metric: 'group.members', stat: 'now', atLeast: 2, atMost: 2 },
@@ -59,8 +59,8 @@ export const guide: Guide = {
     },
     {
       atSec: 13,
-      caption: 'No repeats now. But 7 records were skipped, and nobody will process them.',
-      text: 'Commit first, and a crash skips records. Commit last, and a crash repeats them.',
+      caption: 'No duplicates now. But 7 records were skipped, and nobody will process them.',
+      text: 'Commit first, and a crash skips records: at most once. Commit last, and a crash repeats them: at least once.',
       shows: [
         { metric: 'results.repeats', stat: 'count', atMost: 0 },
         { metric: 'results.skipped', stat: 'count', atMost: 7, atLeast: 7 },

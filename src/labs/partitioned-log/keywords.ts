@@ -10,6 +10,8 @@ export const words: LabWords = {
     'rebalance',
     'in-sync replicas',
     'acks',
+    'replication factor',
+    'min.insync.replicas',
     'high watermark',
     'consumer lag',
     'zombie consumer',

@@ -116,7 +116,7 @@ describe('figures of the story', BUSY, () => {
     expect(broken('unclean', 'readable-records-stay')).toBe(broken('unclean', 'records-conserved'));
     expect(story).toContain(`*No record disappears* at ${broken('unclean', 'readable-records-stay')}`);
     expect(story).toContain(
-      `*Committed offsets only go forward* breaks at ${broken('zombie', 'offsets-go-forward')}`,
+      `*Committed offsets only go forward* is violated at ${broken('zombie', 'offsets-go-forward')}`,
     );
     expect(story).toContain(`*Order per key* at ${broken('no-keys', 'keys-in-order')}`);
     expect(story).toContain(`(#experiment:sent-again), at ${broken('sent-again', 'keys-in-order')}`);

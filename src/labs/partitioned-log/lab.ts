@@ -139,13 +139,13 @@ export const lab: Lab = {
     {
       id: 'done-twice',
       title: 'A record processed twice',
-      help: 'A record took effect that had already taken effect before.',
+      help: 'A record that had already been processed was processed again.',
       when: { metric: 'results.repeats', above: 0 },
     },
     {
       id: 'far-behind',
-      title: 'The group is far behind',
-      help: 'More than 100 records wait for the group.',
+      title: 'High consumer lag',
+      help: 'The group lags by more than 100 records.',
       when: { metric: 'group.lag', above: 100 },
     },
   ],

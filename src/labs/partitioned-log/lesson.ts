@@ -20,26 +20,26 @@ export const lesson: FixLesson = {
     },
   },
   invitation: {
-    is: 'Consumer c2 reads orders from a log. It marks a batch as done, or commits it, before the work.',
+    is: 'Consumer c2 reads orders from a log. It commits a batch, marking it done, before processing it.',
     try: 'Crash it in between.',
   },
-  chart: { opposite: { says: 'handled', metric: 'results.effects' } },
+  chart: { opposite: { says: 'processed', metric: 'results.effects' } },
   break: {
-    button: 'Crash c2 amid a batch',
+    button: 'Crash c2 mid-batch',
     inputs: ['0s crash c2'],
     when: { gauge: 'c2.inHand', above: 3 },
     words: {
       atSec: 5.5,
       trouble: 'c2 crashes',
       during:
-        '{c2} crashed with records that it has committed, but not worked on. Another consumer will begin after the commit.',
+        '{c2} crashed with records that it has committed, but not processed. Another consumer will resume after the commit.',
       outcome:
-        '{c2} committed, and crashed before the work. The next one began after the commit: {#total records} were skipped.',
+        '{c2} committed, and crashed before the work. The next one resumed after the commit: {#total records} were skipped.',
     },
   },
   impact: { says: 'records skipped', metric: 'results.skipped', stat: 'count' },
   cure: {
-    button: 'Commit after the work',
+    button: 'Commit after processing',
     knobs: { 'consumers.commits': 'after' },
     words: {
       atSec: 5.5,
@@ -55,14 +55,14 @@ export const lesson: FixLesson = {
     isDamage: true,
     button: 'Crash c2 before it can commit',
     inputs: ['0s..1.5s cut c2->group', '1.5s crash c2'],
-    figure: { says: 'records done twice', metric: 'results.repeats', stat: 'count' },
+    figure: { says: 'duplicates', metric: 'results.repeats', stat: 'count' },
     words: {
       atSec: 5.5,
       trouble: 'commits lost; crash',
       during:
-        '{c2} works, but crashes before it can commit. Records done twice: {#total.before with commit first}, {#total with work first}.',
+        '{c2} works, but crashes before it can commit. Processed twice: {#total.before with commit first}, {#total with work first}.',
       outcome:
-        'The price: work that was not committed is done again. Records done twice: {#total.before with commit first}, {#total with work first}.',
+        'Trade-off: uncommitted records are processed again. Processed twice: {#total.before with commit first}, {#total with work first}.',
     },
   },
 };

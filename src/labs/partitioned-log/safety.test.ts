@@ -162,7 +162,7 @@ it('says that records are lost when the last in-sync replica comes back with an 
   const away = ['b2', 'b3', 'c1', 'c2', 'c3'].map((id) => `5s..25s crash ${id}`);
   const sim = runOf(modelWith({}), 7, inputsOf([...away, '12s leave b1', '14s join b1']), 40);
   expect(brokenIn(sim)).toEqual([
-    expect.stringMatching(/^\d+ records acknowledged, and nowhere any more\.$/),
+    expect.stringMatching(/^\d+ records acknowledged, and then lost\.$/),
     expect.stringMatching(/^p0 was readable up to offset \d+; the log of its leader is empty\.$/),
     expect.stringMatching(/^p0 went back from offset \d+ to \d+\.$/),
   ]);

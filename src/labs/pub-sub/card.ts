@@ -4,7 +4,7 @@ export const card: LabCard = {
   title: 'Publish and subscribe',
   family: 'messaging',
   summary:
-    'Send each message to all subscribers, and decide what happens to messages for those that are away.',
-  question: 'What do I miss while I am away?',
+    'Send each message to all subscribers, and decide what happens to messages for those that are offline.',
+  question: 'What do I miss while I am offline?',
   order: 2,
 };

@@ -27,7 +27,7 @@ export const claims: Claims = {
         instead > 10 * own &&
         run.held('nobody-waits-for-others') &&
         !other.held('nobody-waits-for-others'),
-      says: `Mail handled messages ${time(own)} after publication, and ${time(instead)} after it when the next message waited for all. Before the screen became slow, that took ${time(before)}.`,
+      says: `Mail processed messages ${time(own)} after publication, and ${time(instead)} after it when the broker waited for every ack. Before the screen became slow, that took ${time(before)}.`,
     };
   },
   'old-or-gaps': (run, other) => {

@@ -40,7 +40,7 @@ export const experiments: readonly Experiment[] = [
     id: 'thrown-out',
     title: 'Disconnect a slow subscriber',
     expect:
-      'The broker disconnects a subscriber when 20 messages wait for it. It disconnects the slow screen again and again, and each time the screen misses all waiting messages. Mail is not affected.',
+      'The broker disconnects a subscriber when 20 messages are queued for it. It disconnects the slow screen again and again, and each time the screen misses all queued messages. Mail is not affected.',
     knobs: { 'broker.overflow': 'disconnect', 'broker.buffer': 20, 'screen.serviceTimeMs': 200 },
     beside: { title: 'a faster screen', knobs: { 'screen.serviceTimeMs': 20 } },
     untilSec: 40,
@@ -61,7 +61,7 @@ export const experiments: readonly Experiment[] = [
     id: 'short-history',
     title: 'A history that is too short',
     expect:
-      'After six seconds away the phone gets the 20 messages in the history, and detects that earlier ones are missing. With a history of 200 messages none is missing.',
+      'After six seconds offline the phone gets the 20 messages in the history, and detects that earlier ones are missing. With a history of 200 messages none is missing.',
     knobs: { 'broker.history': 20 },
     inputs: ['4s..10s cut broker<->phone'],
     beside: { title: '200 messages', knobs: { 'broker.history': 200 } },
@@ -82,7 +82,7 @@ export const experiments: readonly Experiment[] = [
     id: 'broker-crash',
     title: 'The broker crashes',
     expect:
-      'Durable subscriptions keep their waiting messages when the broker crashes. The messages for the slow screen are lost, unless its subscription is durable too.',
+      'Durable subscriptions keep their queued messages when the broker crashes. The messages for the slow screen are lost, unless its subscription is durable too.',
     knobs: { 'screen.serviceTimeMs': 200 },
     inputs: ['8s..10s crash broker', '12s spike shops 0x 30s'],
     beside: { title: 'screen durable', knobs: { 'screen.subscription': 'durable' } },
@@ -94,7 +94,7 @@ export const experiments: readonly Experiment[] = [
     id: 'done-when-sent',
     title: 'Deleted when sent',
     expect:
-      'The broker deletes messages as soon as it has sent them. When mail crashes, the messages that it had not handled are lost, although its subscription is durable. A broker that waits for the acknowledgement sends them again.',
+      'The broker deletes messages as soon as it has sent them. When mail crashes, the messages that it had not processed are lost, although its subscription is durable. A broker that waits for the acknowledgement redelivers them.',
     knobs: { 'broker.doneWhenSent': true, 'mail.serviceTimeMs': 70 },
     inputs: ['5s..7s crash mail'],
     beside: { title: 'deleted when acknowledged', knobs: { 'broker.doneWhenSent': false } },

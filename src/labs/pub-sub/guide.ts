@@ -13,8 +13,8 @@ export const guide: Guide = {
     {
       run: { inputs: ['18s heal'] },
       atSec: 10,
-      caption: 'shops publish each message once. broker copies it to the subscribers.',
-      text: 'broker answers the shops at once. They do not know who listens. This tour is about screen and mail.',
+      caption: 'shops publish each message once. broker fans it out to the subscribers.',
+      text: 'broker acknowledges to the shops at once. They do not know who listens. This tour is about screen and mail.',
       shows: [{ metric: 'broker.published', stat: 'count', atLeast: 80 }],
     },
     {
@@ -30,13 +30,13 @@ export const guide: Guide = {
           { text: 'Both', when: [missed('screen', true), missed('mail', true)] },
         ],
       },
-      task: { says: 'Cut both off from broker.', does: 'partition screen,mail | broker' },
+      task: { says: 'Isolate both from broker.', does: 'partition screen,mail | broker' },
       shows: [missed('screen', false), missed('mail', false)],
     },
     {
       atSec: 23,
       caption: 'The connections are back. screen missed 78 messages, and mail missed none.',
-      text: 'broker kept the copies for mail and sent them later. The shops noticed nothing.',
+      text: 'broker retained the messages for mail and delivered them later. The shops noticed nothing.',
       look: { nodes: ['screen', 'mail'] },
       pace: 2,
       task: { says: 'Crash mail, and leave it down.', does: 'crash mail' },
@@ -48,8 +48,8 @@ export const guide: Guide = {
     },
     {
       atSec: 37,
-      caption: 'broker keeps every copy for mail, and the pile grows without end.',
-      text: 'That is the price of durable.',
+      caption: 'broker retains every message for mail, and the backlog grows without limit.',
+      text: 'That is the trade-off of a durable subscription.',
       look: { nodes: ['broker'] },
       pace: 3,
       task: { says: 'Restart mail.', does: 'restart mail' },
@@ -57,7 +57,7 @@ export const guide: Guide = {
     },
     {
       atSec: 64,
-      caption: 'mail has worked through its pile, and has missed nothing.',
+      caption: 'mail has drained its backlog, and has missed nothing.',
       text: 'Choose durable when every message counts, and ephemeral when only the latest news matters.',
       look: { nodes: ['mail'] },
       shows: [missed('mail', false), { metric: 'broker.waiting', stat: 'now', atMost: 10 }],

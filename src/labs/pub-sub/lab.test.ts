@@ -60,5 +60,5 @@ it('figures of the story say when promises break, with the seed of the lab', BUS
   const durable = brokenSec(sharedRun(lab, experimentOf(lab, 'done-when-sent')), lab.invariants[0]);
   const waits = brokenSec(sharedRun(lab, experimentOf(lab, 'slow-one'), true), lab.invariants[1]);
   expect(story).toContain(`*Durable subscribers miss nothing* after ${durable.toFixed(1)} s`);
-  expect(story).toContain(`*No subscriber waits for another* breaks after ${waits.toFixed(1)} s`);
+  expect(story).toContain(`*No subscriber waits for another* is violated after ${waits.toFixed(1)} s`);
 });

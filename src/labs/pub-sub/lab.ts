@@ -18,7 +18,7 @@ const subscribers = [
 
 export const lab: Lab = {
   invitation: {
-    is: 'shops publish twelve messages a second, and broker copies them to those who have subscribed.',
+    is: 'shops publish 12 msg/s, and broker fans them out to the subscribers.',
     try: 'Crash screen and see what becomes of its messages.',
   },
   scenario: {
@@ -94,7 +94,7 @@ export const lab: Lab = {
       id: 'missed',
       title: 'Missed messages',
       unit: '',
-      help: 'Messages that a subscriber never got. It detects them by a gap in the numbers when the next message comes.',
+      help: 'Messages that a subscriber never got. It detects them by a gap in the sequence numbers when the next message comes.',
       series: [
         { label: 'screen', metric: 'screen.missed', stat: 'count', colour: 'bad' },
         { label: 'phone', metric: 'phone.missed', stat: 'count', colour: 'warn' },
@@ -104,9 +104,9 @@ export const lab: Lab = {
     },
     {
       id: 'got',
-      title: 'Handled messages',
+      title: 'Processed messages',
       unit: '/s',
-      help: 'Messages published, and messages handled by each subscriber.',
+      help: 'Messages published, and messages processed by each subscriber.',
       series: [
         { label: 'published', metric: 'broker.published', stat: 'rate', colour: 'muted' },
         { label: 'screen', metric: 'screen.got', stat: 'rate', colour: 'bad' },
@@ -117,9 +117,9 @@ export const lab: Lab = {
     },
     {
       id: 'age',
-      title: 'Age when handled',
+      title: 'End-to-end latency',
       unit: 'ms',
-      help: 'Median time from the publication of a message until a subscriber has handled it.',
+      help: 'Median time from the publication of a message until a subscriber has processed it.',
       scale: 'log',
       series: [
         { label: 'screen', metric: 'screen.ageMs', stat: 'p50', colour: 'bad' },
@@ -130,9 +130,9 @@ export const lab: Lab = {
     },
     {
       id: 'copies',
-      title: 'Copies',
+      title: 'Deliveries',
       unit: '/s',
-      help: 'Copies sent to subscribers, acknowledged by them, and lost.',
+      help: 'Messages sent to subscribers, acknowledged by them, and lost.',
       series: [
         { label: 'sent', metric: 'broker.pushed', stat: 'rate', colour: 'muted' },
         { label: 'delivered', metric: 'broker.delivered', stat: 'rate', colour: 'good' },
@@ -141,10 +141,10 @@ export const lab: Lab = {
     },
     {
       id: 'waiting',
-      title: 'Waiting at the broker',
+      title: 'Broker backlog',
       unit: '',
-      help: 'Copies that wait to be sent, summed over all subscriptions.',
-      series: [{ label: 'waiting', metric: 'broker.waiting', stat: 'mean', colour: 'warn' }],
+      help: 'Messages queued for delivery, summed over all subscriptions.',
+      series: [{ label: 'queued', metric: 'broker.waiting', stat: 'mean', colour: 'warn' }],
     },
   ],
   waits: { title: 'until on screen', of: ['screen'] },
@@ -160,7 +160,7 @@ export const lab: Lab = {
     {
       id: 'screen-misses',
       title: 'The screen misses a message',
-      help: 'An ephemeral subscriber detects a gap in the numbers.',
+      help: 'An ephemeral subscriber detects a gap in the sequence numbers.',
       when: { metric: 'screen.missed', above: 0 },
     },
     {

@@ -26,22 +26,22 @@ export const lesson: FixLesson = {
     knobs: { 'screen.subscription': 'durable' },
     words: {
       before: 'when nothing is kept',
-      now: 'when copies are kept',
+      now: 'when messages are kept',
       during:
-        'Now {broker} keeps the copies while {screen} is down. Messages missed: {#total.before when nothing is kept}, {#total now}.',
+        'Now {broker} keeps messages while {screen} is down. Messages missed: {#total.before when nothing is kept}, {#total now}.',
       outcome:
-        '{broker} kept the copies until {screen} was back. Missed: {#total.before when nothing is kept}, {#total now}.',
+        '{broker} kept messages until {screen} was back. Missed: {#total.before when nothing is kept}, {#total now}.',
       atSec: 6.5,
     },
   },
   price: {
-    button: 'What does it cost?',
-    figure: { says: 'copies that broker holds', metric: 'broker.waiting', stat: 'last', toSec: 3.9 },
+    button: 'Show the trade-off',
+    figure: { says: 'messages in the backlog', metric: 'broker.waiting', stat: 'last', toSec: 3.9 },
     // broker sends copies until it notices the crash, and keeps these too.
     words: {
       before: 'when not durable',
-      during: 'The copies for {screen} pile up. {broker} holds {#figure copy|copies} so far.',
-      outcome: 'The price: copies for {screen} pile up in {broker}. It holds {#figure copies} already.',
+      during: 'The backlog for {screen} grows. {broker} holds {#figure message|messages} so far.',
+      outcome: 'Trade-off: the backlog for {screen} grows in {broker}. It holds {#figure messages} already.',
       atSec: 3.9,
     },
   },

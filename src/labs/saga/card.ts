@@ -4,7 +4,7 @@ export const card: LabCard = {
   title: 'Saga',
   family: 'messaging',
   summary:
-    'Process an order in four services without a transaction, and undo its steps when one service refuses.',
+    'Process an order in four services without a transaction, and compensate its steps when one service rejects it.',
   question: 'How do I undo half an order?',
   order: 6,
 };

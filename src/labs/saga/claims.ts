@@ -21,7 +21,7 @@ export const claims: Claims = {
         instead > 0 &&
         run.held('no-saga-forgotten') &&
         !other.held('no-saga-forgotten'),
-      says: `After the crashes ${counted(resumed, 'saga')} continued, and at the end money was held for ${counted(left, 'saga')}; without a log, for ${counted(instead, 'saga')}.`,
+      says: `After the crashes ${counted(resumed, 'saga')} resumed, and at the end money was held for ${counted(left, 'saga')}; without a log, for ${counted(instead, 'saga')}.`,
     };
   },
   back: (run) => {
@@ -31,14 +31,14 @@ export const claims: Claims = {
     const share = back / (done + back);
     return {
       held: Math.abs(share - 0.5) < 0.2 && heldAtEnd(run) === 0 && run.held('undone-in-reverse'),
-      says: `${counted(back, 'saga')} of ${done + back} were undone. The promise of reverse order was ${kept(run.held('undone-in-reverse'))}, and money is held for ${counted(heldAtEnd(run), 'saga')}.`,
+      says: `${counted(back, 'saga')} of ${done + back} were compensated. The reverse-order invariant was ${kept(run.held('undone-in-reverse'))}, and money is held for ${counted(heldAtEnd(run), 'saga')}.`,
     };
   },
   'two-ways': (run) => {
     const [told, telling] = [p50(run, 'orchestrator.sagaMs'), p50(run, 'orders.sagaMs')];
     return {
       held: telling < 0.65 * told && telling > 0.35 * told,
-      says: `Half of the choreographed sagas took less than ${telling.toFixed(0)} ms, and half of the orchestrated ones less than ${told.toFixed(0)} ms.`,
+      says: `The p50 latency was ${telling.toFixed(0)} ms for choreographed sagas, and ${told.toFixed(0)} ms for orchestrated ones.`,
     };
   },
   'payments-down': (run) => {
@@ -46,7 +46,7 @@ export const claims: Claims = {
     const [others, slowMs] = [run.count('orders.sagasCompensated'), run.quantile('orders.sagaMs', 0.99)];
     return {
       held: cancelled > 3 && others === 0 && slowMs > 6000 && heldAtEnd(run) === 0,
-      says: `The orchestrator cancelled ${counted(cancelled, 'saga')}. Of the choreographed sagas ${others} were cancelled, and the slowest hundredth took ${(slowMs / 1000).toFixed(1)} s.`,
+      says: `The orchestrator cancelled ${counted(cancelled, 'saga')}. Of the choreographed sagas ${others} were cancelled, and p99 latency was ${(slowMs / 1000).toFixed(1)} s.`,
     };
   },
   'needs-a-person': (run) => {
@@ -58,14 +58,14 @@ export const claims: Claims = {
     return {
       held:
         listed > 2 && before === listed && after === 0 && heldAtEnd(run) === 0 && run.held('sagas-end-whole'),
-      says: `${counted(listed, 'saga')} needed a person, and ${after} after the person retried. Money is held for ${counted(heldAtEnd(run), 'saga')}.`,
+      says: `${counted(listed, 'saga')} needed manual intervention, and ${after} after a manual retry. Money is held for ${counted(heldAtEnd(run), 'saga')}.`,
     };
   },
   'no-keys': (run, other) => {
     const [own, keys] = [run, other].map((view) => view.held('money-and-stock'));
     return {
       held: !own && keys,
-      says: `The promise that money and stock are conserved was ${kept(own)} without keys, and ${kept(keys)} with keys, which stopped ${other.count('payments.repeats')} repeated commands.`,
+      says: `The invariant that money and stock are conserved was ${kept(own)} without keys, and ${kept(keys)} with keys, which stopped ${other.count('payments.repeats')} duplicate commands.`,
     };
   },
   'dirty-read': (run, other) => {
@@ -82,21 +82,21 @@ export const claims: Claims = {
     const [ms, otherMs] = [run, other].map((view) => view.mean('orchestrator.sagaMs'));
     return {
       held: !own && reverse && ms < otherMs,
-      says: `The promise of reverse order was ${kept(own)} when all steps were undone at once, and ${kept(reverse)} step by step. A saga took ${ms.toFixed(0)} ms instead of ${otherMs.toFixed(0)} ms.`,
+      says: `The reverse-order invariant was ${kept(own)} when all steps were compensated at once, and ${kept(reverse)} step by step. A saga took ${ms.toFixed(0)} ms instead of ${otherMs.toFixed(0)} ms.`,
     };
   },
   'fire-and-forget': (run, other) => {
     const [left, instead] = [run, other].map(heldAtEnd);
     return {
       held: left > 0 && instead === 0 && !run.held('sagas-end-whole') && other.held('sagas-end-whole'),
-      says: `At the end money was still held for ${counted(left, 'saga')}, and for ${counted(instead, 'saga')} when undos are repeated.`,
+      says: `At the end money was still held for ${counted(left, 'saga')}, and for ${counted(instead, 'saga')} when compensations are retried.`,
     };
   },
   'late-step': (run, other) => {
     const [left, instead] = [run, other].map(heldAtEnd);
     return {
       held: left > 0 && instead === 0 && !run.held('sagas-end-whole') && other.held('sagas-end-whole'),
-      says: `At the end money was still held for ${counted(left, 'saga')} when services forget undos, and for ${counted(instead, 'saga')} when they remember them.`,
+      says: `At the end money was still held for ${counted(left, 'saga')} when services forget compensations, and for ${counted(instead, 'saga')} when they remember them.`,
     };
   },
 };

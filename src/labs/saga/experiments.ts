@@ -12,7 +12,7 @@ export const experiments: readonly Experiment[] = [
     id: 'crash',
     title: 'The orchestrator crashes',
     expect:
-      'After each restart the orchestrator reads its log and continues every saga, and all of them end. Without a log the sagas in progress stay half done, and their money stays held.',
+      'After each restart the orchestrator reads its log and resumes every saga, and all of them end. Without a log the sagas in progress stay half done, and their money stays held.',
     inputs: [
       '3s..4s crash orchestrator',
       '6s..7s crash orchestrator',
@@ -25,9 +25,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'back',
-    title: 'Shipping refuses orders',
+    title: 'Shipping rejects orders',
     expect:
-      'Shipping refuses half of the orders. Their steps are undone in reverse order, and at the end no money and no goods are held.',
+      'Shipping rejects half of the orders. Their steps are compensated in reverse order, and at the end no money and no goods are held.',
     knobs: { 'shipping.refusalRatio': 0.5 },
     inputs: quiet(12, 18),
     untilSec: 18,
@@ -53,9 +53,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'needs-a-person',
-    title: 'A step that cannot be undone',
+    title: 'A compensation that keeps failing',
     expect:
-      'For some orders payments can never return the money. These sagas end on the list of those that need a person, with the steps that are left. When the cause is repaired and the person retries, all of them end.',
+      'For some orders payments can never return the money. These sagas are escalated for manual intervention, with the steps that are left. When the cause is fixed and an operator retries, all of them end.',
     knobs: { 'shipping.refusalRatio': 0.5, 'payments.stuckRatio': 0.5 },
     inputs: [
       ...quiet(15, 60),
@@ -70,7 +70,7 @@ export const experiments: readonly Experiment[] = [
     id: 'no-keys',
     title: 'No idempotency keys',
     expect:
-      'Answers get lost, and commands are sent again. Participants without idempotency keys take money twice. With keys the sums are right.',
+      'Responses get lost, and commands are retried. Participants without idempotency keys take money twice. With keys the sums are right.',
     knobs: { 'participants.idempotent': false },
     inputs: ['5s..12s loss orchestrator<->payments 40%', ...quiet(15, 24)],
     beside: { title: 'with keys', knobs: { 'participants.idempotent': true } },
@@ -89,9 +89,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'at-once',
-    title: 'Undo all steps at once',
+    title: 'Compensate all steps at once',
     expect:
-      'Undoing all steps at once is faster, but it cancels orders while their money is still held. In reverse order that never happens.',
+      'Compensating all steps at once is faster, but it cancels orders while their money is still held. In reverse order that never happens.',
     knobs: { 'orchestrator.undoOrder': 'atOnce', ...SOME_GO_BACK },
     beside: { title: 'in reverse order', knobs: { 'orchestrator.undoOrder': 'reverse' } },
     untilSec: 20,
@@ -99,27 +99,31 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'fire-and-forget',
-    title: 'Undo without waiting for the answer',
+    title: 'Fire-and-forget compensation',
     expect:
-      'An undo counts as done as soon as it is sent. Six seconds of lost messages leave money held for ever, although the sagas count as compensated. When the orchestrator repeats each undo until it is answered, no money stays held.',
+      'A compensation counts as done as soon as it is sent. Six seconds of lost messages leave money held ' +
+'for ever, although the sagas count as compensated. When the orchestrator retries each compensation ' +
+'until it is acknowledged, no money stays held.',
     knobs: { 'orchestrator.fireAndForget': true, 'shipping.refusalRatio': 0.5 },
     inputs: ['5s..11s loss orchestrator<->payments 50%', ...quiet(15, 30)],
-    beside: { title: 'repeated until answered', knobs: { 'orchestrator.fireAndForget': false } },
+    beside: { title: 'retried until acknowledged', knobs: { 'orchestrator.fireAndForget': false } },
     untilSec: 30,
     nodes: ['orchestrator', 'payments'],
   },
   {
     id: 'late-step',
-    title: 'The undo arrives before its step',
+    title: 'A compensation arrives before its step',
     expect:
-      'Payments are so slow that an undo overtakes its step. A service that forgets the undo then holds money for a saga that has ended. A service that remembers the undo refuses the late step.',
+      'Payments are so slow that a compensation overtakes its step. A service that forgets the compensation ' +
+'then holds money for a saga that has ended. A service that remembers the compensation rejects the ' +
+'late step.',
     knobs: {
       'participants.remembersUndo': false,
       'participants.workers': 20,
       'orchestrator.attempts': 1,
     },
     inputs: ['5s..12s slow payments 60', ...quiet(15, 40)],
-    beside: { title: 'remembers undos', knobs: { 'participants.remembersUndo': true } },
+    beside: { title: 'remembers compensations', knobs: { 'participants.remembersUndo': true } },
     untilSec: 40,
     pace: 2,
     nodes: ['payments'],

@@ -2,19 +2,19 @@ import type { Guide } from '../../scenario/guide';
 
 export const guide: Guide = {
   id: 'tour',
-  title: 'Undo instead of lock',
+  title: 'Compensate instead of lock',
   stops: [
     {
       atSec: 10,
       caption: 'Each row is an order that takes its steps at four services.',
       text: 'No transaction covers them all. For orders from web, the orchestrator calls one step after the other. This is a saga.',
       pace: 0.05,
-      task: { says: 'Make shipping refuse every order.', does: 'set shipping.refusalRatio 1' },
+      task: { says: 'Make shipping reject every order.', does: 'set shipping.refusalRatio 1' },
       shows: [{ metric: 'orchestrator.sagasDone', stat: 'count', atLeast: 10 }],
     },
     {
       atSec: 10.4,
-      caption: 'shipping will now refuse. But an order holds money and goods before it gets there.',
+      caption: 'shipping now rejects orders. But an order holds money and goods before that step.',
       question: {
         asks: 'What happens to the held money?',
         answers: [
@@ -33,13 +33,13 @@ export const guide: Guide = {
     {
       atSec: 15.53,
       step: 'order 136',
-      caption: 'shipping has refused this order. Step on, and see how it is undone.',
+      caption: 'shipping has rejected this order. Step forward to see it compensated.',
       pace: 0.15,
       shows: [{ metric: 'shipping.refusals', stat: 'count', fromSec: 15, atLeast: 1 }],
     },
     {
       atSec: 16.121559,
-      caption: '15 orders from web were undone, step by step, in reverse.',
+      caption: '15 orders from web were compensated, step by step, in reverse.',
       text: 'Each early step has a second step that undoes it: its compensation. No request fails: the orders were accepted first, and cancelled later.',
       shows: [
         { metric: 'orchestrator.sagasCompensated', stat: 'count', fromSec: 10, atMost: 15, atLeast: 15 },
@@ -65,8 +65,8 @@ export const guide: Guide = {
     },
     {
       atSec: 14,
-      caption: 'The orchestrator read its log and continued 4 orders.',
-      text: 'New orders failed while it was down. A saga aims at all done or all undone. The price: others can see it half done, and you must write every undo.',
+      caption: 'The orchestrator read its log and resumed 4 orders.',
+      text: 'New orders failed while it was down. A saga aims at all done or all undone. Trade-off: others can see it half done, and you must write every compensation.',
       shows: [
         { metric: 'orchestrator.sagasResumed', stat: 'count', atMost: 4, atLeast: 4 },
         { promise: 'no-saga-forgotten', held: true },

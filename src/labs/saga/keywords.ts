@@ -8,6 +8,7 @@ export const words: LabWords = {
     'compensating transaction',
     'long-running transaction',
     'pivot',
+    'manual intervention',
     'retriable step',
     'semantic lock',
     'dirty read',

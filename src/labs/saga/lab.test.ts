@@ -100,8 +100,8 @@ describe('figures of the story', BUSY, () => {
     ['no-keys', 'money-and-stock', false, '*Money and stock are conserved* at'],
     ['dirty-read', 'no-dirty-read', false, '*No dirty read* at'],
     ['at-once', 'undone-in-reverse', false, '*Compensation in reverse order* at'],
-    ['fire-and-forget', 'sagas-end-whole', false, '*All or nothing, or on the list* at'],
-    ['late-step', 'sagas-end-whole', false, '(#experiment:late-step) breaks it at'],
+    ['fire-and-forget', 'sagas-end-whole', false, '*All or nothing, or escalated* at'],
+    ['late-step', 'sagas-end-whole', false, '(#experiment:late-step) violates it at'],
   ])('%s breaks %s when it says, with the seed of the lab', (id, invariant, beside, words) => {
     expect(lab.scenario.seed).toBe(7);
     const atSec = brokenSec(sharedRun(lab, experiment(id), beside), invariant);

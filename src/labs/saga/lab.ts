@@ -17,12 +17,12 @@ function participant(
   };
 }
 
-const REFUSALS = 'Refuses orders';
-const UNDO = 'Can never undo';
+const REFUSALS = 'Rejects orders';
+const UNDO = 'Compensation fails';
 
 export const lab: Lab = {
   invitation: {
-    is: 'Each row is an order: answered at once, done in seven steps. Most requests of app only read.',
+    is: 'Each row is an order: accepted at once, done in seven steps. Most requests of app only read.',
     try: 'Crash the orchestrator and see which orders get stuck.',
   },
   firstBreak: 'crash orchestrator',
@@ -80,11 +80,11 @@ export const lab: Lab = {
     ],
   },
   knobs: [
-    { target: 'payments.refusalRatio', title: 'Payments refuses', section: REFUSALS },
-    { target: 'inventory.refusalRatio', title: 'Inventory refuses', section: REFUSALS },
-    { target: 'shipping.refusalRatio', title: 'Shipping refuses', section: REFUSALS },
-    { target: 'inventory.each', title: 'Goods of each kind', range: [0, 10_000], section: REFUSALS },
-    { target: 'payments.each', title: 'Money of each customer', range: [0, 100_000], section: REFUSALS },
+    { target: 'payments.refusalRatio', title: 'Payments rejection rate', section: REFUSALS },
+    { target: 'inventory.refusalRatio', title: 'Inventory rejection rate', section: REFUSALS },
+    { target: 'shipping.refusalRatio', title: 'Shipping rejection rate', section: REFUSALS },
+    { target: 'inventory.each', title: 'Stock per item', range: [0, 10_000], section: REFUSALS },
+    { target: 'payments.each', title: 'Balance per customer', range: [0, 100_000], section: REFUSALS },
     { target: 'payments.stuckRatio', title: 'Payments', section: UNDO },
     { target: 'inventory.stuckRatio', title: 'Inventory', section: UNDO },
     { target: 'orchestrator.stepTimeoutMs', range: [50, 10_000], section: 'Orchestrator' },
@@ -106,19 +106,19 @@ export const lab: Lab = {
     { target: 'participants.eventTimeoutMs', range: [50, 10_000], section: 'Participants' },
     {
       target: 'participants.patience',
-      title: 'Attempts to deliver an event',
+      title: 'Event delivery attempts',
       range: [1, 50],
       section: 'Participants',
     },
     { target: 'web.ratePerSec', title: 'Orchestrated orders', range: [0, 50], section: 'Traffic' },
     { target: 'app.ratePerSec', title: 'Choreographed orders and reads', range: [0, 50], section: 'Traffic' },
-    { target: 'app.writeRatio', title: 'Orders among them', section: 'Traffic' },
+    { target: 'app.writeRatio', title: 'Fraction that are orders', section: 'Traffic' },
   ],
   presets: [
     {
       id: 'bad-day',
       title: 'A bad day',
-      help: 'Each service refuses a tenth of the orders, and one command in twenty fails.',
+      help: 'Each service rejects a tenth of the orders, and one command in twenty fails.',
       knobs: {
         'payments.refusalRatio': 0.1,
         'inventory.refusalRatio': 0.1,
@@ -129,33 +129,33 @@ export const lab: Lab = {
     {
       id: 'sold-out',
       title: 'Sold out',
-      help: 'Three items of each kind in stock. Soon most orders are undone, and money is held only for a moment.',
+      help: 'Three items of each kind in stock. Soon most orders are compensated, and money is held only for a moment.',
       knobs: { 'inventory.each': 3 },
     },
   ],
-  successes: 'replies to buyers',
+  successes: 'responses to buyers',
   charts: [
     {
       id: 'ends',
       title: 'Orchestrated sagas',
       unit: '/s',
-      help: 'Sagas that end done or compensated, and sagas that need a person.',
+      help: 'Sagas that end done or compensated, and sagas that need manual intervention.',
       series: [
         { label: 'done', metric: 'orchestrator.sagasDone', stat: 'rate', colour: 'good' },
         { label: 'compensated', metric: 'orchestrator.sagasCompensated', stat: 'rate', colour: 'warn' },
-        { label: 'needs a person', metric: 'orchestrator.sagasToPerson', stat: 'rate', colour: 'bad' },
+        { label: 'escalated', metric: 'orchestrator.sagasToPerson', stat: 'rate', colour: 'bad' },
       ],
     },
     {
       id: 'choreographed-ends',
       title: 'Choreographed sagas',
       unit: '/s',
-      help: 'Orders without an orchestrator that end confirmed or cancelled, and events that need a person.',
+      help: 'Orders without an orchestrator that end confirmed or cancelled, and events that need manual intervention.',
       series: [
         { label: 'done', metric: 'orders.sagasDone', stat: 'rate', colour: 'good' },
         { label: 'compensated', metric: 'orders.sagasCompensated', stat: 'rate', colour: 'warn' },
         {
-          label: 'needs a person',
+          label: 'escalated',
           metric: ['orders.parked', 'payments.parked', 'inventory.parked', 'shipping.parked'],
           stat: 'rate',
           colour: 'bad',
@@ -166,7 +166,7 @@ export const lab: Lab = {
       id: 'open',
       title: 'In progress',
       unit: '',
-      help: 'Orchestrated sagas that have not ended, events that are not acknowledged, and sagas and events that need a person.',
+      help: 'Orchestrated sagas that have not ended, events that are not acknowledged, and sagas and events that need manual intervention.',
       series: [
         { label: 'sagas', metric: 'orchestrator.underway', stat: 'mean', colour: 'calm' },
         {
@@ -175,12 +175,12 @@ export const lab: Lab = {
           stat: 'mean',
           colour: 'muted',
         },
-        { label: 'need a person', metric: 'orchestrator.needPerson', stat: 'last', colour: 'bad' },
+        { label: 'escalated', metric: 'orchestrator.needPerson', stat: 'last', colour: 'bad' },
       ],
     },
     {
       id: 'duration',
-      title: 'Time to the end',
+      title: 'End-to-end latency',
       unit: 'ms',
       help: 'From the start of a saga to its end, completed or compensated.',
       scale: 'log',
@@ -197,7 +197,7 @@ export const lab: Lab = {
       help: 'Readers that were shown an open order as pending, and orders shown as confirmed that were cancelled later.',
       series: [
         { label: 'shown pending', metric: 'orders.shownPending', stat: 'rate', colour: 'calm' },
-        { label: 'dirty', metric: 'orders.dirtyReads', stat: 'rate', colour: 'bad' },
+        { label: 'dirty reads', metric: 'orders.dirtyReads', stat: 'rate', colour: 'bad' },
       ],
     },
   ],
@@ -220,29 +220,29 @@ export const lab: Lab = {
   outcomes: [
     {
       id: 'needs-a-person',
-      title: 'A saga needs a person',
-      help: 'A step failed as often as the limit allows. The saga is on the list, with the steps that are left.',
+      title: 'A saga needs manual intervention',
+      help: 'A step used up its attempts. The saga is escalated to an operator, with the steps that are left.',
       when: { metric: 'orchestrator.sagasToPerson', above: 0 },
     },
     {
       id: 'goes-back',
-      title: 'A saga is undone',
-      help: 'A step was refused or not answered, and the steps before it were undone.',
+      title: 'A saga is compensated',
+      help: 'A step was rejected or timed out, and the steps before it were compensated.',
       when: { metric: 'orchestrator.sagasCompensated', above: 0 },
     },
     {
       id: 'command-twice',
       title: 'A command arrives twice',
-      help: 'An answer was lost or late, so payments got a command again. The idempotency key prevented a second effect.',
+      help: 'A response was lost or late, so payments got a command again. The idempotency key deduplicated it.',
       when: { metric: 'payments.repeats', above: 0 },
     },
   ],
   experiments,
   code: [
     { title: 'A saga', file: 'patterns/saga/saga.ts' },
-    { title: 'The machine', file: 'patterns/saga/machine.ts' },
+    { title: 'State machine', file: 'patterns/saga/machine.ts' },
     { title: 'The plan', file: 'patterns/saga/plan.ts' },
-    { title: 'A participant’s books', file: 'patterns/saga/participant.ts' },
+    { title: 'A participant’s records', file: 'patterns/saga/participant.ts' },
     { title: 'Choreography', file: 'patterns/saga/choreography.ts' },
   ],
 };

@@ -74,8 +74,8 @@ const AFTER: Readonly<Record<string, string>> = {
 };
 const RESULTS: Readonly<Record<string, string>> = {
   completed: 'completed',
-  undone: 'completed',
-  refused: 'rejected',
+  compensated: 'completed',
+  rejected: 'rejected',
 };
 
 const claims: Claim<Facts>[] = [
@@ -100,28 +100,28 @@ const claims: Claim<Facts>[] = [
   [/refuses to/, (told) => stateAt(told) !== 'held'],
   [/the compensation came first/, (told) => stateAt(told, told.before) === 'never'],
   [/changes nothing/, (told) => !isChanged(told)],
-  [/has nothing to undo/, (told) => stateAt(told, told.before) !== 'held'],
-  [/It answers \{(\w+)\}/, ({ sent }, to) => sent.some((one) => one.role === 'reply' && one.to === to)],
+  [/has nothing to compensate/, (told) => stateAt(told, told.before) !== 'held'],
+  [/It responds to \{(\w+)\}/, ({ sent }, to) => sent.some((one) => one.role === 'reply' && one.to === to)],
   [
     /learns that \{(\w+)\} has (\w+) step (\d)/,
     (told, from, did, step) =>
       told.got?.from === from && told.got.status === RESULTS[did] && ORDER_SAGA[Number(step) - 1].at === from,
   ],
   [
-    /marks step (\d) .* as (completed|undone)/,
-    (told, step, did) => sagaOf(told)?.steps[Number(step) - 1] === did.replace('completed', 'done'),
+    /marks step (\d) .* as (completed|compensated)/,
+    (told, step, did) => sagaOf(told)?.steps[Number(step) - 1] === (did === 'completed' ? 'done' : 'undone'),
   ],
-  [/point of no return/, (told) => sagaOf(told)?.mode === 'committed' && sagaOf(told)?.steps[3] === 'done'],
-  [/must undo the earlier steps/, (told) => sagaOf(told)?.steps.includes('refused') === true],
+  [/past the pivot/, (told) => sagaOf(told)?.mode === 'committed' && sagaOf(told)?.steps[3] === 'done'],
+  [/must compensate the earlier steps/, (told) => sagaOf(told)?.steps.includes('refused') === true],
   [
-    /not sure of/,
+    /result is unknown/,
     (told) =>
       sagaOf(told)?.steps.includes('refused') === false &&
       sagaOf(told)?.mode.startsWith('compensat') === true,
   ],
   [/all 7 steps are complete/, (told) => sagaOf(told)?.steps.every((state) => state === 'done') === true],
   [/the order is cancelled|without waiting for any/, (told) => sagaOf(told)?.mode === 'compensated'],
-  [/leaves order \d+ to a person/, (told) => sagaOf(told)?.mode === 'needsPerson'],
+  [/escalates order \d+ for manual intervention/, (told) => sagaOf(told)?.mode === 'needsPerson'],
   [
     /in attempt (\d+) of (\d+)/,
     (told, made, most) =>
@@ -129,7 +129,7 @@ const claims: Claim<Facts>[] = [
       told.step.says.includes('again in') === Number(made) < Number(most),
   ],
   [/This was the last step/, (told) => told.me === 'orders' && stateAt(told) === 'taken'],
-  [/Nothing is left to undo/, (told) => told.me === 'orders' && ['back', 'refused'].includes(stateAt(told))],
+  [/Nothing is left to compensate/, (told) => told.me === 'orders' && ['back', 'refused'].includes(stateAt(told))],
   [
     /shows order \d+ to its customer as (\w+)/,
     (told, shown) => stateAt(told) === 'held' && (told.sent[0].body as { shown: string }).shown === shown,

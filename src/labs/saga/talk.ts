@@ -17,21 +17,21 @@ export const guide: Guide = {
       caption: 'One order, step by step. Each service commits on its own.',
       pace: 0.3,
       notes:
-        'Deliver the command, let the service work, and deliver its answer. Stop when the delivery is booked: from there on the order only goes forward.',
+        'Deliver the command, let the service work, and deliver its response. Stop when the delivery is booked: from there on the order only goes forward.',
       shows: [{ metric: 'orchestrator.underway', stat: 'now', atLeast: 1 }],
     },
     {
       atSec: 10,
       caption: 'For orders from web, the orchestrator calls one step after the other.',
       pace: 0.05,
-      task: { says: 'Make shipping refuse every order.', does: 'set shipping.refusalRatio 1' },
+      task: { says: 'Make shipping reject every order.', does: 'set shipping.refusalRatio 1' },
       notes:
         'Open the order, hold the money, reserve the goods, book the delivery. Each step commits at once, so no service keeps a lock while it waits for another. Orders from app have no orchestrator: each service tells the next. That is choreography. Now we run out of vans.',
       shows: [{ metric: 'orchestrator.sagasDone', stat: 'count', atLeast: 10 }],
     },
     {
       atSec: 10.4,
-      caption: 'shipping now refuses. The steps before it are already committed.',
+      caption: 'shipping now rejects orders. The steps before it are already committed.',
       question: {
         asks: 'What happens to the held money?',
         answers: [
@@ -52,7 +52,7 @@ export const guide: Guide = {
     {
       atSec: 15.53,
       step: 'order 136',
-      caption: 'shipping has refused this order. Step on, and see how it is undone.',
+      caption: 'shipping has rejected this order. Step forward to see it compensated.',
       pace: 0.15,
       notes:
         'Deliver one message at a time. Before each, ask who must act next. The goods are released first, then the money, and the order is cancelled last.',
@@ -60,9 +60,9 @@ export const guide: Guide = {
     },
     {
       atSec: 16.121559,
-      caption: '15 orders from web were undone, step by step, in reverse.',
+      caption: '15 orders from web were compensated, step by step, in reverse.',
       notes:
-        'Each early step has a compensation: release the goods, return the money, cancel the order. You write these yourself. Booking the delivery is the point of no return, the pivot. Steps after it are retried, never undone.',
+        'Each early step has a compensation: release the goods, return the money, cancel the order. You write these yourself. Booking the delivery is the pivot, the point of no return. Steps after it are retried, never undone.',
       shows: [
         { metric: 'orchestrator.sagasCompensated', stat: 'count', fromSec: 10, atMost: 15, atLeast: 15 },
         { promise: 'undone-in-reverse', held: true },
@@ -74,7 +74,7 @@ export const guide: Guide = {
       caption: 'We start again. Only the orchestrator knows how far its orders are.',
       task: { says: 'Crash the orchestrator.', does: 'crash orchestrator' },
       notes:
-        'A refusal is the polite way to fail. A process can also die between any two steps, for example in a deployment.',
+        'A rejection is the polite way to fail. A process can also die between any two steps, for example in a deployment.',
       shows: [{ metric: 'orchestrator.underway', stat: 'now', atLeast: 1 }],
     },
     {
@@ -90,9 +90,9 @@ export const guide: Guide = {
     },
     {
       atSec: 14,
-      caption: 'The orchestrator read its log and continued 4 orders.',
+      caption: 'The orchestrator read its log and resumed 4 orders.',
       notes:
-        'It writes each result to disk before it goes on. After a restart it repeats the last command of each open order. So a service can get the same command twice.',
+        'It writes each result to disk before it goes on. After a restart it retries the last command of each open order. So a service can get the same command twice.',
       shows: [
         { metric: 'orchestrator.sagasResumed', stat: 'count', atMost: 4, atLeast: 4 },
         { promise: 'no-saga-forgotten', held: true },
@@ -108,7 +108,7 @@ export const guide: Guide = {
         ],
       },
       atSec: 5,
-      caption: 'A new run: messages to payments get lost. Services do not recognise repeats.',
+      caption: 'A new run: messages to payments get lost. Services do not detect duplicates.',
       pace: 2,
       question: {
         asks: 'The orchestrator retries. Does the money still add up?',
@@ -118,12 +118,12 @@ export const guide: Guide = {
         ],
       },
       notes:
-        'When no answer comes, either the command or its answer was lost. The orchestrator cannot tell which, so it sends the command again.',
+        'On a timeout, either the command or its response was lost. The orchestrator cannot tell which, so it retries the command.',
       shows: [{ promise: 'money-and-stock', held: true }],
     },
     {
       atSec: 20,
-      caption: 'payments took each repeat for a new command. It has taken money twice.',
+      caption: 'payments took each duplicate for a new command. It has taken money twice.',
       notes:
         'Nothing in these rows warns you. The simulation checks the sums, and they are wrong. In production a customer would tell you.',
       shows: [{ promise: 'money-and-stock', held: false }],
@@ -141,14 +141,14 @@ export const guide: Guide = {
       caption: 'The same losses. Now each service remembers the steps that it has done.',
       pace: 2,
       notes:
-        'Order and step together form an idempotency key. A repeated command gets the old answer and changes nothing.',
+        'Order and step together form an idempotency key. A duplicate command gets the stored response and changes nothing.',
       shows: [{ promise: 'money-and-stock', held: true }],
     },
     {
       atSec: 20,
-      caption: 'payments recognised 18 repeats. The money adds up.',
+      caption: 'payments recognised 18 duplicates. The money adds up.',
       notes:
-        'Sum up. A saga needs an undo for each early step, a log that survives a crash, and steps that are safe to repeat. If one database can hold all the data, use a transaction instead.',
+        'Sum up. A saga needs a compensation for each early step, a log that survives a crash, and idempotent steps. If one database can hold all the data, use a transaction instead.',
       shows: [
         { metric: 'payments.repeats', stat: 'count', atMost: 18, atLeast: 18 },
         { promise: 'money-and-stock', held: true },

@@ -27,7 +27,7 @@ export const claims: Claims = {
     const done = run.count('queue.done') === run.count('queue.accepted');
     return {
       held: done && redelivered > 0 && missing === 0 && instead > 0,
-      says: `${counted(redelivered, 'message')} were delivered again and all ${run.count('queue.done')} were done. With at most once, ${counted(instead, 'message')} never took effect.`,
+      says: `${counted(redelivered, 'message')} were redelivered and all ${run.count('queue.done')} were done. With at most once, ${counted(instead, 'message')} went unprocessed.`,
     };
   },
   'hidden-too-short': (run, other) => {
@@ -36,7 +36,7 @@ export const claims: Claims = {
     return {
       held:
         share > 0.5 && own === 0 && instead > 100 && run.held('effects-once') && !other.held('effects-once'),
-      says: `There were ${(share * 100).toFixed(0)} redeliveries per 100 messages. ${own} messages took effect twice, and ${instead} with consumers that are not idempotent.`,
+      says: `There were ${(share * 100).toFixed(0)} redeliveries per 100 messages. ${own} messages were applied twice, and ${instead} with consumers that are not idempotent.`,
     };
   },
   poison: (run, other) => {
@@ -52,7 +52,7 @@ export const claims: Claims = {
     const [missing, none] = [run, other].map(withoutEffect);
     return {
       held: deaths > 0 && missing === deaths && instead === 0 && none === 0,
-      says: `${counted(deaths, 'message')} went to the dead-letter queue, and ${missing} never took effect. With six attempts ${instead} went there.`,
+      says: `${counted(deaths, 'message')} went to the dead-letter queue, and ${missing} were never processed. With six attempts ${instead} went there.`,
     };
   },
   redrive: (run) => {
@@ -61,7 +61,7 @@ export const claims: Claims = {
     const twice = run.count('ledger.duplicateEffects');
     return {
       held: deaths > 0 && redriven === deaths && done === accepted && withoutEffect(run) === 0 && twice === 0,
-      says: `${counted(redriven, 'message')} of ${deaths} dead ones were redriven. ${done} of ${accepted} are done, and ${twice} took effect twice.`,
+      says: `${counted(redriven, 'message')} of ${deaths} dead-lettered ones were redriven. ${done} of ${accepted} are done, and ${twice} were applied twice.`,
     };
   },
   burst: (run, other) => {
@@ -69,21 +69,21 @@ export const claims: Claims = {
     const there = run.mean('autoscaler.consumers', 15, 20);
     return {
       held: there > 4.5 && own < instead / 6 && instead > 200,
-      says: `At the end of the burst there were ${there.toFixed(0)} consumers and ${own.toFixed(0)} waiting messages, instead of ${instead.toFixed(0)} with three consumers.`,
+      says: `At the end of the burst there were ${there.toFixed(0)} consumers and ${own.toFixed(0)} queued messages, instead of ${instead.toFixed(0)} with three consumers.`,
     };
   },
   'held-up': (run, other) => {
     const [own, without] = [run, other].map((view) => view.quantile('queue.timeToDoneMs', 0.97, 5, 60));
     return {
       held: own > 2 * without && run.held('groups-in-order'),
-      says: `The p97 of the time to completion is ${msAsSeconds(own)} in groups, and ${msAsSeconds(without)} without order.`,
+      says: `The p97 end-to-end latency is ${msAsSeconds(own)} in groups, and ${msAsSeconds(without)} without ordering.`,
     };
   },
   'out-of-order': (run, other) => {
     const [own, waits] = [run, other].map((view) => view.held('groups-in-order'));
     return {
       held: !own && waits,
-      says: `The order was ${own ? 'kept' : 'broken'} when the queue did not wait, and ${waits ? 'kept' : 'broken'} when it waited.`,
+      says: `The order was ${own ? 'preserved' : 'violated'} when the queue did not wait, and ${waits ? 'preserved' : 'violated'} when it waited.`,
     };
   },
   everyone: (run, other) => {
@@ -97,7 +97,7 @@ export const claims: Claims = {
         instead < 5 &&
         !run.held('one-holder') &&
         other.held('one-holder'),
-      says: `There were ${own.toFixed(1)} deliveries per message, and ${left.toFixed(0)} messages were waiting. With competing consumers it was ${competing.toFixed(1)} and ${instead.toFixed(0)}.`,
+      says: `There were ${own.toFixed(1)} deliveries per message, and ${left.toFixed(0)} messages were queued. With competing consumers it was ${competing.toFixed(1)} and ${instead.toFixed(0)}.`,
     };
   },
   'memory-only': (run, other) => {

@@ -8,7 +8,7 @@ export const experiments: readonly Experiment[] = [
     id: 'consumer-crash',
     title: 'A consumer crashes',
     expect:
-      'The messages of a crashed consumer return to the queue after the visibility timeout, and every message is done. With at most once some are lost.',
+      'The messages of a crashed consumer return to the queue after the visibility timeout, and every message is processed. With at most once some are lost.',
     inputs: ['5s..15s crash c1', QUIET(16, 8)],
     beside: { title: 'at most once', knobs: { 'queue.delivery': 'atMostOnce' } },
     untilSec: 24,
@@ -18,7 +18,7 @@ export const experiments: readonly Experiment[] = [
     id: 'hidden-too-short',
     title: 'A visibility timeout that is too short',
     expect:
-      'The visibility timeout of 300 ms is shorter than most jobs, so most messages are delivered twice or more. With idempotent consumers none takes effect twice. Without them more than a hundred do.',
+      'The visibility timeout of 300 ms is shorter than most jobs, so most messages are delivered twice or more. With idempotent consumers none is applied twice. Without them more than a hundred are.',
     knobs: { 'queue.visibilityTimeoutMs': 300, 'queue.maxAttempts': 20 },
     beside: { title: 'not idempotent', knobs: { 'consumers.idempotent': false } },
     untilSec: 20,
@@ -49,8 +49,8 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'redrive',
-    title: 'Redrive dead messages',
-    expect: 'After the outage a redrive completes every dead message, and none takes effect twice.',
+    title: 'Redrive the dead-letter queue',
+    expect: 'After the outage a redrive completes every dead-lettered message, and none is applied twice.',
     inputs: ['5s..25s crash ledger', QUIET(28, 62), '40s do queue redrive'],
     untilSec: 60,
     pace: 4,
@@ -60,7 +60,7 @@ export const experiments: readonly Experiment[] = [
     id: 'burst',
     title: 'Three times as many messages',
     expect:
-      'The autoscaler adds two or three consumers, and few messages wait at the end of the burst. With only three consumers more than 200 wait, six times as many or more.',
+      'The autoscaler adds two or three consumers, and few messages are queued at the end of the burst. With only three consumers more than 200 are queued, six times as many or more.',
     inputs: ['5s spike producers 3x 20s'],
     beside: { title: 'no autoscaling', knobs: { 'autoscaler.on': false } },
     untilSec: 30,
@@ -68,11 +68,12 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'held-up',
-    title: 'The price of order',
+    title: 'The cost of ordering',
     expect:
-      'In a message group, a refused message delays the whole group. When one message in fifty fails, the slowest 3 % take more than twice as long as without order.',
+      'In a message group, a rejected message blocks the whole group (head-of-line blocking). When one ' +
+'message in fifty fails, the slowest 3 % take more than twice as long as without ordering.',
     knobs: { 'queue.order': 'groups', 'consumers.failureRatio': 0.02 },
-    beside: { title: 'no order', knobs: { 'queue.order': 'none' } },
+    beside: { title: 'no ordering', knobs: { 'queue.order': 'none' } },
     untilSec: 60,
     pace: 4,
     nodes: ['producers'],
@@ -101,7 +102,7 @@ export const experiments: readonly Experiment[] = [
     id: 'memory-only',
     title: 'Acknowledged before it is stored',
     expect:
-      'The queue acknowledges messages before they are on its disk, so a crash loses those that wait. A queue that stores them first loses none.',
+      'The queue acknowledges messages before they are on its disk, so a crash loses the queued ones. A queue that stores them first loses none.',
     knobs: { 'queue.memoryOnly': true, 'autoscaler.on': false },
     inputs: ['2s spike producers 3x 4s', '5s..6s crash queue', QUIET(14, 10)],
     beside: { title: 'on the disk', knobs: { 'queue.memoryOnly': false } },

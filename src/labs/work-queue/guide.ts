@@ -7,7 +7,7 @@ export const guide: Guide = {
     {
       atSec: 5,
       caption: 'queue hands each message to one of three consumers.',
-      text: 'The consumer books it in a ledger. Then it tells queue that it is done: an acknowledgement.',
+      text: 'The consumer records it in a ledger. Then it tells queue that it is done: an acknowledgement.',
       pace: 0.05,
       task: { says: 'Crash the consumer c1.', does: 'crash c1' },
       shows: [{ metric: 'queue.done', stat: 'count', atLeast: 50 }],
@@ -40,7 +40,7 @@ export const guide: Guide = {
     },
     {
       atSec: 13,
-      caption: 'queue waited four seconds, then delivered 4 messages again.',
+      caption: 'queue waited four seconds, then redelivered 4 messages.',
       text: 'c1 had begun only some of them. The wait is the visibility timeout. Delivery is at least once.',
       look: { nodes: ['queue'] },
       shows: [
@@ -54,7 +54,7 @@ export const guide: Guide = {
       },
       atSec: 1,
       caption: 'We start again, with a timeout of only 300 ms.',
-      text: 'queue cannot tell a slow consumer from a dead one, so it delivers messages again that are still in work.',
+      text: 'queue cannot tell a slow consumer from a dead one, so it redelivers messages that are still being processed.',
       look: { views: ['topology'], nodes: ['ledger'], cards: ['queue', 'consumers', 'ledger'] },
       shows: [
         { node: 'c1', up: true },
@@ -64,16 +64,16 @@ export const guide: Guide = {
     },
     {
       atSec: 8,
-      caption: 'Nothing crashed, but ledger has made 87 bookings too many.',
-      text: 'The cure is an idempotent consumer. It stores the key of each message with its booking, and ignores repeats.',
+      caption: 'Nothing crashed, but ledger has 87 duplicate entries.',
+      text: 'The fix is an idempotent consumer. It stores the key of each message with its ledger entry, and ignores duplicates.',
       look: { views: ['topology'], nodes: ['ledger'], cards: ['queue', 'consumers', 'ledger'] },
       shows: [{ metric: 'ledger.duplicateEffects', stat: 'count', atMost: 87, atLeast: 87 }],
     },
     {
       run: { knobs: { 'queue.visibilityTimeoutMs': 300, 'queue.maxAttempts': 20 } },
       atSec: 8,
-      caption: 'The same run with idempotent consumers: nothing is booked twice.',
-      text: 'A queue that loses nothing must sometimes repeat. So make repeats harmless.',
+      caption: 'The same run with idempotent consumers: nothing is applied twice.',
+      text: 'A queue that loses nothing must sometimes redeliver. So make duplicates harmless.',
       look: { views: ['topology'], nodes: ['ledger'], cards: ['queue', 'consumers', 'ledger'] },
       shows: [
         { metric: 'ledger.duplicateEffects', stat: 'count', atMost: 0 },

@@ -9,6 +9,8 @@ export const words: LabWords = {
     'visibility timeout',
     'acknowledgement',
     'redelivery',
+    'nack',
+    'head-of-line blocking',
     'backoff',
     'dead-letter queue',
     'redrive',

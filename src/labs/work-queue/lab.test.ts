@@ -170,7 +170,7 @@ describe('figures of the story', BUSY, () => {
       `*No message disappears* when the queue crashes, at ${broken('memory-only', 'messages-conserved')}`,
     );
     expect(story).toContain(
-      `*No effect twice* after ${broken('hidden-too-short', 'effects-once', true)} in [A visibility`,
+      `*No duplicate side effects* after ${broken('hidden-too-short', 'effects-once', true)} in [A visibility`,
     );
   });
 });

@@ -13,7 +13,7 @@ const consumers: ScenarioNode[] = [1, 2, 3, 4, 5, 6].map((i) => ({
 
 export const lab: Lab = {
   invitation: {
-    is: 'queue hands twenty messages a second to three consumers, which book them in ledger.',
+    is: 'queue hands 20 msg/s to three consumers, which record them in ledger.',
     try: 'Crash ledger and see where the messages go.',
   },
   firstBreak: 'crash ledger',
@@ -96,13 +96,13 @@ export const lab: Lab = {
     { target: 'autoscaler.addWaitMs', range: [-1, 60_000], section: 'Autoscaling' },
     { target: 'producers.ratePerSec', range: [0, 200], section: 'Traffic' },
     { target: 'producers.shape', section: 'Traffic' },
-    { target: 'producers.keys', title: 'Groups', range: [1, 1000], section: 'Traffic' },
+    { target: 'producers.keys', title: 'Message groups', range: [1, 1000], section: 'Traffic' },
   ],
   presets: [
     {
       id: 'sqs',
       title: 'Amazon SQS, standard',
-      help: 'Messages are hidden for 30 s and dead after 10 receives. A consumer that fails sets the timeout to 0. There is no order.',
+      help: 'Messages are hidden for 30 s and dead-lettered after 10 receives. A consumer that fails sets the timeout to 0. There is no ordering.',
       knobs: {
         'queue.visibilityTimeoutMs': 30_000,
         'queue.backoffMs': 0,
@@ -133,39 +133,39 @@ export const lab: Lab = {
       id: 'where',
       title: 'Messages',
       unit: '',
-      help: 'Messages that wait, messages in flight, messages that wait for their next attempt, and dead ones.',
+      help: 'Messages that are queued, in flight, in backoff before a retry, or in the dead-letter queue (DLQ).',
       series: [
-        { label: 'waiting', metric: 'queue.waiting', stat: 'mean', colour: 'calm' },
+        { label: 'queued', metric: 'queue.waiting', stat: 'mean', colour: 'calm' },
         { label: 'in flight', metric: 'queue.inFlight', stat: 'mean', colour: 'muted' },
-        { label: 'later', metric: 'queue.postponed', stat: 'mean', colour: 'warn' },
-        { label: 'dead', metric: 'queue.dead', stat: 'last', colour: 'bad' },
+        { label: 'in backoff', metric: 'queue.postponed', stat: 'mean', colour: 'warn' },
+        { label: 'in DLQ', metric: 'queue.dead', stat: 'last', colour: 'bad' },
       ],
     },
     {
       id: 'flow',
-      title: 'Accepted and done',
+      title: 'Throughput',
       unit: '/s',
-      help: 'Messages acknowledged to producers, messages done, and messages delivered again.',
+      help: 'Messages acknowledged to producers, messages processed, and messages redelivered.',
       series: [
         { label: 'accepted', metric: 'queue.accepted', stat: 'rate', colour: 'muted' },
-        { label: 'done', metric: 'queue.done', stat: 'rate', colour: 'good' },
+        { label: 'processed', metric: 'queue.done', stat: 'rate', colour: 'good' },
         { label: 'redelivered', metric: 'queue.redeliveries', stat: 'rate', colour: 'warn' },
       ],
     },
     {
       id: 'effects',
-      title: 'Wrong effects',
+      title: 'Duplicates and losses',
       unit: '',
-      help: 'Per second: messages that took effect twice, repeats that the ledger ignored, and messages lost.',
+      help: 'Per second: messages applied twice, duplicates that the ledger ignored, and messages lost.',
       series: [
-        { label: 'twice', metric: 'ledger.duplicateEffects', stat: 'rate', colour: 'bad' },
+        { label: 'duplicate', metric: 'ledger.duplicateEffects', stat: 'rate', colour: 'bad' },
         { label: 'ignored', metric: 'ledger.repeatsKeptOut', stat: 'rate', colour: 'good' },
         { label: 'lost', metric: 'queue.losses', stat: 'rate', colour: 'warn' },
       ],
     },
     {
       id: 'time-to-done',
-      title: 'Time to completion',
+      title: 'End-to-end latency',
       unit: 'ms',
       help: 'Time from the acceptance of a message to its acknowledgement by a consumer.',
       scale: 'log',
@@ -182,14 +182,14 @@ export const lab: Lab = {
       series: [{ label: 'present', metric: 'autoscaler.consumers', stat: 'last', colour: 'calm' }],
     },
   ],
-  waits: { title: 'until done', of: ['queue'] },
+  waits: { title: 'until processed', of: ['queue'] },
   mainKnobs: ['producers.ratePerSec', 'queue.maxAttempts', 'consumers.failureRatio', 'autoscaler.on'],
   views: ['space-time'],
   invariants: ['messages-conserved', 'one-holder', 'effects-once', 'groups-in-order'],
   outcomes: [
     {
       id: 'message-dies',
-      title: 'A dead message',
+      title: 'A dead-lettered message',
       help: 'A message has used up all its attempts and is in the dead-letter queue.',
       when: { metric: 'queue.deaths', above: 0 },
     },
@@ -201,8 +201,9 @@ export const lab: Lab = {
     },
     {
       id: 'effect-twice',
-      title: 'An effect twice',
-      help: 'A message is processed twice and takes effect twice. This needs consumers that are not idempotent.',
+      title: 'A duplicate side effect',
+      help: 'A message is processed twice and its side effect is applied twice. This needs consumers that are not ' +
+'idempotent.',
       when: { metric: 'ledger.duplicateEffects', above: 0 },
     },
   ],

@@ -3,10 +3,10 @@ import type { FixLesson } from '../../scenario/lesson';
 export const lesson: FixLesson = {
   opening: { 'queue.delivery': 'atMostOnce', 'consumers.prefetch': 20 },
   invitation: {
-    is: 'A queue hands jobs to three consumers, and forgets each job that it sends.',
+    is: 'A queue hands jobs to three consumers, and deletes each job on delivery.',
     try: 'Crash a consumer as soon as it is busy.',
   },
-  chart: { opposite: { says: 'jobs done', metric: 'ledger.effects' } },
+  chart: { opposite: { says: 'jobs processed', metric: 'ledger.effects' } },
   break: {
     button: 'Crash a busy consumer',
     inputs: ['0s crash c1'],
@@ -22,30 +22,30 @@ export const lesson: FixLesson = {
   },
   impact: { says: 'jobs lost', metric: 'queue.losses', stat: 'count' },
   cure: {
-    button: 'Acknowledge after the work',
+    button: 'Acknowledge after processing',
     knobs: { 'queue.delivery': 'atLeastOnce' },
     setting: 'acknowledgements',
     words: {
       atSec: 5.8,
       now: 'with them',
       during:
-        'Now {queue} keeps each job until a consumer says that it is done. Lost: {#total.before without that}, {#total with it}.',
+        'Now {queue} keeps each job until a consumer acknowledges it. Lost: {#total.before without that}, {#total with it}.',
       outcome:
-        '{c1} never said “done”, so {queue} sent its jobs to the others. Lost: {#total.before without acknowledgements}, {#total with them}.',
+        '{c1} never sent an ack, so {queue} redelivered its jobs. Lost: {#total.before without acknowledgements}, {#total with them}.',
     },
   },
   price: {
     isDamage: true,
     button: 'Lose the acknowledgements',
     inputs: ['0s cut c1->queue'],
-    figure: { says: 'jobs done twice', metric: 'ledger.repeatsKeptOut', stat: 'count' },
+    figure: { says: 'jobs processed twice', metric: 'ledger.repeatsKeptOut', stat: 'count' },
     words: {
-      trouble: '“done” from c1 is lost',
+      trouble: 'acks from c1 are lost',
       atSec: 6.2,
       during:
-        'Now {c1} does its jobs, but its “done” does not reach {queue}. Done twice so far: {#total job|jobs}.',
+        'Now {c1} processes its jobs, but its acks do not reach {queue}. Duplicates so far: {#total job|jobs}.',
       outcome:
-        'The price: {queue} cannot tell a lost “done” from a crash. It sent finished jobs again: {#total} were done twice.',
+        'Trade-off: {queue} cannot tell a lost ack from a crash. It redelivered finished jobs: {#total} ran twice.',
     },
   },
 };

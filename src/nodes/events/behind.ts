@@ -37,6 +37,6 @@ export function behindSummary(behind: number): Pick<NodeSummary, 'headline' | 'c
       unit: behind === 1 ? 'event behind' : 'events behind',
       help: 'events in the store that this node has not applied',
     },
-    chip: behind < SOME ? { text: 'read model', tone: 'muted' } : { text: 'out of date', tone: 'bad' },
+    chip: behind < SOME ? { text: 'read model', tone: 'muted' } : { text: 'stale', tone: 'bad' },
   };
 }

@@ -8,7 +8,7 @@ export function withoutConsumer({ gone, nodes, count }: DowntimeContext): string
   const coordinator = nodes.find(({ id }) => id === gone.params.coordinator);
   const group = coordinator && diskOf(coordinator, GROUP_COORDINATOR)?.group;
   if (!group || group.members.length === 0) return null;
-  if (group.joining) return 'its heartbeats have stopped, so the partitions are assigned again';
+  if (group.joining) return 'its heartbeats have stopped, so the partitions are reassigned';
   if (group.members.some(({ id }) => id === gone.id)) {
     const owned = ownedBy(group, gone.id).map((partition) => `p${partition}`);
     const sec = String(Number(coordinator.params.sessionTimeoutMs) / 1000);
@@ -19,10 +19,10 @@ export function withoutConsumer({ gone, nodes, count }: DowntimeContext): string
   const results = nodes.find(({ kind }) => kind === RESULTS);
   const repeats = results ? count(results, 'repeats') : 0;
   const skipped = results ? count(results, 'skipped') : 0;
-  const tookOver = `all partitions were divided anew among ${linked(group.members.map(({ id }) => id))}`;
+  const tookOver = `all partitions were reassigned among ${linked(group.members.map(({ id }) => id))}`;
   if (skipped > 0)
     return `${tookOver}. ${counted(skipped, 'record was', 'records were')} skipped: committed, but not processed`;
-  if (repeats === 0) return `${tookOver}, who go on from the last commits`;
+  if (repeats === 0) return `${tookOver}, who resume from the last commits`;
   return `${tookOver}. ${counted(repeats, 'record was', 'records were')} read twice, because {${gone.id}} had not committed its last reads`;
 }
 
@@ -33,5 +33,5 @@ export function withoutBroker({ gone, nodes }: DowntimeContext): string | null {
   if (led.length > 0) return `nobody can write or read ${listed(led)} until another broker takes over`;
   const heirs = partitions.filter(({ replicas }) => replicas[0] === gone.id).map(({ leader }) => leader);
   if (heirs.length === 0 || heirs.includes('')) return null;
-  return `${linked([...new Set(heirs)])} had copies of its partitions and took them over`;
+  return `${linked([...new Set(heirs)])} had replicas of its partitions and took them over`;
 }

@@ -1,14 +1,14 @@
 /** The messages of this module in a sentence, where their type is no noun. */
 export const MESSAGE_NAMES = {
   produce: 'batch of records',
-  fetch: 'request for records',
-  map: 'message about the leaders of partitions',
+  fetch: 'fetch request',
+  map: 'metadata message',
   alive: 'heartbeat',
-  inSync: 'list of replicas in sync',
-  ends: 'question about the ends of partitions',
-  join: 'request to join',
+  inSync: 'list of in-sync replicas',
+  ends: 'request for end offsets',
+  join: 'join request',
   beat: 'heartbeat',
-  commit: 'commit of offsets',
-  leave: 'notice of leaving',
+  commit: 'offset commit',
+  leave: 'leave request',
   effect: 'batch of results',
 };

@@ -21,12 +21,12 @@ export function withoutOrchestrator({ gone, nodes }: DowntimeContext): string | 
 
 export function orchestratorIsBack({ gone, count }: DowntimeContext): string | null {
   const resumed = count(gone, 'sagasResumed');
-  return resumed > 0 ? `it found ${counted(resumed, 'open order')} in its log, and went on from there` : null;
+  return resumed > 0 ? `it found ${counted(resumed, 'open order')} in its log, and resumed from there` : null;
 }
 
 export function withoutService({ nodes }: DowntimeContext): string {
   const sagas = nodes.flatMap((node) => [...(stateOf(node, SAGA_ORCHESTRATOR)?.sagas.values() ?? [])]);
   const undoing = sagas.filter(({ mode }) => mode === 'compensating').length;
-  const stuck = 'even orders that were answered get stuck at its step';
-  return undoing > 0 ? `${stuck}. The orchestrator tries to undo ${undoing} of them` : stuck;
+  const stuck = 'even orders that were accepted get stuck at its step';
+  return undoing > 0 ? `${stuck}. The orchestrator tries to compensate ${undoing} of them` : stuck;
 }

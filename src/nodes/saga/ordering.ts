@@ -23,7 +23,7 @@ export const placeParams = {
 /** Parameters for the repetition of failed attempts. */
 export const repeatParams = {
   retryMs: real({
-    title: 'First wait',
+    title: 'Initial backoff',
     help: 'Wait before the second attempt. Each further wait is twice as long.',
     unit: 'ms',
     min: 1,
@@ -31,10 +31,10 @@ export const repeatParams = {
     default: 200,
     high: 'after a lost message, a saga would wait for a minute.',
     logScale: true,
-    atMost: { param: 'retryCapMs', why: 'no wait can be longer than the longest wait' },
+    atMost: { param: 'retryCapMs', why: 'no backoff can exceed the max backoff' },
   }),
   retryCapMs: real({
-    title: 'Longest wait',
+    title: 'Max backoff',
     help: 'Upper limit for the wait between two attempts.',
     unit: 'ms',
     min: 1,
@@ -46,7 +46,8 @@ export const repeatParams = {
   }),
   patience: int({
     title: 'Attempts before escalation',
-    help: 'Number of attempts at a required step before a person is needed. If too few, every outage needs manual work; if too many, permanent failures stay unnoticed.',
+    help: 'Number of attempts at a required step before it is escalated for manual intervention. If too few, every ' +
+'outage needs manual work; if too many, permanent failures stay unnoticed.',
     unit: 'attempts',
     min: 1,
     max: 1000,
@@ -58,9 +59,10 @@ export const repeatParams = {
 
 export const compensates = onOff({
   title: 'Compensation',
-  help: 'When a step is refused, the earlier steps of the order are undone. Without this, the money and the goods stay held.',
+  help: 'When a step is rejected, compensating transactions undo the earlier steps of the order. Without this, the ' +
+'money and the goods stay held.',
   default: true,
-  breaks: 'Nobody undoes the earlier steps of a refused order.',
+  breaks: 'Nobody undoes the earlier steps of a rejected order.',
   restarts: true,
 });
 

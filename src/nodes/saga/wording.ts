@@ -56,9 +56,9 @@ export function failureWords(
   const got = isConnectionError(end)
     ? 'no connection to'
     : end.status === 'timedOut'
-      ? 'no answer from'
+      ? 'no response from'
       : end.status === 'rejected'
-        ? 'a refusal from'
+        ? 'a rejection from'
         : 'an error from';
   const down = downAmong([end.to], nodes);
   return `{${me}} gets ${got} {${end.to}} for ${orderName(saga)}, in attempt ${made} of ${most}.${down && ` ${down}.`}`;
@@ -100,10 +100,10 @@ function answerLetter(
 ): MessageDescription | null {
   if (type === 'read' || status === null) return null;
   const good = type === 'command' ? 'done' : type === 'event' ? 'received' : 'accepted';
-  const result = isGood(status) ? good : status === 'rejected' ? 'refused' : 'error';
+  const result = isGood(status) ? good : status === 'rejected' ? 'rejected' : 'error';
   return {
-    title: 'Answer',
-    says: `${from} answers ${to} about ${orderName(request)}`,
+    title: 'Response',
+    says: `${from} responds to ${to} about ${orderName(request)}`,
     fields: [
       ['order', request],
       ['result', result],

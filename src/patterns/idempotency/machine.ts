@@ -34,7 +34,7 @@ export const machine = setup({
   states: {
     unknown: {
       meta: { title: 'Unknown' },
-      description: 'Nobody has used this key, or it has been forgotten: a request with it is worked on.',
+      description: 'Nobody has used this key, or it has expired: a request with it is processed.',
       on: {
         request: [{ guard: 'locks', target: 'inFlight' }, { target: 'unknown' }],
         worked: 'done',
@@ -42,7 +42,7 @@ export const machine = setup({
     },
     inFlight: {
       meta: { title: 'In flight' },
-      description: 'The first request is being worked on. Another with the same key has to wait: 409.',
+      description: 'The first request is being processed. Another with the same key has to wait: 409.',
       on: {
         request: [{ guard: 'differs', target: 'inFlight' }, { target: 'inFlight' }],
         worked: 'done',
@@ -57,7 +57,7 @@ export const machine = setup({
     done: {
       meta: { title: 'Done' },
       description:
-        'The answer is kept until its time is up, and every repeat gets it. One that asks for something else gets 422.',
+        'The response is stored until the key expires, and every retry gets it. A request with a different payload gets 422.',
       on: {
         request: [{ guard: 'differs', target: 'done' }, { target: 'done' }],
       },

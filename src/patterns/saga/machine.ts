@@ -29,7 +29,7 @@ export const machine = setup({
   states: {
     forward: {
       meta: { title: 'Forward' },
-      description: 'Steps are done one after the other. All that was done can still be undone.',
+      description: 'Steps run one after the other. All that was done can still be compensated.',
       on: {
         stepDone: [
           { guard: 'lastStep', target: 'done' },
@@ -46,7 +46,7 @@ export const machine = setup({
     },
     committed: {
       meta: { title: 'Committed' },
-      description: 'Past the pivot there is no way back: what is left is asked for until it is done.',
+      description: 'Past the pivot there is no way back: the remaining steps are retried until they succeed.',
       on: {
         stepDone: [{ guard: 'lastStep', target: 'done' }, { target: 'committed' }],
         stepRefused: [{ guard: 'attemptsLeft', target: 'committed' }, { target: 'needsPerson' }],
@@ -55,15 +55,15 @@ export const machine = setup({
     },
     compensating: {
       meta: { title: 'Compensating' },
-      description: 'Steps that were done, or may have been, are undone in reverse order.',
+      description: 'Steps that were done, or may have been, are compensated in reverse order.',
       on: {
         undone: [{ guard: 'nothingLeft', target: 'compensated' }, { target: 'compensating' }],
         undoUnanswered: [{ guard: 'attemptsLeft', target: 'compensating' }, { target: 'needsPerson' }],
       },
     },
     needsPerson: {
-      meta: { title: 'Needs a person' },
-      description: 'Something failed as often as allowed. It stands on a list, with what is left to do.',
+      meta: { title: 'Manual intervention' },
+      description: 'A step or a compensation has used up its attempts. The saga is escalated, with what is left to do.',
       on: {
         undone: [{ guard: 'nothingLeft', target: 'compensated' }, { target: 'needsPerson' }],
         undoUnanswered: 'needsPerson',
@@ -81,7 +81,7 @@ export const machine = setup({
     },
     compensated: {
       meta: { title: 'Compensated' },
-      description: 'Everything that was done has been undone.',
+      description: 'Everything that was done has been compensated.',
       type: 'final',
     },
   },
@@ -95,21 +95,21 @@ export const compiled = compileMachine(machine, {
     'stepDone lastStep': 'the last step is done',
     'stepDone onlyForward': 'the pivot is done',
     stepDone: 'a step is done',
-    'stepRefused nothingLeft': 'refused, nothing to undo',
-    stepRefused: 'a step is refused',
-    'stepRefused attemptsLeft': 'tries again',
-    'committed: stepRefused': 'no tries left',
-    'stepUnanswered attemptsLeft': 'tries again',
-    'stepUnanswered isPivot': 'the pivot never answers',
-    stepUnanswered: 'no tries left',
-    'undone nothingLeft': 'all is undone',
-    undone: 'a step is undone',
-    'undoUnanswered attemptsLeft': 'tries again',
-    undoUnanswered: 'no tries left',
-    'needsPerson: undoUnanswered': 'an undo fails',
-    'personRetries isPivot': 'a person retries',
-    'personRetries onlyForward': 'a person retries',
-    personRetries: 'a person retries',
+    'stepRefused nothingLeft': 'rejected, nothing to undo',
+    stepRefused: 'a step is rejected',
+    'stepRefused attemptsLeft': 'retries',
+    'committed: stepRefused': 'no attempts left',
+    'stepUnanswered attemptsLeft': 'retries',
+    'stepUnanswered isPivot': 'the pivot times out',
+    stepUnanswered: 'no attempts left',
+    'undone nothingLeft': 'all is compensated',
+    undone: 'a step is compensated',
+    'undoUnanswered attemptsLeft': 'retries',
+    undoUnanswered: 'no attempts left',
+    'needsPerson: undoUnanswered': 'compensation fails',
+    'personRetries isPivot': 'manual retry',
+    'personRetries onlyForward': 'manual retry',
+    personRetries: 'manual retry',
   },
   options: {
     person: ['needsPerson'],

@@ -14,21 +14,21 @@ function endOf({
 }: SeenAccount): [ScreenItem[], Screen['verdict']] {
   const balance = { form: 'value', small: 'Your balance' } as const;
   if (!answer)
-    return [[{ ...balance, text: 'No answer', state: 'waits' }], { text: 'You wait.', stress: 'warns' }];
+    return [[{ ...balance, text: 'No response', state: 'waits' }], { text: 'You wait.', stress: 'warns' }];
   const shown = { ...balance, text: balanceOf(answer.balanceCents) };
   if (isWrong)
     return [
       [{ ...shown, end: `should be ${balanceOf(sumCents)}`, state: 'harm' }],
       { text: 'The balance is wrong.', stress: 'hurts' },
     ];
-  if (!isSlow) return [[shown], { text: 'A quick answer.', stress: 'calm' }];
+  if (!isSlow) return [[shown], { text: 'A fast response.', stress: 'calm' }];
   const wait = {
     form: 'value',
     small: 'You waited',
     text: lasting(answer.atUs - askedUs),
     state: 'harm',
   } as const;
-  return [[wait, shown], { text: 'A slow answer.', stress: 'hurts' }];
+  return [[wait, shown], { text: 'A slow response.', stress: 'hurts' }];
 }
 
 function screen(seen: Watched): Screen {
@@ -38,7 +38,7 @@ function screen(seen: Watched): Screen {
   const { kind, cents } = account.body;
   const [items, verdict] = endOf(account);
   const small =
-    account.answer?.accepted === false ? 'Refused' : kind === 'deposit' ? 'You pay in' : 'You take out';
+    account.answer?.accepted === false ? 'Rejected' : kind === 'deposit' ? 'You deposit' : 'You withdraw';
   const text = kind === 'deposit' ? `+${euros(cents)}` : euros(-cents);
   return { ...empty, items: [{ form: 'value', small, text }, ...items], verdict };
 }

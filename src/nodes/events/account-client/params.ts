@@ -30,7 +30,7 @@ export const accountClientParams = {
   }),
   withdrawRatio: real({
     title: 'Withdrawals',
-    help: 'Share of commands that withdraw money. Most other commands deposit money. Above 50 %, accounts become empty.',
+    help: 'Fraction of commands that withdraw money. Most other commands deposit money. Above 50 %, accounts become empty.',
     unit: '',
     min: 0,
     max: 1,
@@ -47,15 +47,15 @@ export const accountClientParams = {
   }),
   readRatio: real({
     title: 'Reads',
-    help: 'Share of queries that read a balance from the read model.',
+    help: 'Fraction of queries that read a balance from the read model.',
     unit: '',
     min: 0,
     max: 1,
     default: 0.2,
   }),
   pastRatio: real({
-    title: 'Queries about the past',
-    help: 'Share of the other queries that ask a service for an earlier balance.',
+    title: 'Temporal queries',
+    help: 'Fraction of the other queries that query a service for a past balance.',
     unit: '',
     min: 0,
     max: 1,
@@ -76,7 +76,7 @@ export const accountClientParams = {
   }),
   timeoutMs: real({
     title: 'Timeout',
-    help: 'How long a user waits for an answer.',
+    help: 'How long a user waits for a response.',
     unit: 'ms',
     min: 1,
     max: 600_000,

@@ -37,7 +37,7 @@ function rowOf(account: SeenAccount): LogRow {
     if (from > replayed) return { ...cell, state: 'due' };
     return { ...cell, state: isSlow && from <= load.version ? 'harm' : 'fresh' };
   });
-  return { name: 'added up', entries, note: { from: 1, to: entries.length, ...wordsOf(account) } };
+  return { name: 'replayed', entries, note: { from: 1, to: entries.length, ...wordsOf(account) } };
 }
 
 /** A snapshot without a version, above the events that it has already and that are replayed all the same. */
@@ -61,7 +61,7 @@ function doubledRows(
 }
 
 function rowsOf(account: SeenAccount | undefined): LogRow[] {
-  if (!account) return [{ name: 'added up', entries: [] }];
+  if (!account) return [{ name: 'replayed', entries: [] }];
   const { load, snapshot } = account;
   return load && snapshot?.hasVersion === false ? doubledRows(account, snapshot) : [rowOf(account)];
 }

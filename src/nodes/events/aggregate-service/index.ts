@@ -322,8 +322,8 @@ function summary(state: AggregateServiceState): NodeSummary {
     },
     chip: { text: 'in memory', tone: 'muted' },
     meters: [
-      { label: 'changes a second', text: { metric: 'accepted', stat: 'rate' } },
-      { label: 'waiting', text: String(state.waiting), tone: state.waiting > 10 ? 'warn' : 'calm' },
+      { label: 'writes/s', text: { metric: 'accepted', stat: 'rate' } },
+      { label: 'queued', text: String(state.waiting), tone: state.waiting > 10 ? 'warn' : 'calm' },
       { label: 'conflicts', text: { metric: 'conflicts', stat: 'rate' }, unit: '/s' },
     ],
   };

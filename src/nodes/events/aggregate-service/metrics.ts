@@ -2,8 +2,8 @@ import { counter, gauge, histogram } from '../../../kernel/index';
 
 export const aggregateServiceMetrics = {
   accepted: counter('commands', 'commands that produced events', 'more'),
-  refused: counter('commands', 'commands that the account refused, without an event'),
-  conflicts: counter('appends', 'appends refused because another service appended first', 'less'),
+  refused: counter('commands', 'commands that the account rejected, without an event'),
+  conflicts: counter('appends', 'appends rejected because another service appended first', 'less'),
   loads: counter('loads', 'accounts loaded into memory by a full replay', 'less'),
   wrongLoads: counter(
     'loads',
@@ -11,7 +11,7 @@ export const aggregateServiceMetrics = {
     'less',
   ),
   snapshotsTaken: counter('snapshots', 'snapshots sent to the store'),
-  pastAnswered: counter('questions', 'queries about the past that were answered', 'more'),
+  pastAnswered: counter('questions', 'temporal queries served', 'more'),
   eventsReplayed: histogram(
     'events',
     'events replayed to load an account or to find an earlier balance',
@@ -20,7 +20,7 @@ export const aggregateServiceMetrics = {
   loadTimeMs: histogram('ms', 'time to load an account, including reading and replaying', 'less'),
   waiting: gauge(
     'commands',
-    'commands that wait for an earlier command on the same account',
+    'commands queued behind an earlier command on the same account',
     'less',
     'memory',
   ),

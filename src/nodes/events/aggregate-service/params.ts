@@ -12,7 +12,7 @@ export const aggregateServiceParams = {
     default: true,
   }),
   snapshotEvery: int({
-    title: 'Snapshot every',
+    title: 'Snapshot interval',
     help: 'After this number of events a snapshot of the account is stored, so that a replay can start there. 0 stores no snapshots.',
     unit: 'events',
     min: 0,
@@ -52,7 +52,7 @@ export const aggregateServiceParams = {
   }),
   maxAttempts: int({
     title: 'Attempts',
-    help: 'How often a command is tried when another service changed the account first, or when no answer came.',
+    help: 'Maximum attempts per command. It is retried after a version conflict or a timeout.',
     unit: '',
     min: 1,
     max: 100,
@@ -70,13 +70,13 @@ export const aggregateServiceParams = {
     logScale: true,
   }),
   queueCapacity: int({
-    title: 'Queue places',
-    help: 'Commands on one account that can wait. Further commands are refused.',
+    title: 'Queue size',
+    help: 'Commands on one account that can be queued. Further commands are rejected.',
     unit: '',
     min: 0,
     max: 100_000,
     default: 200,
-    high: 'clients would have given up long before their commands are handled.',
+    high: 'clients would have timed out long before their commands are processed.',
     logScale: true,
   }),
   noExpectedVersion: onOff({

@@ -20,7 +20,7 @@ function underWay(seen: Watched): LogList {
   return {
     is: 'log',
     form: 'list',
-    name: own?.isMissing ? 'at your read' : 'on the way',
+    name: own?.isMissing ? 'at your read' : 'in flight',
     entries,
     empty: 'no payment',
   };

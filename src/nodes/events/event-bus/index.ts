@@ -198,7 +198,7 @@ export const kind = defineNode({
   metrics: {
     published: counter('events', 'events received from the store'),
     delivered: counter('events', 'events saved by subscribers, counted once per subscriber', 'more'),
-    redelivered: counter('events', 'events sent again', 'less'),
+    redelivered: counter('events', 'events redelivered', 'less'),
     lost: counter('events', 'events skipped because no acknowledgement came', 'less'),
     waiting: gauge('events', 'events stored for subscribers that have not received them yet', 'less', 'disk'),
     inFlight: gauge('events', 'events sent to subscribers but not acknowledged yet', 'less', 'disk'),
@@ -219,7 +219,7 @@ export const kind = defineNode({
     whileGone: withoutBus,
     impact: [
       { metric: 'lost', one: 'event was lost', many: 'events were lost', stays: true },
-      { metric: 'waiting', one: 'event waits for its reader', many: 'events wait for their readers' },
+      { metric: 'waiting', one: 'event is queued for a subscriber', many: 'events are queued for subscribers' },
     ],
   },
   unaffectedBy: { skew: 'uses positions, not time', slow: 'does no processing of its own' },
@@ -227,8 +227,8 @@ export const kind = defineNode({
   steps: {
     messages: MESSAGE_NAMES,
     events: {
-      poll: 'it is time for {me} to ask the store for new events',
-      resend: '{me} has waited too long for an acknowledgement',
+      poll: 'it is time for {me} to poll the store for new events',
+      resend: '{me} times out waiting for an acknowledgement',
     },
   },
 });

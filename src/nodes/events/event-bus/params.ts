@@ -8,7 +8,7 @@ export const eventBusParams = {
   }),
   pollMs: real({
     title: 'Poll interval',
-    help: 'How often the bus asks the store for new events. With 0, the store answers as soon as there is a new event.',
+    help: 'How often the bus polls the store for new events. With 0, the store responds as soon as there is a new event.',
     unit: 'ms',
     min: 0,
     max: 60_000,
@@ -21,14 +21,14 @@ export const eventBusParams = {
     title: 'Delivery',
     help: 'What happens to events that were not acknowledged in time.',
     options: [
-      { value: 'atLeastOnce', title: 'until acknowledged', help: 'no event is lost, but some arrive twice' },
-      { value: 'atMostOnce', title: 'once', help: 'the bus sends no event twice, but some are lost' },
+      { value: 'atLeastOnce', title: 'at least once', help: 'events are redelivered until acknowledged: none is lost, but some arrive twice' },
+      { value: 'atMostOnce', title: 'at most once', help: 'the bus sends no event twice, but some are lost' },
     ],
     default: 'atLeastOnce',
   }),
   ackTimeoutMs: real({
     title: 'Acknowledgement timeout',
-    help: 'How long the bus waits for a subscriber to confirm that it has saved the events.',
+    help: 'How long the bus waits for a subscriber to acknowledge that it has saved the events.',
     unit: 'ms',
     min: 1,
     max: 600_000,
@@ -36,7 +36,7 @@ export const eventBusParams = {
     logScale: true,
   }),
   batch: int({
-    title: 'Batch',
+    title: 'Batch size',
     help: 'Largest number of events in one message to a subscriber.',
     unit: 'events',
     min: 1,
@@ -47,7 +47,7 @@ export const eventBusParams = {
   }),
   window: int({
     title: 'Batches in flight',
-    help: 'Messages to one subscriber that can be unacknowledged at the same time. Further events wait on the bus.',
+    help: 'Messages to one subscriber that can be unacknowledged at the same time. Further events are queued on the bus.',
     unit: '',
     min: 1,
     max: 1_000_000,
@@ -56,7 +56,7 @@ export const eventBusParams = {
   }),
   storeTimeoutMs: real({
     title: 'Store timeout',
-    help: 'How long the bus waits for the store before it asks again.',
+    help: 'How long the bus waits for the store before it retries.',
     unit: 'ms',
     min: 1,
     max: 600_000,

@@ -19,7 +19,7 @@ export function summary(state: EventBusState): NodeSummary {
   return {
     headline: {
       value: all,
-      unit: 'to deliver',
+      unit: 'pending',
       help: 'events that subscribers have not acknowledged, in total',
     },
     chip: { text: counted(state.durable.log.length, 'event'), tone: 'muted' },

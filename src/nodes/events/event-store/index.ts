@@ -119,7 +119,7 @@ export const kind = defineNode({
     appended: counter('events', 'events appended', 'more'),
     conflicts: counter(
       'appends',
-      'appends refused because the stream did not have the expected version',
+      'appends rejected because the stream did not have the expected version',
       'less',
     ),
     reads: counter('reads', 'reads served', 'less'),

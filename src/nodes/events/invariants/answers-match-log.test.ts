@@ -78,6 +78,6 @@ describe.each([
   it('is refused and has an event', () => {
     const { world, answer } = begin();
     store(world, COMMAND, 1);
-    expect(answer(COMMAND, false)).toBe(`Command ${COMMAND} on ${STREAM} was refused and has an event.`);
+    expect(answer(COMMAND, false)).toBe(`Command ${COMMAND} on ${STREAM} was rejected and has an event.`);
   });
 });

@@ -29,9 +29,9 @@ interface Memo {
 /** The meaning of an answer for a client. */
 export const invariant = defineInvariant<Memo>({
   id: 'answers-match-log',
-  title: 'Answers match the log',
+  title: 'Responses match the log',
   explain:
-    'An accepted command has exactly one event in the store, and a refused command has none. A balance of the past is the sum of the events up to that moment.',
+    'An accepted command has exactly one event in the store, and a rejected command has none. A balance of the past is the sum of the events up to that moment.',
   on: ['send'],
   init: () => ({
     sent: new Map<string, Commands>(),
@@ -51,7 +51,7 @@ export const invariant = defineInvariant<Memo>({
     else if (type === 'past') judgePast(memo, world, node, body);
   },
   holds: ({ accepted, refused, looksBack }) =>
-    `${counted(accepted, 'accepted command has its', 'accepted commands have their')} event, ${refused} refused ones have none; ${counted(looksBack, 'look into the past was', 'looks into the past were')} right.`,
+    `${counted(accepted, 'accepted command has its', 'accepted commands have their')} event, ${refused} rejected ones have none; ${counted(looksBack, 'temporal query was', 'temporal queries were')} right.`,
 });
 
 /** Further attempts at a command are the same command. */
@@ -79,7 +79,7 @@ function judgeCommand(memo: Memo, world: SeenWorld, node: SeenNode, answer: Comm
   if (times === (accepted ? 1 : 0)) return;
   memo.broken = accepted
     ? `Command ${command} on ${stream} was accepted and is in the store ${times === 0 ? 'nowhere' : counted(times, 'time')}.`
-    : `Command ${command} on ${stream} was refused and has an event.`;
+    : `Command ${command} on ${stream} was rejected and has an event.`;
 }
 
 /** The number of times that the events of a command were appended, after the first `before` events of the store. */

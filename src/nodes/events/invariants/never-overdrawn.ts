@@ -15,7 +15,7 @@ export const invariant = defineInvariant<Memo>({
   id: 'never-overdrawn',
   title: 'No account is overdrawn',
   explain:
-    'At every version the balance is 0 or more. A withdrawal of more than the balance is refused and writes no event.',
+    'At every version the balance is 0 or more. A withdrawal of more than the balance is rejected and writes no event.',
   on: ['work'],
   init: () => ({ added: new Map<number, AddedUp>(), trail: createTrail() }),
   check: (memo, world, only) => {

@@ -20,7 +20,7 @@ export const invariant = defineInvariant<Memo>({
   id: 'no-event-disappears',
   title: 'No event disappears',
   explain:
-    'For every subscriber of a bus: events published = delivered + waiting + in flight + lost, and every delivered event is saved at the subscriber. Events are lost only where the bus delivers at most once, and they are counted.',
+    'For every subscriber of a bus: events published = delivered + queued + in flight + lost, and every delivered event is saved at the subscriber. Events are lost only where the bus delivers at most once, and they are counted.',
   on: ['send', 'deliver', 'work', 'timer', 'input', 'node'],
   init: () => ({
     promised: new Map<number, number[]>(),
@@ -54,7 +54,7 @@ export const invariant = defineInvariant<Memo>({
   },
   blames,
   holds: ({ delivered, left, lost }) =>
-    `${counted(delivered, 'event is', 'events are')} delivered, ${left} wait or are in flight${lost > 0 ? `, ${lost} lost` : ''}.`,
+    `${counted(delivered, 'event is', 'events are')} delivered, ${left} are queued or in flight${lost > 0 ? `, ${lost} lost` : ''}.`,
 });
 
 /** Checks the accounting of a subscription. */
@@ -66,7 +66,7 @@ function audit(memo: Memo, id: string, subscription: Subscription, newest: numbe
   memo.lost += lost;
   const missing = newest - after - delivered - left - lost;
   if (missing !== 0)
-    memo.broken ||= `Of ${counted(newest - after, 'event')} published for ${id}, ${missing} are nowhere.`;
+    memo.broken ||= `Of ${counted(newest - after, 'event')} published for ${id}, ${missing} are unaccounted for.`;
 }
 
 /** An acknowledged delivery must be saved, still be at the subscriber, or be sent again. */
@@ -81,7 +81,7 @@ function judge(memo: Memo, world: SeenWorld, node: SeenNode, firsts: readonly nu
       state?.queue.some((delivery) => delivery.first === first) !== true && open?.has(first) === false,
   );
   if (gone !== undefined) {
-    memo.broken ||= `${node.id} has acknowledged event ${gone} and not saved it: it never comes again.`;
+    memo.broken ||= `${node.id} has acknowledged event ${gone} and not saved it: it is never redelivered.`;
     blame(memo.trail, world, `${node.id} ${gone}`);
   }
   if (left.length === 0) memo.promised.delete(node.index);

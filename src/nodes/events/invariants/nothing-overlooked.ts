@@ -27,7 +27,7 @@ export const invariant = defineInvariant<Memo>({
       for (let at = memo.looked.get(node.index) ?? 0; at < all.length; at++) {
         const event = all.items[at];
         if (event.version === event.basedOn + 1 || belongsToLast(store, event)) continue;
-        memo.broken ||= `${event.stream}: event ${event.version} was decided on version ${event.basedOn}, and overlooks what came between.`;
+        memo.broken ||= `${event.stream}: event ${event.version} was decided on version ${event.basedOn}, and misses the events in between.`;
         const between =
           store.streams.get(event.stream)?.events.items.slice(event.basedOn, event.version - 1) ?? [];
         blameTimes(memo.trail, ...between.map(({ atUs }) => atUs));

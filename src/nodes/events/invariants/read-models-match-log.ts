@@ -27,7 +27,7 @@ export const invariant = defineInvariant<Memo>({
   id: 'read-models-match-log',
   title: 'Read models match the log',
   explain:
-    'The value that a read model shows for a version of an account is the sum of the events up to that version. It may be late, but it is never wrong, also when events arrive twice, out of order or after a crash.',
+    'The value that a read model shows for a version of an account is the sum of the events up to that version. It may lag, but it is never wrong, also when events arrive twice, out of order or after a crash.',
   on: ['work'],
   init: () => ({
     folded: new Map<number, Folded>(),

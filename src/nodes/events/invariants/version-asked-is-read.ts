@@ -7,7 +7,7 @@ export const invariant = defineInvariant<{ asked: number }>({
   id: 'version-asked-is-read',
   title: 'Readers see the version they ask for',
   explain:
-    'A reader that names the version of its own change gets an answer that includes this change, or no answer. A reader that names no version may get an older answer.',
+    'A reader that names the version of its own change gets a response that includes this change, or no response. A reader that names no version may get an older response.',
   on: ['send'],
   init: () => ({ asked: 0 }),
   observe: (memo, entry) => {
@@ -17,7 +17,7 @@ export const invariant = defineInvariant<{ asked: number }>({
     if (atLeast === 0) return;
     memo.asked++;
     if (version < atLeast)
-      memo.broken ||= `${from} was asked for version ${atLeast} of ${stream} and answered with ${version}.`;
+      memo.broken ||= `${from} was asked for version ${atLeast} of ${stream} and returned ${version}.`;
   },
-  holds: ({ asked }) => `${counted(asked, 'reader')} asked for a version. All answers had it.`,
+  holds: ({ asked }) => `${counted(asked, 'reader')} asked for a version. All responses had it.`,
 });

@@ -10,13 +10,13 @@ function readOf({ answer, isMissing, tookUs }: OwnChange): [ScreenItem, Screen['
   const item = { form: 'value', small: 'Your balance shows' } as const;
   if (!answer)
     return [
-      { ...item, text: 'No answer', end: `for ${lasting(tookUs)} now`, state: 'waits' },
+      { ...item, text: 'No response', end: `for ${lasting(tookUs)} now`, state: 'waits' },
       { text: 'You wait, and see nothing.', stress: 'warns' },
     ];
   const text = euros(Number(answer.value));
   return isMissing
     ? [
-        { ...item, text, end: 'an old balance', state: 'harm' },
+        { ...item, text, end: 'a stale balance', state: 'harm' },
         { text: 'Your change is missing.', stress: 'hurts' },
       ]
     : [
@@ -31,7 +31,7 @@ function screen(seen: Watched): Screen {
   if (own?.user !== seen.node.id) return { ...empty, items: [] };
   const change: ScreenItem = {
     form: 'value',
-    small: movementCents(own.event) > 0 ? 'You paid in' : 'You took out',
+    small: movementCents(own.event) > 0 ? 'You deposited' : 'You withdrew',
     text: amountOf(own.event),
     end: `saved: now ${euros(own.saved.balanceCents)}`,
     state: 'good',
@@ -53,7 +53,7 @@ function arrows(seen: Watched<{ to: string }>): Arrow[] {
       text: 'balance?|read',
       look: 'asks',
       order: 2,
-      ...(!answer && { note: 'no answer yet' }),
+      ...(!answer && { note: 'still pending' }),
     },
   ];
   if (!answer) return asked;

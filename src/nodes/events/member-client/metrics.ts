@@ -2,10 +2,10 @@ import { counter, histogram } from '../../../kernel/index';
 
 export const memberClientMetrics = {
   accepted: counter('commands', 'commands accepted', 'more'),
-  refused: counter('commands', 'commands that the account refused'),
+  refused: counter('commands', 'commands that the account rejected'),
   ownReads: counter('reads', 'reads of an account right after a change by the same user'),
-  ownMissing: counter('reads', 'reads after an own change that did not show the change', 'less'),
-  ownReadMs: histogram('ms', 'time of reads after an own change', 'less'),
+  ownMissing: counter('reads', 'reads after the user’s own write that did not show the change', 'less'),
+  ownReadMs: histogram('ms', 'latency of reads after the user’s own write', 'less'),
   looks: counter('reads', 'reads of any account'),
   oldLooks: counter('reads', 'reads of any account that were older than an acknowledged change', 'less'),
 };

@@ -24,7 +24,7 @@ export const memberClientParams = {
   }),
   readRatio: real({
     title: 'Reads',
-    help: 'Share of actions in which a user only reads an account and changes nothing.',
+    help: 'Fraction of actions in which a user only reads an account and changes nothing.',
     unit: '',
     min: 0,
     max: 1,
@@ -38,7 +38,7 @@ export const memberClientParams = {
       {
         value: 'waitForVersion',
         title: 'wait for the version',
-        help: 'the answer to the command contains a version; the read model answers when it has that version',
+        help: 'the response to the command contains a version; the read model responds when it has that version',
       },
       {
         value: 'writeSide',
@@ -50,7 +50,7 @@ export const memberClientParams = {
   }),
   timeoutMs: real({
     title: 'Timeout',
-    help: 'How long a user waits for an answer.',
+    help: 'How long a user waits for a response.',
     unit: 'ms',
     min: 1,
     max: 600_000,

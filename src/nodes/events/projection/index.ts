@@ -214,7 +214,7 @@ export const kind = defineNode({
   steps: {
     messages: MESSAGE_NAMES,
     events: {
-      poll: 'it is time for {me} to ask the store for new events',
+      poll: 'it is time for {me} to poll the store for new events',
       applying: '{me} has applied a batch of events',
     },
   },

@@ -6,8 +6,8 @@ export const readModelMetrics = {
   queued: gauge('deliveries', 'messages received but not saved yet', 'less', 'memory'),
   applied: counter('events', 'events applied'),
   repeats: counter('events', 'events that arrived again and changed nothing', 'less'),
-  early: counter('events', 'events that wait for earlier events', 'less'),
-  queries: counter('questions', 'queries answered', 'more'),
+  early: counter('events', 'events buffered until earlier events arrive', 'less'),
+  queries: counter('questions', 'queries served', 'more'),
   waits: counter('questions', 'queries that had to wait for a version', 'less'),
   rebuilds: counter('rebuilds', 'times the read model was rebuilt'),
 };

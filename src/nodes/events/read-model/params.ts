@@ -40,29 +40,29 @@ export const readModelParams = {
   }),
   intake: choice({
     title: 'Event order',
-    help: 'How the read model handles repeated events and events that arrive too early.',
+    help: 'How the read model treats duplicate and out-of-order events.',
     options: [
       {
         value: 'next',
         title: 'the next version only',
-        help: 'repeated events change nothing; early events wait',
+        help: 'duplicate events change nothing; out-of-order events are buffered',
       },
       {
         value: 'newer',
         title: 'any newer version',
-        help: 'repeated and overtaken events are skipped: correct for a name, wrong for a sum',
+        help: 'duplicate and late events are skipped: correct for a name, wrong for a sum',
       },
       {
         value: 'any',
         title: 'every event',
-        help: 'repeated events count twice, and the event that arrives last wins',
+        help: 'duplicate events count twice, and the event that arrives last wins',
       },
     ],
     default: 'next',
   }),
   keepsOld: onOff({
-    title: 'Answer during a rebuild',
-    help: 'During a rebuild, readers get the old data. When switched off, they find no data.',
+    title: 'Serve reads during a rebuild',
+    help: 'During a rebuild, readers get the stale data. When switched off, they find no data.',
     default: true,
   }),
   acknowledgesFirst: onOff({
@@ -73,7 +73,7 @@ export const readModelParams = {
   }),
   ignoresVersion: onOff({
     title: 'Ignore requested versions',
-    help: 'Answers at once, even without the version that the reader asks for.',
+    help: 'Responds at once, even without the version that the reader asks for.',
     default: false,
     breaks: 'Users who wait for their own change do not see it.',
   }),

@@ -19,7 +19,7 @@ export function summary(
     headline,
     chip: chipOf(state) ?? chip,
     meters: [
-      { label: 'delay', text: { metric: 'lagMs', stat: 'mean' }, unit: 'ms' },
+      { label: 'lag', text: { metric: 'lagMs', stat: 'mean' }, unit: 'ms' },
       { label: 'reads', text: { metric: 'queries', stat: 'rate' }, unit: '/s' },
       { label: 'waiting', text: String(waiting.length), tone: waiting.length > SOME ? 'warn' : 'calm' },
     ],

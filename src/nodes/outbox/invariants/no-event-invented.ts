@@ -8,7 +8,7 @@ export const invariant = defineInvariant<Halves>({
   id: 'no-event-invented',
   title: 'No event without its change',
   explain:
-    'Every event belongs to a change that is committed or is about to be. It breaks when an event is published and its change is never committed.',
+    'Every event belongs to a change that is committed or is about to be. It is violated when an event is published and its change is never committed.',
   on: ['deliver', 'timer', 'work', 'call', 'input', 'node', 'drop'],
   init: createHalves,
   check: (halves, world, only) => {
@@ -16,11 +16,11 @@ export const invariant = defineInvariant<Halves>({
     if (halves.broken !== '') return;
     for (const key of halves.claimed) {
       if (isUnderWay(world, key, 'commit')) continue;
-      halves.broken = `An event tells of request ${key}, and nothing was changed.`;
+      halves.broken = `An event was published for request ${key}, but nothing was changed.`;
       blame(halves.trail, world, key);
       return;
     }
   },
   blames,
-  holds: ({ whole }) => `${counted(whole, 'event')}, each of a change that is there.`,
+  holds: ({ whole }) => `${counted(whole, 'event')}, each with its change.`,
 });

@@ -8,7 +8,7 @@ export const invariant = defineInvariant<Halves>({
   id: 'no-event-lost',
   title: 'No event lost',
   explain:
-    'Changes committed = events published + events waiting in the outbox + events that a node still holds. It breaks when a change is committed and no node is left that could publish its event.',
+    'Changes committed = events published + events waiting in the outbox + events that a node still holds. It is violated when a change is committed and no node is left that could publish its event.',
   on: ['deliver', 'timer', 'work', 'call', 'input', 'node', 'drop'],
   init: createHalves,
   check: (halves, world, only) => {
@@ -23,5 +23,5 @@ export const invariant = defineInvariant<Halves>({
   },
   blames,
   holds: ({ waiting, owed, whole }) =>
-    `${counted(whole + waiting.size + owed.size, 'change')}: ${counted(whole, 'event')} published, ${waiting.size} in the outbox, ${owed.size} in hand.`,
+    `${counted(whole + waiting.size + owed.size, 'change')}: ${counted(whole, 'event')} published, ${waiting.size} in the outbox, ${owed.size} in flight.`,
 });

@@ -43,7 +43,7 @@ const outbox: Row = (all, { world }) => {
   );
   const note =
     noteOver(entries, 'good', ['kept with their orders, and sent later', 'sent later']) ??
-    noteOver(entries, 'late', ['they stay here until the broker confirms them', 'not confirmed yet']);
+    noteOver(entries, 'late', ['they stay here until the broker acks them', 'not acked yet']);
   return { name: 'outbox', entries, note };
 };
 
@@ -58,8 +58,8 @@ const events: Row = (all, { node }) => {
     ? [`${node.id} was down: these events never came`]
     : [];
   const note =
-    noteOver(entries, 'gap', [...why, 'stored, but never announced'], 'hurts') ??
-    noteOver(entries, 'waits', ['the same events were sent again', 'sent again'], 'warns') ??
+    noteOver(entries, 'gap', [...why, 'stored, but never published'], 'hurts') ??
+    noteOver(entries, 'waits', ['the same events were republished', 'republished'], 'warns') ??
     noteOver(entries, 'late', ['they came late, but they came', 'came late']);
   return { name: 'events', entries, note };
 };
@@ -169,7 +169,7 @@ function arrows(seen: Watched): Arrow[] {
   else if (publishedUs.length > 0)
     all.push(metDown ? { ...again, text: `${key} again|again` } : { ...publish, from: relay });
   if (isUnconfirmed && waits)
-    all.push({ ...back, text: 'confirmation lost|lost', look: 'answers', fate: 'lost' });
+    all.push({ ...back, text: 'ack lost|lost', look: 'answers', fate: 'lost' });
   return all;
 }
 

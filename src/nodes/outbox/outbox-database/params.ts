@@ -20,8 +20,8 @@ export const outboxDatabaseParams = {
     default: 5,
   }),
   rollbackRatio: real({
-    title: 'Rollbacks',
-    help: 'Share of transactions that fail at the end and leave no change.',
+    title: 'Rollback rate',
+    help: 'Fraction of transactions that fail at the end and leave no change.',
     unit: '',
     min: 0,
     max: 1,

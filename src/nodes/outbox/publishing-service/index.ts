@@ -122,7 +122,7 @@ export const kind = defineNode({
     inHand: gauge('changes', 'changes in progress', 'less', 'memory'),
     halfDone: counter(
       'changes',
-      'changes given up after only one of two writes had succeeded, as far as the service knows',
+      'changes abandoned after only one of two writes had succeeded, as far as the service knows',
       'less',
     ),
   },
@@ -142,8 +142,8 @@ export const kind = defineNode({
     impact: [
       {
         metric: 'halfDone',
-        one: 'order was left half done',
-        many: 'orders were left half done',
+        one: 'order was left incomplete',
+        many: 'orders were left incomplete',
         stays: true,
       },
     ],

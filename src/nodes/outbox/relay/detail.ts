@@ -14,12 +14,12 @@ function stepsOf(seen: Watched): LogList {
     { at: 1, text: 'read it', state: isSent ? 'settled' : 'due' },
     {
       at: 2,
-      text: isAgain ? 'publish it again|publish again' : 'publish it',
+      text: isAgain ? 'republish it|republish' : 'publish it',
       state: isAgain ? 'waits' : isSent ? 'settled' : 'due',
     },
     {
       at: 3,
-      text: waits ? 'not confirmed yet|unconfirmed' : 'mark it as sent|mark it',
+      text: waits ? 'not acked yet|unacked' : 'mark it as sent|mark it',
       state: waits ? 'due' : 'good',
     },
   ];

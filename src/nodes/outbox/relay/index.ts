@@ -79,10 +79,10 @@ function summary({ hand }: RelayState, { reads }: RelayContext['params']): NodeS
   return {
     headline: {
       value: { metric: 'published', stat: 'rate' },
-      unit: 'confirmed/s',
+      unit: 'acked/s',
       help: 'events that the broker has acknowledged, per second',
     },
-    chip: { text: reads === 'log' ? 'reads the log' : 'polls the table', tone: 'muted' },
+    chip: { text: reads === 'log' ? 'tails the log' : 'polls the table', tone: 'muted' },
     meters: [
       { label: 'in progress', text: String(hand.size) },
       { label: 'failed', text: { metric: 'failures', stat: 'rate' }, unit: '/s' },
@@ -96,7 +96,7 @@ export const kind = defineNode({
   glyph: 'gateway',
   params: relayParams,
   metrics: {
-    published: counter('events', 'events acknowledged by the broker, including repeated ones'),
+    published: counter('events', 'events acknowledged by the broker, including duplicate ones'),
     failures: counter('events', 'events that the broker did not acknowledge in time', 'less'),
     inHand: gauge('events', 'events sent but not acknowledged yet', 'neither', 'memory'),
     delayMs: histogram('ms', 'time from the commit of a change to the acknowledgement of its event', 'less'),

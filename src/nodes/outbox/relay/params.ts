@@ -10,7 +10,7 @@ export const relayParams = {
   }),
   broker: ref({ title: 'Broker', help: 'The broker that receives the events.', restarts: true }),
   reads: choice({
-    title: 'Source of events',
+    title: 'Event source',
     help: 'How the relay finds new events.',
     options: [
       {
@@ -20,8 +20,8 @@ export const relayParams = {
       },
       {
         value: 'log',
-        title: 'database log',
-        help: 'the relay reads the log of the database and sees every commit: change data capture',
+        title: 'log tailing',
+        help: 'the relay reads the transaction log of the database and sees every commit: change data capture',
       },
     ],
     default: 'table',
@@ -38,7 +38,7 @@ export const relayParams = {
     logScale: true,
   }),
   batch: int({
-    title: 'Batch',
+    title: 'Batch size',
     help: 'Largest number of events read by one query.',
     unit: '',
     min: 1,
@@ -54,15 +54,15 @@ export const relayParams = {
     breaks: 'events are marked as published before they are published',
   }),
   goesByNumber: onOff({
-    title: 'Trust the last number',
-    help: 'The relay treats all events up to the highest published number as published. But a slow transaction can commit later with a lower number.',
+    title: 'Track the last sequence number',
+    help: 'The relay treats all events up to the highest published sequence number as published. But a slow transaction can commit later with a lower number.',
     default: false,
     breaks: 'the order of numbers is mistaken for the order of commits',
     when: asks,
   }),
   timeoutMs: real({
     title: 'Timeout',
-    help: 'How long the relay waits for an answer of the database or the broker.',
+    help: 'How long the relay waits for a response from the database or the broker.',
     unit: 'ms',
     min: 1,
     max: 600_000,

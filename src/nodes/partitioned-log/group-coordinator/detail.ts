@@ -18,7 +18,7 @@ function committedRow(one: SeenPartition): LogRow[] {
     noteOver(
       entries,
       'due',
-      [...(next ? [`${reader} did these, but no commit of them arrived`] : []), 'done, but not committed'],
+      [...(next ? [`${reader} processed these, but no commit arrived`] : []), 'processed, uncommitted'],
       isDown || next ? 'warns' : 'calm',
     ) ??
     noteOver(entries, 'fresh', [
@@ -30,6 +30,6 @@ function committedRow(one: SeenPartition): LogRow[] {
 
 export const detail = defineDetail({
   kind: GROUP_COORDINATOR,
-  head: () => ({ setting: 'remembers which records count as done', said: NO_NUMBER }),
+  head: () => ({ setting: 'stores the committed offsets', said: NO_NUMBER }),
   lasting: { committed: (seen: Watched) => logOf(partitionSeen(seen), committedRow) },
 });

@@ -298,7 +298,7 @@ export const kind = defineNode({
   onMembers,
   actions: {
     replay: {
-      title: 'Read again',
+      title: 'Reset offsets',
       help: 'The group starts again from the oldest record or from the given offset.',
       run: replay,
     },
@@ -307,16 +307,16 @@ export const kind = defineNode({
   inspect,
   pictures: [picture],
   narration: {
-    impact: [{ metric: 'lag', one: 'record waits to be read', many: 'records wait to be read' }],
-    missed: 'nobody notes which records have been read',
+    impact: [{ metric: 'lag', one: 'record is not consumed yet', many: 'records are not consumed yet' }],
+    missed: 'nobody stores the committed offsets',
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   steps: {
     messages: MESSAGE_NAMES,
     events: {
-      look: '{me} asks where the partitions end',
-      round: 'the time for consumers to join at {me} is over',
-      session: '{me} has waited too long for the heartbeat of a consumer',
+      look: '{me} fetches the end offsets',
+      round: 'the rebalance timeout at {me} expires',
+      session: 'the session of a consumer expires at {me}',
     },
   },
 });

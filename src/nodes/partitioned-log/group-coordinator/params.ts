@@ -8,7 +8,7 @@ export const coordinatorParams = {
   }),
   consumers: ref({ title: 'Consumers', help: 'The group of nodes that can be members.', restarts: true }),
   assignor: choice({
-    title: 'Assignment',
+    title: 'Assignment strategy',
     help: 'How partitions are assigned to members.',
     options: [
       { value: 'range', title: 'range', help: 'each member gets neighbouring partitions' },
@@ -18,14 +18,14 @@ export const coordinatorParams = {
     default: 'range',
   }),
   rebalance: choice({
-    title: 'Rebalance',
+    title: 'Rebalance protocol',
     help: 'What members do while partitions are reassigned.',
     options: [
-      { value: 'eager', title: 'eager', help: 'all members first give up all partitions' },
+      { value: 'eager', title: 'eager', help: 'all members first revoke all partitions' },
       {
         value: 'cooperative',
         title: 'cooperative',
-        help: 'members only give up partitions that move, in a second round',
+        help: 'members only revoke partitions that move, in a second round',
       },
     ],
     default: 'eager',
@@ -53,7 +53,7 @@ export const coordinatorParams = {
     logScale: true,
   }),
   joinWaitMs: real({
-    title: 'First join wait',
+    title: 'Initial rebalance delay',
     help: 'How long an empty group waits for more members before it starts.',
     unit: 'ms',
     min: 0,
@@ -61,7 +61,7 @@ export const coordinatorParams = {
     default: 3000,
   }),
   checksGeneration: onOff({
-    title: 'Check the generation',
+    title: 'Generation fencing',
     help: 'Only members of the current generation can commit offsets.',
     default: true,
     breaks: 'A consumer that has lost a partition moves its offset back, so records are read again.',

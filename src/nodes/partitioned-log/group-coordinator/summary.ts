@@ -18,7 +18,7 @@ export const metrics: Readonly<Record<string, MetricSpec>> = {
   stopped: counter('partitions', 'partitions that no consumer read during a rebalance', 'less'),
   sessionsEnded: counter('members', 'members removed because their session timed out', 'less'),
   commits: counter('offsets', 'offsets committed'),
-  commitsRefused: counter('offsets', 'offsets refused because the sender no longer owns the partition'),
+  commitsRefused: counter('offsets', 'offsets rejected because the sender no longer owns the partition'),
   movedBack: counter('records', 'distance by which commits moved offsets back', 'less'),
   replays: counter('replays', 'times an operator reset the offsets of the group'),
 };
@@ -30,7 +30,7 @@ export function summary(
   const { group } = durable;
   const members = group?.members ?? [];
   return {
-    headline: { value: { metric: 'lag', stat: 'last' }, unit: 'behind', help: 'records not committed yet' },
+    headline: { value: { metric: 'lag', stat: 'last' }, unit: 'lag', help: 'records not committed yet' },
     chip: group?.joining
       ? { text: 'rebalancing', tone: 'warn' }
       : { text: 'assigns partitions', tone: 'muted' },

@@ -11,7 +11,7 @@ export const invariant = defineRawInvariant<Memo>({
   id: 'keys-in-order',
   title: 'Order per key',
   explain:
-    'Records with the same key take effect in the order in which they were produced. There is no order between keys or between partitions. A consumer that goes back in the log processes old records again.',
+    'Records with the same key are processed in the order in which they were produced. There is no ordering across keys or between partitions. A consumer that goes back in the log processes old records again.',
   on: ['state'],
   init: () => ({ outOfOrder: 0 }),
   check: (memo, world, only) => {
@@ -21,6 +21,6 @@ export const invariant = defineRawInvariant<Memo>({
   },
   says: ({ outOfOrder }) =>
     outOfOrder === 0
-      ? 'No record took effect after a newer one of its key.'
-      : `${counted(outOfOrder, 'record')} took effect after a newer one of the same key.`,
+      ? 'No record was processed after a newer one of its key.'
+      : `${counted(outOfOrder, 'record')} processed after a newer one of the same key.`,
 });

@@ -14,7 +14,7 @@ export const invariant = defineInvariant<Memo>({
   id: 'readable-records-stay',
   title: 'Readable records stay',
   explain:
-    'Every in-sync replica has the log up to the high watermark. The next leader is one of them, so no record below the mark is ever cut off.',
+    'Every in-sync replica has the log up to the high watermark. The next leader is one of them, so no record below the mark is ever truncated.',
   on: ['state'],
   init: () => ({ marks: [], trail: createTrail() }),
   check: (memo, world, only) => {

@@ -20,7 +20,7 @@ export const invariant = defineInvariant<Memo>({
   id: 'records-conserved',
   title: 'No record disappears',
   explain:
-    'Every published record has taken effect, waits in the log, or is on its way. Records may be lost only where the settings allow it: with acks 0 or 1, with a commit before the work, or when old records are cleaned up. They are counted.',
+    'Every published record has been processed, waits in the log, or is in flight. Records may be lost only where the settings allow it: with acks=0 or 1, with a commit before the work, or when old records are cleaned up. They are counted.',
   on: ['state'],
   init: () => ({ atUs: 0, fates: { ...NOTHING }, mayLose: false }),
   check: (memo, world, only) => {
@@ -32,12 +32,12 @@ export const invariant = defineInvariant<Memo>({
     memo.mayLose ||= allowsLosses(world);
     memo.fates = fatesOf(world);
     const { lost } = memo.fates;
-    if (lost > 0 && !memo.mayLose) memo.broken ||= `${records(lost)} acknowledged, and nowhere any more.`;
+    if (lost > 0 && !memo.mayLose) memo.broken ||= `${records(lost)} acknowledged, and then lost.`;
   },
   holds: ({ fates }) => {
     const { made, delivered, waiting, inFlight, givenUp, lost } = fates;
-    const failed = givenUp > 0 ? `, ${givenUp} refused to their producer` : '';
-    return `${records(made)} = ${delivered} took effect, ${waiting} wait, ${inFlight} on the way, ${lost} lost${failed}.`;
+    const failed = givenUp > 0 ? `, ${givenUp} failed at the producer` : '';
+    return `${records(made)} = ${delivered} processed, ${waiting} pending, ${inFlight} in flight, ${lost} lost${failed}.`;
   },
 });
 

@@ -86,7 +86,7 @@ export const finding: Trait<Client, { finder: Finder }> = {
     // A broker that does not answer this question soon may be dead.
     [FIND]: ({ requestTimeoutMs = TIMEOUT_MS }) => within(requestTimeoutMs / 2),
   },
-  events: { [FIND]: 'it is time for {me} to ask which broker leads each partition' },
+  events: { [FIND]: 'it is time for {me} to refresh its partition metadata' },
   onStart: find,
   timers: { [FIND]: find },
 };

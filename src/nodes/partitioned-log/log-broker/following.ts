@@ -114,5 +114,5 @@ function cutOff(
   ctx.count('cutOff', cut);
   if (lost > 0) ctx.count('acknowledgedLost', lost);
   state.note = `p${place}: ${cut} deleted, ${lost} acknowledged`;
-  ctx.log(`${ctx.id} deletes ${counted(cut, 'record')} of p${place} that its leader does not have`);
+  ctx.log(`${ctx.id} truncates ${counted(cut, 'record')} of p${place} that its leader does not have`);
 }

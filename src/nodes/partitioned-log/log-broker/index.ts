@@ -162,7 +162,7 @@ export const kind = defineNode({
   onMessage,
   onOutcome,
   summary,
-  narration: { whileGone: withoutBroker, spare: 'other brokers have copies' },
+  narration: { whileGone: withoutBroker, spare: 'other brokers have replicas' },
   inspect,
   pictures: [picture],
   noteMeaning: ({ type }) => (type === 'produce' ? 'news' : 'beat'),
@@ -171,7 +171,7 @@ export const kind = defineNode({
     messages: MESSAGE_NAMES,
     events: {
       alive: '{me} sends its heartbeat',
-      tick: '{me} looks after its copies of the partitions',
+      tick: '{me} checks its partition replicas',
       storing: '{me} has stored a batch of records',
       copying: '{me} has stored records from the leader',
     },

@@ -14,10 +14,10 @@ import type { BrokerContext, BrokerState } from './state';
 export const metrics: Readonly<Record<string, MetricSpec>> = {
   leads: gauge('partitions', 'topic partitions that this broker leads', 'neither', 'memory'),
   written: counter('records', 'records written as the leader', 'more'),
-  repeatsKeptOut: counter('records', 'repeated records that were not written again'),
-  refusedTooFew: counter('batches', 'writes refused because too few replicas are in sync', 'less'),
-  cutOff: counter('records', 'records deleted because the new leader does not have them', 'less'),
-  acknowledgedLost: counter('records', 'deleted records that were acknowledged to a producer', 'less'),
+  repeatsKeptOut: counter('records', 'duplicate records that were not written again'),
+  refusedTooFew: counter('batches', 'writes rejected because too few replicas are in sync', 'less'),
+  cutOff: counter('records', 'records truncated because the new leader does not have them', 'less'),
+  acknowledgedLost: counter('records', 'truncated records that were acknowledged to a producer', 'less'),
   expired: counter('records', 'records deleted because of their age'),
   compacted: counter('records', 'records deleted because their key has a newer record'),
 };
@@ -28,13 +28,13 @@ export function summary({ map, durable, note }: BrokerState, _params: BrokerCont
   return {
     headline: {
       value: { metric: 'written', stat: 'rate' },
-      unit: 'writes a second',
+      unit: 'writes/s',
       help: 'records per second written as the leader',
     },
     chip: { text: 'broker', tone: 'muted' },
     meters: [
       { label: 'leads', text: { metric: 'leads', stat: 'last' }, unit: `of ${partitions.length}` },
-      { label: 'keeps', text: String(kept), unit: 'records' },
+      { label: 'stores', text: String(kept), unit: 'records' },
     ],
     note: note === '' ? undefined : note,
   };

@@ -28,7 +28,7 @@ function nextRow(one: SeenPartition): LogRow {
     return {
       name: 'next one',
       entries: [],
-      empty: 'after a crash, another consumer begins after the commit|begins after the commit',
+      empty: 'after a crash, another consumer resumes after the commit|resumes after the commit',
     };
   const isSafe = committed <= done && !isRepeating(one);
   const entries = entriesOf(one, (at) => {
@@ -36,10 +36,10 @@ function nextRow(one: SeenPartition): LogRow {
     if (at < done) return isSafe ? { state: 'waits', text: 'again' } : { state: 'harm' };
     return { state: isSafe ? 'good' : 'settled' };
   });
-  const began = `${next.reader} began after the commit`;
+  const began = `${next.reader} resumed after the commit`;
   const twice = counted(done - committed, 'record');
   const words = isSafe ? [`${began}: none is skipped`, 'none is skipped'] : [began];
-  const note = noteOver(entries, 'harm', [`${began}: ${twice} done twice`, `${twice} twice`], 'hurts') ?? {
+  const note = noteOver(entries, 'harm', [`${began}: ${twice} duplicated`, `${twice} twice`], 'hurts') ?? {
     from: committed,
     to: next.done - 1,
     words,

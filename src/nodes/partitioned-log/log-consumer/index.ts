@@ -87,8 +87,8 @@ function summary({ readings, generation, hangs, givesUp }: LogConsumerState): No
   return {
     headline: {
       value: { metric: 'handled', stat: 'rate' },
-      unit: 'records a second',
-      help: 'records handled per second',
+      unit: 'records/s',
+      help: 'records processed per second',
     },
     chip: hangs
       ? { text: 'hangs', tone: 'bad' }
@@ -98,7 +98,7 @@ function summary({ readings, generation, hangs, givesUp }: LogConsumerState): No
             text: names.length > 4 ? counted(names.length, 'partition') : `reads ${names.join(', ')}`,
             tone: 'calm',
           },
-    meters: [{ label: 'fetched, not handled', text: String(held), unit: 'records' }],
+    meters: [{ label: 'fetched, unprocessed', text: String(held), unit: 'records' }],
   };
 }
 
@@ -119,11 +119,11 @@ export const kind = defineNode({
   glyph: 'service',
   params: logConsumerParams,
   metrics: {
-    handled: counter('records', 'records handled', 'more'),
+    handled: counter('records', 'records processed', 'more'),
     reads: gauge('partitions', 'topic partitions that the consumer reads', 'neither', 'memory'),
     inHand: gauge(
       'records',
-      'records of the batch in progress that are not handled yet',
+      'records of the batch in progress that are not processed yet',
       'neither',
       'memory',
     ),
@@ -164,10 +164,10 @@ export const kind = defineNode({
       beat: 'it is time for {me} to send a heartbeat',
       commit: 'it is time for {me} to commit its offsets',
       tick: 'it is time for {me} to fetch more records',
-      limit: '{me} has worked on one batch for too long',
-      join: 'it is time for {me} to join its group again',
+      limit: '{me} exceeds the max poll interval',
+      join: 'it is time for {me} to rejoin its group',
       effect: 'it is time for {me} to send its results again',
-      handling: '{me} has handled a batch of records',
+      handling: '{me} has processed a batch of records',
     },
   },
 });

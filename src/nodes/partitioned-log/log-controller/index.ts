@@ -45,17 +45,17 @@ const controllerParams = {
     restarts: true,
   }),
   copies: int({
-    title: 'Copies',
+    title: 'Replication factor',
     help: 'Number of brokers that store each partition, including the leader.',
     unit: '',
     min: 1,
     max: 9,
     default: 3,
-    high: 'every write would wait for all copies.',
+    high: 'every write would wait for all replicas.',
     restarts: true,
   }),
   sessionTimeoutMs: real({
-    title: 'Broker timeout',
+    title: 'Broker session timeout',
     help: 'A broker that sends no heartbeat for this time counts as dead, and other brokers replace it.',
     unit: 'ms',
     min: 50,
@@ -66,13 +66,13 @@ const controllerParams = {
     logScale: true,
   }),
   unclean: onOff({
-    title: 'Unclean election',
+    title: 'Unclean leader election',
     help: 'When no in-sync replica is left, a replica that lacks records can become leader. Writes continue, but those records are lost.',
     default: false,
     breaks: 'A replica that lacks acknowledged records can become leader, and those records are lost.',
   }),
   preferMs: real({
-    title: 'Return of leaders',
+    title: 'Preferred leader election',
     help: 'How often a partition returns to its preferred leader, if that broker is in sync. 0 never returns it.',
     unit: 'ms',
     min: 0,
@@ -239,7 +239,7 @@ function summary({ durable, alive, note }: ControllerState): NodeSummary {
     chip: led < partitions.length ? { text: 'no leader', tone: 'bad' } : undefined,
     meters: [
       { label: alive.size === 1 ? 'broker up' : 'brokers up', text: String(alive.size) },
-      { label: 'copies missing', text: String(missing), tone: missing > 0 ? 'warn' : 'calm' },
+      { label: 'out of sync', text: String(missing), tone: missing > 0 ? 'warn' : 'calm' },
     ],
     note: note === '' ? undefined : note,
   };
@@ -298,8 +298,8 @@ export const kind = defineNode({
   steps: {
     messages: MESSAGE_NAMES,
     events: {
-      prefer: '{me} checks whether the preferred brokers can lead again',
-      session: '{me} has waited too long for the heartbeat of a broker',
+      prefer: '{me} checks whether the preferred leaders can take over again',
+      session: 'the session of a broker expires at {me}',
     },
   },
 });

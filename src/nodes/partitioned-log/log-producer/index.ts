@@ -151,7 +151,7 @@ function onParams(ctx: ProducerContext, state: ProducerState): void {
   ctx.moveTimer(state.arrival, dueInUs(ctx, state));
 }
 
-const ACKS = { none: 'acks 0', leader: 'acks 1', all: 'acks all' } as const;
+const ACKS = { none: 'acks=0', leader: 'acks=1', all: 'acks=all' } as const;
 
 function summary({ durable: { open } }: ProducerState, { acks }: ProducerContext['params']): NodeSummary {
   return {
@@ -162,7 +162,7 @@ function summary({ durable: { open } }: ProducerState, { acks }: ProducerContext
     },
     chip: { text: ACKS[acks], tone: 'muted' },
     meters: [
-      { label: 'not acknowledged', text: String(open.size) },
+      { label: 'unacknowledged', text: String(open.size) },
       { label: 'acknowledged', text: { metric: 'acknowledged', stat: 'rate' }, unit: '/s' },
     ],
   };
@@ -177,8 +177,8 @@ export const kind = defineNode({
   metrics: {
     open: gauge('records', 'records produced but not acknowledged yet', 'less', 'knowledge'),
     acknowledged: counter('records', 'records that count as written', 'more'),
-    givenUp: counter('records', 'records that failed because the delivery timeout ended', 'less'),
-    sentAgain: counter('batches', 'batches sent again', 'less'),
+    givenUp: counter('records', 'records that failed because the delivery timeout expired', 'less'),
+    sentAgain: counter('batches', 'batches retried', 'less'),
   },
   traits: [finding],
   disk: (): ProducerState['durable'] => ({ made: 0, open: new Set(), failed: new Set() }),
@@ -201,8 +201,8 @@ export const kind = defineNode({
   steps: {
     events: {
       arrival: ASKING.arrival,
-      linger: '{me} has gathered records long enough for one batch',
-      again: 'it is time for {me} to send a batch again',
+      linger: 'the linger time of a batch at {me} is over',
+      again: 'it is time for {me} to retry a batch',
     },
   },
 });

@@ -17,12 +17,12 @@ function screen(seen: Watched): Screen {
   if (by.length === 0)
     return {
       ...empty,
-      items: [order, { form: 'hole', text: 'Nobody will handle it' }],
+      items: [order, { form: 'hole', text: 'Nobody will process it' }],
       verdict: { text: 'Your order is lost.', stress: 'hurts' },
     };
   const handled = by.map((id, i): ScreenItem => ({
     form: 'row',
-    text: i > 0 ? 'Handled again' : 'Handled',
+    text: i > 0 ? 'Processed again' : 'Processed',
     end: `by ${id}`,
     ...(i > 0 && { state: 'harm' }),
   }));

@@ -148,9 +148,9 @@ function summary({ durable, note }: ResultsState): NodeSummary {
     all.reduce((total, { arrivals }) => total + of(arrivals), 0);
   const repeats = sum((arrivals) => arrivals.repeats);
   return {
-    headline: { value: sum(arrivedCount), unit: 'records', help: 'records that took effect' },
+    headline: { value: sum(arrivedCount), unit: 'records', help: 'records processed' },
     meters: [
-      { label: 'more than once', text: String(repeats), tone: repeats > 0 ? 'warn' : 'calm' },
+      { label: 'duplicates', text: String(repeats), tone: repeats > 0 ? 'warn' : 'calm' },
       {
         label: 'keys out of order',
         text: String(durable.outOfOrder),
@@ -176,12 +176,12 @@ export const kind = defineNode({
   glyph: 'database',
   params: resultsParams,
   metrics: {
-    effects: counter('records', 'records that took effect for the first time', 'more'),
-    repeats: counter('records', 'records that took effect again', 'less'),
-    skipped: counter('offsets', 'offsets that had no effect before a later one had', 'less'),
-    outOfOrder: counter('records', 'records that took effect after a newer record with the same key', 'less'),
-    overtaken: counter('records', 'records that took effect after a newer record, with any key'),
-    ageMs: histogram('ms', 'time from producing a record to its effect', 'less'),
+    effects: counter('records', 'records that were processed for the first time', 'more'),
+    repeats: counter('records', 'records that were processed again', 'less'),
+    skipped: counter('offsets', 'offsets that were still unprocessed when a later one was processed', 'less'),
+    outOfOrder: counter('records', 'records that were processed after a newer record with the same key', 'less'),
+    overtaken: counter('records', 'records that were processed after a newer record, with any key'),
+    ageMs: histogram('ms', 'end-to-end latency from producing a record to processing it', 'less'),
   },
   disk: () => ({
     producers: new Map(),
@@ -217,7 +217,7 @@ export const kind = defineNode({
         many: 'records were skipped: committed, but not processed',
         stays: true,
       },
-      { metric: 'repeats', one: 'record was read twice', many: 'records were read twice' },
+      { metric: 'repeats', one: 'record was processed twice', many: 'records were processed twice' },
     ],
   },
   unaffectedBy: { skew: 'compares no clocks' },

@@ -20,7 +20,7 @@ export const balanceParams = {
   }),
   restartsReadOnly: onOff({
     title: 'Restart read-only',
-    help: 'After a restart the ledger refuses to change a prepaid balance, until it is made writable.',
+    help: 'After a restart the ledger rejects changes to a prepaid balance, until it is made writable.',
     default: false,
   }),
 };

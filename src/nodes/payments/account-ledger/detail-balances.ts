@@ -38,8 +38,8 @@ export function balances(seen: Watched): Slots | null {
     waiting > 1
       ? {
           id: 'queue',
-          title: `${counted(waiting, 'request')} wait`,
-          short: `${waiting} wait`,
+          title: `${counted(waiting, 'request')} queued`,
+          short: `${waiting} queued`,
           state: 'warns',
           dots: [{ look: 'repeat', count: waiting }],
         }
@@ -60,6 +60,6 @@ export function balances(seen: Watched): Slots | null {
     ? { words: ['restarted without its data', 'restarted empty'], stress: 'hurts' }
     : waiting > 1
       ? { words: ['overloaded'], stress: 'warns' }
-      : { words: [state ? 'answers at once' : 'is down'] };
+      : { words: [state ? 'responds at once' : 'is down'] };
   return { is: 'slots', slots: [ownSlot(seen, id, held?.get(id)), middle, mode], more: 0, caption };
 }

@@ -91,7 +91,7 @@ function summary({ station, durable }: AccountLedgerState, params: LedgerContext
     },
     chip:
       tooMany > 0
-        ? { text: `${tooMany} too many`, tone: 'bad' }
+        ? { text: `${tooMany} duplicated`, tone: 'bad' }
         : { text: 'each charged once', tone: 'good' },
     meters: [
       busyMeter(station, params.workers),
@@ -108,10 +108,10 @@ export const kind = defineNode({
   glyph: 'database',
   params: ledgerParams,
   metrics: {
-    charges: counter('charges', 'charges, including repeated ones'),
+    charges: counter('charges', 'charges, including duplicate ones'),
     ordersCharged: counter('orders', 'orders charged for the first time', 'more'),
-    chargedAgain: counter('charges', 'repeated charges of the same order', 'less'),
-    repeatsKeptOut: counter('payments', 'payments with a known key, answered without a new charge'),
+    chargedAgain: counter('charges', 'duplicate charges of the same order', 'less'),
+    repeatsKeptOut: counter('payments', 'payments with a known key, served without a new charge'),
     keysKept: gauge('keys', 'idempotency keys stored', 'neither', 'disk'),
   },
   traits: [

@@ -13,9 +13,9 @@ interface Memo {
 /** The reason why a repeated request is harmless for the client too. */
 export const invariant = defineInvariant<Memo>({
   id: 'repeats-answered-alike',
-  title: 'Same key, same answer',
+  title: 'Same key, same response',
   explain:
-    'When a payment has been answered with a receipt, every repeat with the same key gets the same receipt, whether or not the first answer arrived.',
+    'When a payment has returned a receipt, every retry with the same key gets the same receipt, whether or not the first response arrived.',
   on: ['send'],
   init: () => ({ first: new Map<string, number>(), repeats: 0, trail: createTrail() }),
   observe: (memo, entry, world) => {
@@ -33,10 +33,10 @@ export const invariant = defineInvariant<Memo>({
     memo.repeats++;
     if (before === now) return;
     const given = now < 0 ? 'an error' : `receipt ${now}`;
-    memo.broken ||= `Key ${key.slice(0, 8)} was answered with receipt ${before} first, and then with ${given}.`;
+    memo.broken ||= `Key ${key.slice(0, 8)} returned receipt ${before} first, and then ${given}.`;
     blame(memo.trail, world, key);
   },
   blames,
   holds: ({ repeats }) =>
-    `${counted(repeats, 'repeat was', 'repeats were')} answered, each like the first time.`,
+    `${counted(repeats, 'retry', 'retries')} served, each with the original response.`,
 });

@@ -21,8 +21,8 @@ function itemsOf({ payment, charges, tries, lostAnswers, isPaid }: SeenPayment):
     small: `charged ${isRepeat ? 'again ' : ''}at ${lasting(atUs)}`,
     ...(isRepeat && { state: 'harm' }),
   }));
-  const text = lostAnswers > 0 ? 'The answer was lost' : 'No receipt came';
-  const small = tries > 1 ? 'so the app tried again' : 'the app waits';
+  const text = lostAnswers > 0 ? 'Response lost' : 'No receipt came';
+  const small = tries > 1 ? 'so the app retried' : 'the app waits';
   const wait: ScreenItem[] =
     tries > 1 || lostAnswers > 0 ? [{ form: 'row', text, small, state: 'waits' }] : [];
   if (rows.length === 1 && tries > 1 && isPaid)
@@ -59,7 +59,7 @@ function arrows(seen: Clients): Arrow[] {
   const { payment, client, service, legs } = one;
   const all = legs.map(({ key, fate, attempt }): Arrow => {
     if (key === null) {
-      const note = fate === 'lost' ? 'answer lost|lost' : undefined;
+      const note = fate === 'lost' ? 'reply lost|lost' : undefined;
       return { from: service, to: client, text: 'paid', look: 'answers', fate, note };
     }
     const [pay, isAgain] = [`pay ${euros(payment.cents)}`, attempt > 1];
@@ -70,7 +70,7 @@ function arrows(seen: Clients): Arrow[] {
       fate === 'lost'
         ? 'request lost|lost'
         : isAgain
-          ? 'no answer, so it tries again|tries again'
+          ? 'timed out, so it retries|retries'
           : undefined;
     return { from: client, to: service, text, look: isAgain ? 'repeat' : 'asks', fate, note, order: attempt };
   });

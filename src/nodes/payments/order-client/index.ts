@@ -170,8 +170,8 @@ function summary({ underway }: OrderClientState, { users }: ClientContext['param
     headline: { value: { metric: 'requests.arrived', stat: 'rate' }, unit: '/s', help: 'orders per second' },
     chip: { text: counted(users, 'customer'), tone: 'muted' },
     meters: [
-      { label: 'waiting', text: String(underway.size) },
-      { label: 'no answer', text: { metric: 'unanswered', stat: 'rate' }, unit: '/s' },
+      { label: 'pending', text: String(underway.size) },
+      { label: 'timed out', text: { metric: 'unanswered', stat: 'rate' }, unit: '/s' },
       { label: 'retries', text: { metric: 'retries', stat: 'rate' }, unit: '/s' },
     ],
   };
@@ -185,8 +185,8 @@ export const kind = defineNode({
   params: orderClientParams,
   metrics: {
     inFlight: gauge('orders', 'orders that are not paid yet', 'less', 'disk'),
-    unanswered: counter('attempts', 'attempts without an answer in time', 'less'),
-    retries: counter('attempts', 'repeated attempts to pay an order', 'less'),
+    unanswered: counter('attempts', 'attempts that timed out', 'less'),
+    retries: counter('attempts', 'payment retries', 'less'),
   },
   traits: [timeout(PAYMENT)],
   disk: () => ({ orders: new Map(), keysDrawn: 0 }),
@@ -222,7 +222,7 @@ export const kind = defineNode({
   steps: {
     events: {
       think: ASKING.think,
-      again: 'it is time for {me} to try a payment again',
+      again: 'it is time for {me} to retry a payment',
       'second click': 'a user of {me} clicks a second time',
     },
   },

@@ -19,7 +19,7 @@ export const orderClientParams = {
     logScale: true,
   }),
   thinkTimeMs: real({
-    title: 'Time between orders',
+    title: 'Think time',
     help: 'Mean pause of a customer between a payment and the next order.',
     unit: 'ms',
     min: 0,
@@ -27,17 +27,17 @@ export const orderClientParams = {
     default: 800,
     logScale: true,
   }),
-  thinkShape: shapeParam('Distribution of that time', 'exponential'),
+  thinkShape: shapeParam('Think time distribution', 'exponential'),
   timeoutMs: real({
     title: 'Attempt timeout',
-    help: 'How long the client waits for an answer before it tries again.',
+    help: 'How long the client waits for a response before it retries.',
     unit: 'ms',
     min: 1,
     max: 60_000,
     default: 600,
     logScale: true,
     advice: [
-      { below: 200, says: 'The client tries again while the service still works on the first attempt.' },
+      { below: 200, says: 'The client retries while the service still works on the first attempt.' },
     ],
   }),
   attempts: int({
@@ -50,13 +50,13 @@ export const orderClientParams = {
     high: 'no customer waits for a thousand attempts.',
     logScale: true,
     advice: [
-      { below: 2, says: 'When an answer is lost, the customer never learns whether the order was paid.' },
+      { below: 2, says: 'When a response is lost, the customer never learns whether the order was paid.' },
     ],
   }),
   ...backoffParams,
   capMs: { ...backoffParams.capMs, default: 1000 },
   keyBits: int({
-    title: 'Random bits of a key',
+    title: 'Random bits per key',
     help: 'Length of the keys. A random UUID has 122 random bits.',
     unit: 'bits',
     min: 1,
@@ -66,7 +66,7 @@ export const orderClientParams = {
   }),
   doubleRatio: real({
     title: 'Double clicks',
-    help: 'Share of orders whose customer clicks *Pay* twice.',
+    help: 'Fraction of orders whose customer clicks *Pay* twice.',
     unit: '',
     min: 0,
     max: 1,
@@ -74,7 +74,7 @@ export const orderClientParams = {
   }),
   changeRatio: real({
     title: 'Changed baskets',
-    help: 'Share of orders whose amount changes before the next attempt, although the key stays the same. This is a client bug.',
+    help: 'Fraction of orders whose amount changes before the next attempt, although the key stays the same. This is a client bug.',
     unit: '',
     min: 0,
     max: 1,

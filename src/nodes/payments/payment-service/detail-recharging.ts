@@ -82,7 +82,7 @@ function writeStep({ write }: Case): Pick<Slot, 'state' | 'note'> {
 }
 
 function readStep({ cents, name }: Case): Pick<Slot, 'state' | 'note'> {
-  if (cents === undefined) return { state: 'warns', note: ['no answer in time', 'no answer'] };
+  if (cents === undefined) return { state: 'warns', note: ['timed out', 'timed out'] };
   return { state: cents < USE_CENTS ? 'warns' : 'held', note: [`${name} had ${euros(cents)}`] };
 }
 
@@ -131,7 +131,7 @@ export function rechargeArrows(seen: Billing): Arrow[] {
       text: 'balance?',
       look: 'repeat',
       fate: 'on-its-way',
-      note: 'no answer',
+      note: 'timed out',
       ...AT.read,
     });
   if (cents !== undefined)
@@ -160,7 +160,7 @@ export function rechargeArrows(seen: Billing): Arrow[] {
   return [
     ...all,
     isRefused
-      ? { ...sent, look: 'refused', fate: 'turned-back', note: 'refused' }
+      ? { ...sent, look: 'refused', fate: 'turned-back', note: 'rejected' }
       : { ...sent, look: 'asks' },
   ];
 }

@@ -216,21 +216,21 @@ const CHIPS: Readonly<Record<ServiceContext['params']['keys'], NodeSummary['chip
   none: { text: 'no keys', tone: 'bad' },
   memory: { text: 'keys in memory', tone: 'warn' },
   disk: { text: 'keys on disk', tone: 'warn' },
-  ledger: { text: 'knows retries by key', tone: 'calm' },
+  ledger: { text: 'deduplicates by key', tone: 'calm' },
 };
 
 function summary({ underway, note }: PaymentServiceState, { keys }: ServiceContext['params']): NodeSummary {
   return {
     headline: {
       value: { metric: 'requests.completed', stat: 'rate' },
-      unit: 'answers/s',
+      unit: 'req/s',
       help: 'payments made per second',
     },
     chip: CHIPS[keys],
     meters: [
       { label: 'in flight', text: String(underway) },
-      { label: 'repeats', text: { metric: 'repeats', stat: 'rate' }, unit: '/s' },
-      { label: 'try later, 409', text: { metric: 'conflicts', stat: 'rate' }, unit: '/s' },
+      { label: 'duplicates', text: { metric: 'repeats', stat: 'rate' }, unit: '/s' },
+      { label: 'retry later, 409', text: { metric: 'conflicts', stat: 'rate' }, unit: '/s' },
     ],
     note: note === '' ? undefined : note,
   };
@@ -253,14 +253,14 @@ export const kind = defineNode({
     keysKept: gauge('keys', 'idempotency keys stored in the service', 'neither', ({ keys }) =>
       keys === 'disk' ? 'disk' : 'memory',
     ),
-    repeats: counter('payments', 'repeated payments recognised by their key'),
+    repeats: counter('payments', 'duplicate payments recognised by their key'),
     conflicts: counter(
       'payments',
-      'payments refused for now because another payment with the same key was in progress (409)',
+      'payments rejected for now because another payment with the same key was in progress (409)',
     ),
     mismatches: counter(
       'payments',
-      'payments refused because their key belongs to a different payment (422)',
+      'payments rejected because their key belongs to a different payment (422)',
       'less',
     ),
     ...rechargeMetrics,
@@ -301,15 +301,15 @@ export const kind = defineNode({
     impact: [
       {
         metric: 'repeats',
-        one: 'retry was known by its key and not charged again',
-        many: 'retries were known by their key and not charged again',
+        one: 'retry was recognised by its key and not charged again',
+        many: 'retries were recognised by their key and not charged again',
       },
     ],
   },
   unaffectedBy: ({ keys }) => WITHOUT_CLOCK[keys],
   steps: {
     events: {
-      'looking the key up': '{me} has looked the idempotency key up',
+      'looking the key up': '{me} has looked up the idempotency key',
       checking: '{me} has checked a payment',
       'writing the key': '{me} has stored the idempotency key',
     },

@@ -7,10 +7,10 @@ export const paymentServiceParams = {
   ledger: ref({ title: 'Ledger', help: 'The ledger that charges the payments.', restarts: true }),
   keys: choice({
     title: 'Idempotency keys',
-    help: 'Where the service stores the keys of payments, to recognise repeated ones.',
+    help: 'Where the service stores the keys of payments, to recognise duplicate ones.',
     options: [
-      { value: 'none', title: 'none', help: 'every request is charged, even a repeated one' },
-      { value: 'memory', title: 'in its memory', help: 'fast, but lost in a crash' },
+      { value: 'none', title: 'none', help: 'every request is charged, even a duplicate one' },
+      { value: 'memory', title: 'in memory', help: 'fast, but lost in a crash' },
       {
         value: 'disk',
         title: 'on its own disk',
@@ -20,7 +20,7 @@ export const paymentServiceParams = {
     ],
     default: 'ledger',
     advice: [
-      { is: ['none'], says: 'When an answer is lost, the payment is charged twice.' },
+      { is: ['none'], says: 'When a response is lost, the payment is charged twice.' },
       { is: ['memory'], says: 'After a restart, the service no longer knows which payments were made.' },
       {
         is: ['disk'],
@@ -30,7 +30,7 @@ export const paymentServiceParams = {
   }),
   locks: onOff({
     title: 'In-flight lock',
-    help: 'While a payment is in progress, another request with its key is refused for now (409).',
+    help: 'While a payment is in progress, another request with its key is rejected for now (409).',
     default: true,
     when: kept,
   }),
@@ -43,7 +43,7 @@ export const paymentServiceParams = {
         title: 'charge again',
         help: 'the next attempt is charged, perhaps for the second time',
       },
-      { value: 'done', title: 'treat as paid', help: 'an error: the payment may never have been charged' },
+      { value: 'done', title: 'treat as paid', help: 'a bug: the payment may never have been charged' },
       { value: 'locked', title: 'keep locked', help: 'safe, but the client never gets a result' },
     ],
     default: 'again',
@@ -51,13 +51,13 @@ export const paymentServiceParams = {
   }),
   compares: onOff({
     title: 'Payload fingerprint',
-    help: 'Refuses a known key with a different payment (422).',
+    help: 'Rejects a known key with a different payment (422).',
     default: true,
     when: kept,
   }),
   ttlSec: real({
-    title: 'Key lifetime',
-    help: 'After this time, a key is forgotten.',
+    title: 'Key TTL',
+    help: 'After this time, a key expires.',
     unit: 's',
     min: 0.1,
     max: 2_592_000,
@@ -65,13 +65,13 @@ export const paymentServiceParams = {
     low: 'a key must outlive the first attempt.',
     logScale: true,
     when: kept,
-    advice: [{ below: 60, says: 'A client that tries again after this time pays twice.' }],
+    advice: [{ below: 60, says: 'A client that retries after this time pays twice.' }],
   }),
   refusesRepeats: onOff({
-    title: 'Refuse duplicates',
-    help: 'A repeated payment is refused as a duplicate. Normally it gets the same answer as the first.',
+    title: 'Reject duplicates',
+    help: 'A duplicate payment is rejected as a duplicate. Normally it gets the same response as the first.',
     default: false,
-    breaks: 'A repeated payment does not get the same answer as the first.',
+    breaks: 'A duplicate payment does not get the same response as the first.',
     when: kept,
   }),
   checkTimeMs: real({

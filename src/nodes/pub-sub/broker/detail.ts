@@ -27,7 +27,7 @@ function keptRow(seen: Watched): LogRow {
   const [entries, names] = [[...kept.values()].sort((a, b) => a.at - b.at), listed([...whom])];
   const { length } = entries.filter(({ state }) => state === 'waits');
   const note =
-    noteOver(entries, 'waits', [`${length} copies pile up for ${names}`, 'they pile up'], 'warns') ??
+    noteOver(entries, 'waits', [`${length} messages queued for ${names}`, 'backlog'], 'warns') ??
     noteOver(entries, 'good', [`kept for ${names}, and sent later`, 'sent later']);
   return { name: 'kept', entries, note };
 }
@@ -52,7 +52,7 @@ function arrows({ node, world, named }: Watched): Arrow[] {
       return {
         from: node.id,
         to: other.id,
-        text: `copies for ${other.id}|copies`,
+        text: `msgs for ${other.id}|msgs`,
         look: 'asks',
         across: 0.5,
       };

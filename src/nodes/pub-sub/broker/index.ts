@@ -192,18 +192,18 @@ function summary({ durable }: BrokerState): NodeSummary {
   const all = [...durable.subscriptions.values()];
   const there = all.filter(({ connected }) => connected).length;
   const waiting = all.reduce((sum, one) => sum + waitingFor(one), 0);
-  const kept = there < all.length && waiting > 0 ? ` · ${waiting} kept` : '';
+  const kept = there < all.length && waiting > 0 ? ` · ${waiting} queued` : '';
   const chip = `${there} of ${all.length} connected${kept}`;
   return {
     headline: {
       value: { metric: 'published', stat: 'rate' },
-      unit: 'messages/s',
+      unit: 'msg/s',
       help: 'messages published per second',
     },
     chip: { text: chip, tone: there < all.length ? 'warn' : 'good' },
     meters: [
-      { label: 'copies sent', text: { metric: 'pushed', stat: 'rate' }, unit: '/s' },
-      { label: 'waiting', text: String(waiting), tone: waiting > 0 ? 'warn' : 'calm' },
+      { label: 'deliveries', text: { metric: 'pushed', stat: 'rate' }, unit: '/s' },
+      { label: 'queued', text: String(waiting), tone: waiting > 0 ? 'warn' : 'calm' },
       { label: 'lost', text: { metric: 'lost', stat: 'rate' }, unit: '/s' },
     ],
   };
@@ -249,10 +249,10 @@ export const kind = defineNode({
   }),
   narration: {
     impact: [
-      { metric: 'lost', one: 'copy was lost', many: 'copies were lost', stays: true },
-      { metric: 'waiting', one: 'message waits', many: 'messages wait' },
+      { metric: 'lost', one: 'message was lost', many: 'messages were lost', stays: true },
+      { metric: 'waiting', one: 'message is queued', many: 'messages are queued' },
     ],
   },
   unaffectedBy: { slow: 'does no processing of its own', skew: 'compares no clocks' },
-  steps: { events: { look: '{me} looks for subscribers that have gone silent' } },
+  steps: { events: { look: '{me} checks for expired sessions' } },
 });

@@ -2,7 +2,7 @@ import { choice, int, onOff, real } from '../../../kernel/index';
 
 export const brokerParams = {
   window: int({
-    title: 'In flight',
+    title: 'Max in flight',
     help: 'Messages that can be sent to one subscriber before it acknowledges them.',
     unit: '',
     min: 1,
@@ -12,8 +12,8 @@ export const brokerParams = {
     logScale: true,
   }),
   buffer: int({
-    title: 'Buffer',
-    help: 'Messages that can wait for a subscriber without a durable subscription. If too small, short delays cause losses; if too large, slow subscribers get old messages.',
+    title: 'Buffer size',
+    help: 'Messages that can be queued for a subscriber without a durable subscription. If too small, short delays cause losses; if too large, slow subscribers get stale messages.',
     unit: '',
     min: 0,
     max: 100_000,
@@ -22,7 +22,7 @@ export const brokerParams = {
     logScale: true,
   }),
   overflow: choice({
-    title: 'Buffer full',
+    title: 'Overflow policy',
     help: 'What happens when the buffer of a subscriber without a durable subscription is full.',
     options: [
       {
@@ -38,13 +38,13 @@ export const brokerParams = {
       {
         value: 'disconnect',
         title: 'disconnect',
-        help: 'the subscriber loses all waiting messages and must reconnect',
+        help: 'the subscriber loses all queued messages and must reconnect',
       },
     ],
     default: 'dropOldest',
   }),
   history: int({
-    title: 'History',
+    title: 'History size',
     help: 'Number of recent messages that the topic keeps for subscribers that reconnect.',
     unit: '',
     min: 0,
@@ -65,12 +65,12 @@ export const brokerParams = {
   }),
   answerMs: real({
     title: 'Acknowledgement timeout',
-    help: 'How long the broker waits for the acknowledgement of a message before it sends the message again.',
+    help: 'How long the broker waits for the acknowledgement of a message before it redelivers the message.',
     unit: 'ms',
     min: 10,
     max: 600_000,
     default: 5000,
-    low: 'a slow subscriber would get all messages again before it can answer.',
+    low: 'a slow subscriber would get all messages again before it can acknowledge them.',
     logScale: true,
   }),
   filtersHere: onOff({
@@ -80,14 +80,14 @@ export const brokerParams = {
     restarts: true,
   }),
   doneWhenSent: onOff({
-    title: 'Forget after sending',
-    help: 'The broker forgets a message as soon as it is sent, without an acknowledgement.',
+    title: 'Delete after sending',
+    help: 'The broker deletes a message as soon as it is sent, without an acknowledgement.',
     default: false,
     breaks:
-      'a subscriber that crashes loses all messages it has not handled, even with a durable subscription',
+      'a subscriber that crashes loses all messages it has not processed, even with a durable subscription',
   }),
   waitsForAll: onOff({
-    title: 'Same position for all',
+    title: 'Lockstep delivery',
     help: 'The next message is sent only after all subscribers have acknowledged the previous one.',
     default: false,
     breaks: 'one slow subscriber delays all others',

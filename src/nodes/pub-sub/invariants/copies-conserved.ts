@@ -13,9 +13,9 @@ interface Memo {
 /** Every message acknowledged to publishers is accounted for, once for each subscription that wants it. */
 export const invariant = defineInvariant<Memo>({
   id: 'copies-conserved',
-  title: 'No copy disappears',
+  title: 'No message disappears',
   explain:
-    'For each subscription: messages published = delivered + waiting + in flight + lost. A copy is lost only where nothing stores it, and it is counted.',
+    'For each subscription: messages published = delivered + queued + in flight + lost. A message is lost only where nothing stores it, and it is counted.',
   on: ['send', 'state'],
   init: () => ({ acknowledged: new Map<number, number>(), copies: 0, lost: 0 }),
   observe: ({ acknowledged }, { kind, subject }, world) => {
@@ -48,5 +48,5 @@ export const invariant = defineInvariant<Memo>({
     }
   },
   holds: ({ copies, lost }) =>
-    `${counted(copies, 'copy is', 'copies are')} accounted for, ${lost} of them lost.`,
+    `${counted(copies, 'delivery is', 'deliveries are')} accounted for, ${lost} of them lost.`,
 });

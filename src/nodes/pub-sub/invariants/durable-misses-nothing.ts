@@ -6,7 +6,7 @@ import { seenBy } from './support/pub-sub';
 export const invariant = defineInvariant<{ got: number }>({
   id: 'durable-misses-nothing',
   title: 'Durable subscribers miss nothing',
-  explain: 'A durable subscriber handles every message of its subscription, in order, whatever crashes.',
+  explain: 'A durable subscriber processes every message of its subscription, in order, whatever crashes.',
   on: ['state'],
   init: () => ({ got: 0 }),
   check: (memo, world) => {
@@ -18,5 +18,5 @@ export const invariant = defineInvariant<{ got: number }>({
       if (seen.missed > 0) memo.broken ||= `${node.id} never got ${counted(seen.missed, 'message')}.`;
     }
   },
-  holds: ({ got }) => `${counted(got, 'message')} came, none was left out.`,
+  holds: ({ got }) => `${counted(got, 'message')} received, none missed.`,
 });

@@ -8,7 +8,7 @@ type Subscriber = Watched<{ broker: string; subscription: keyof typeof SETTINGS 
 
 const SETTINGS = {
   ephemeral: 'subscriber: nothing is kept for it',
-  durable: 'durable subscriber: its copies are kept',
+  durable: 'durable subscriber: messages are kept',
   resuming: 'subscriber: asks for what it missed',
 };
 
@@ -33,7 +33,7 @@ function copies(seen: Subscriber): LogRows {
       : noteOver(
           entries,
           'due',
-          [`${count('due')} are not received yet: they wait in ${params.broker}`, `${count('due')} wait`],
+          [`${count('due')} are not received yet: queued in ${params.broker}`, `${count('due')} queued`],
           'warns',
         ));
   const isLate = note && note.to > (entries.at(-1)?.at ?? 0) - HELD;

@@ -144,13 +144,13 @@ function summary(
   return {
     headline: {
       value: { metric: 'got', stat: 'rate' },
-      unit: 'messages/s',
-      help: 'messages handled per second',
+      unit: 'msg/s',
+      help: 'messages processed per second',
     },
-    chip: connected ? chipOf(subscription, missed) : { text: 'not connected', tone: 'bad' },
+    chip: connected ? chipOf(subscription, missed) : { text: 'disconnected', tone: 'bad' },
     meters: [
       { label: 'missed', text: String(missed), tone: missed > 0 ? 'bad' : 'calm' },
-      { label: 'age', text: { metric: 'ageMs', stat: 'mean' }, unit: 'ms' },
+      { label: 'latency', text: { metric: 'ageMs', stat: 'mean' }, unit: 'ms' },
     ],
     slots: queueSlots(station, 12),
     note: note === '' ? undefined : note,
@@ -170,11 +170,11 @@ export const kind = defineNode({
   params: subscriberParams,
   metrics: {
     ...stationMetrics,
-    got: counter('messages', 'messages handled for the first time', 'more'),
-    missed: counter('messages', 'messages that never arrived, found by gaps in their numbers', 'less'),
+    got: counter('messages', 'messages processed for the first time', 'more'),
+    missed: counter('messages', 'messages that never arrived, found by gaps in their sequence numbers', 'less'),
     repeated: counter('messages', 'messages that arrived twice or out of order', 'less'),
     unwanted: counter('messages', 'messages with subjects that the subscriber did not ask for', 'less'),
-    ageMs: histogram('ms', 'time from publishing a message to handling it', 'less'),
+    ageMs: histogram('ms', 'time from publishing a message to processing it', 'less'),
   },
   traits: [
     timeout(BROKER, ({ aliveMs }: SubscriberContext['params']) => PATIENCE * aliveMs),
@@ -210,6 +210,6 @@ export const kind = defineNode({
   },
   unaffectedBy: { skew: 'compares no clocks' },
   steps: {
-    events: { handling: '{me} has handled a message', alive: '{me} tells the broker that it is there' },
+    events: { handling: '{me} has processed a message', alive: '{me} sends the broker a heartbeat' },
   },
 });

@@ -8,7 +8,7 @@ function rule(): Slots {
   const note = ['to all but the sender', 'to the others'];
   return {
     is: 'slots',
-    slots: [{ id: 'rule', title: 'passes messages on', state: 'loading', note }],
+    slots: [{ id: 'rule', title: 'fans out messages', state: 'loading', note }],
     more: 0,
   };
 }

@@ -20,7 +20,7 @@ export const kind = defineNode({
   params: topicParams,
   metrics: {
     published: counter('messages', 'messages received'),
-    passedOn: counter('messages', 'copies sent to subscribers'),
+    passedOn: counter('messages', 'messages sent to subscribers'),
   },
   state: (): TopicState => ({ passedOn: 0 }),
   onMessage: (ctx: Context<typeof topicParams>, state: TopicState, { from, type, body, role }) => {

@@ -29,5 +29,5 @@ export const invariant = defineInvariant<{ trail: Trail }>({
     }
   },
   blames,
-  holds: () => 'Nobody was shown what was undone later.',
+  holds: () => 'No reader saw an order that was compensated later.',
 });

@@ -24,7 +24,7 @@ export const invariant = defineInvariant<Memo>({
   id: 'no-saga-forgotten',
   title: 'No saga is forgotten',
   explain:
-    'For every open order there is an orchestrator that continues it, an event that is still to be sent, or an entry on the list of orders that need a person. When faults have ended, the order comes to its end in time.',
+    'For every open order there is an orchestrator that drives it, an event that is still to be sent, or an escalation for manual intervention. When faults have ended, the order finishes in time.',
   on: ['work', 'node', 'input'],
   init: () => ({
     quietSinceUs: 0,
@@ -49,7 +49,7 @@ export const invariant = defineInvariant<Memo>({
     if (hasForgotten(memo, books, judge)) memo.broken = firstProblem(memo, books, judge);
   },
   blames,
-  holds: ({ open }) => `${counted(open, 'order is', 'orders are')} open, each in somebody’s hands.`,
+  holds: ({ open }) => `${counted(open, 'order is', 'orders are')} open, each with an owner.`,
 });
 
 /** @param all whether any order may have changed */
@@ -111,7 +111,7 @@ function judgeIn(world: SeenWorld, quietSinceUs: number): Judge {
     const sinceUs = Math.max(reservedAtUs, quietSinceUs);
     if (quietSinceUs >= 0 && world.nowUs - sinceUs > mostUs && !isOnList(world, saga))
       return `Order ${saga} is open long after the last fault has ended.`;
-    return hand === 'nobody' ? `Order ${saga} is open, and nobody goes on with it.` : '';
+    return hand === 'nobody' ? `Order ${saga} is open, and nobody drives it.` : '';
   };
 }
 

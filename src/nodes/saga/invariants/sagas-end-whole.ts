@@ -42,9 +42,10 @@ const WATCHED = 500;
 /** The purpose of a saga. */
 export const invariant = defineInvariant<Memo>({
   id: 'sagas-end-whole',
-  title: 'All or nothing, or on the list',
+  title: 'All or nothing, or escalated',
   explain:
-    'A completed saga has all its effects, and a compensated saga has none; neither changes later. A saga that needs a person is on a list that names everything that remains.',
+    'A completed saga has all its effects, and a compensated saga has none; neither changes later. A saga ' +
+'that needs manual intervention is escalated, with a list of everything that remains.',
   on: ['work', 'deliver', 'call'],
   init: () => ({
     touched: new Set<number>(),
@@ -69,7 +70,7 @@ export const invariant = defineInvariant<Memo>({
   },
   blames,
   holds: ({ done, compensated }) =>
-    `${counted(done, 'saga is', 'sagas are')} done and ${compensated} compensated, all of them whole.`,
+    `${counted(done, 'saga is', 'sagas are')} done and ${compensated} compensated, none partially.`,
 });
 
 /** The saga of an event. The work of a participant does not name the saga, but its accounts do. */
@@ -118,8 +119,8 @@ function end(memo: Memo, world: SeenWorld, saga: number, done: boolean): void {
   const stray = strayRoles(booksByRole(world), saga, done);
   if (stray.length === 0) return;
   memo.broken ||= done
-    ? `Order ${saga} counts as done, and not at ${stray.join(' and ')}.`
-    : `Order ${saga} counts as compensated, and still stands at ${stray.join(' and ')}.`;
+    ? `Order ${saga} counts as done, but is not done at ${stray.join(' and ')}.`
+    : `Order ${saga} counts as compensated, but is still applied at ${stray.join(' and ')}.`;
   blame(memo.trail, world, saga, ...stray.map((role) => `${role} ${saga}`));
 }
 
@@ -144,7 +145,7 @@ function judgeLists(
     standing.findIndex((stands, step) => stands === goesBack && !steps.includes(step)),
   );
   if (missing.includes(-1)) return;
-  memo.broken = `Order ${saga} needs a person, and the list does not name ${ORDER_SAGA[missing[0]].id}.`;
+  memo.broken = `Order ${saga} needs manual intervention, and the list does not name ${ORDER_SAGA[missing[0]].id}.`;
 }
 
 /** Checks the listed orders. There may be thousands, so unchanged ones are not checked again. */

@@ -55,7 +55,7 @@ describe('a world that was tampered with', () => {
     const world = worldAfter(7.7);
     expect(orchestratorOf(world).sagas.size).toBeGreaterThan(0);
     orchestratorOf(world).sagas.clear();
-    expect(verdict(noSagaForgotten, world).says).toMatch(/^Order \d+ is open, and nobody goes on with it\.$/);
+    expect(verdict(noSagaForgotten, world).says).toMatch(/^Order \d+ is open, and nobody drives it\.$/);
   });
 
   it('has an order that no event leads on', () => {
@@ -78,7 +78,7 @@ describe('a world that was tampered with', () => {
     const world = worldAfter(5);
     const [{ id }] = orchestratorOf(world).ended.items;
     partOf(world, 'shipping').durable.books.holdings.delete(id);
-    expect(verdict(sagasEndWhole, world).says).toBe(`Order ${id} counts as done, and not at shipping.`);
+    expect(verdict(sagasEndWhole, world).says).toBe(`Order ${id} counts as done, but is not done at shipping.`);
   });
 
   it('has a list that does not name what is left', () => {
@@ -89,7 +89,7 @@ describe('a world that was tampered with', () => {
     expect(verdict(sagasEndWhole, world).held).toBe(true);
     listed.steps[0] = 'undone';
     expect(verdict(sagasEndWhole, world).says).toBe(
-      `Order ${listed.id} needs a person, and the list does not name open.`,
+      `Order ${listed.id} needs manual intervention, and the list does not name open.`,
     );
   });
 });
@@ -159,7 +159,7 @@ describe('sagas that need a person', { timeout: 60_000 }, () => {
     } as const;
     perform(books, { idempotent: false, remembersUndo: true }, command, false, world.nowUs);
     expect([check(inventory), check(orchestrator)]).toEqual([true, false]);
-    expect(sagasEndWhole.says(memo)).toMatch(/needs a person, and the list does not name reserve\.$/);
+    expect(sagasEndWhole.says(memo)).toMatch(/needs manual intervention, and the list does not name reserve\.$/);
   });
 
   it('are judged when they have changed, with the same verdict as at every event', () => {

@@ -41,7 +41,7 @@ export const invariant = defineInvariant<Memo>({
     }
   },
   blames,
-  holds: ({ undone }) => `${counted(undone, 'step was', 'steps were')} undone, each as the last of its saga.`,
+  holds: ({ undone }) => `${counted(undone, 'step was', 'steps were')} compensated, each as the last of its saga.`,
 });
 
 function push({ stacks }: Memo, saga: number, step: number): void {
@@ -60,7 +60,7 @@ function pop(memo: Memo, world: SeenWorld, saga: number, step: number): void {
   memo.undone++;
   if (at < stack.length - 1) {
     const standing = stack.slice(at + 1).map((one) => ORDER_SAGA[one].id);
-    memo.broken ||= `Order ${saga}: ${ORDER_SAGA[step].id} was undone while ${standing.join(' and ')} still stood.`;
+    memo.broken ||= `Order ${saga}: ${ORDER_SAGA[step].id} was compensated while ${standing.join(' and ')} remained applied.`;
     blame(memo.trail, world, ...stack.slice(at + 1).map((one) => [saga, one].join()));
   }
   stack.splice(at, 1);

@@ -13,7 +13,7 @@ const LOOKS: Readonly<Record<StepState, Pick<LogEntry, 'state' | 'end'>>> = {
   waiting: { state: 'due' },
   running: { state: 'tentative' },
   done: { state: 'settled', end: 'done' },
-  refused: { state: 'waits', end: 'refused' },
+  refused: { state: 'waits', end: 'rejected' },
   unknown: { state: 'waits', end: 'unknown' },
   undoing: { state: 'tentative', end: 'undoing' },
   undone: { state: 'good', end: 'undone' },
@@ -23,7 +23,7 @@ const LOOKS: Readonly<Record<StepState, Pick<LogEntry, 'state' | 'end'>>> = {
 const stepOf = (name: string): number => ORDER_SAGA.findIndex(({ id }) => id === name);
 
 function endOf({ saga: { mode, steps } }: SeenOrder): LogStep | undefined {
-  if (mode === 'needsPerson') return { text: 'A person must step in|Needs a person', state: 'harm' };
+  if (mode === 'needsPerson') return { text: 'Manual intervention|Manual fix', state: 'harm' };
   if (!steps.includes('undone')) return undefined;
   return { text: 'Compensation undoes them|Compensation', state: 'good' };
 }
@@ -65,7 +65,7 @@ function fateOf({ saga, price, isAbandoned }: SeenOrder): [ScreenItem, Screen['v
   if (held === 'waiting' || held === 'running' || held === 'refused')
     return [{ ...money, end: 'not held' }, undefined];
   if (!isAbandoned && saga.mode !== 'needsPerson') return [{ ...money, end: 'held for now' }, undefined];
-  const text = isAbandoned ? 'No goods, and no money.' : 'You must wait for a person.';
+  const text = isAbandoned ? 'No goods, and no money.' : 'You must wait for support.';
   return [
     { ...money, end: 'is still held', state: 'harm' },
     { text, stress: 'hurts' },
@@ -77,7 +77,7 @@ function buyer(seen: Watched): CardDetail {
   const empty: Screen = { is: 'screen', title: 'Your order', of: '', who: 'one buyer', items: [] };
   if (!order) return { said: NO_NUMBER, widgets: [empty] };
   const { id, mode, steps: states } = order.saga;
-  const small = states.includes('refused') ? 'no delivery' : mode === 'done' ? 'confirmed' : 'under way';
+  const small = states.includes('refused') ? 'no delivery' : mode === 'done' ? 'confirmed' : 'pending';
   const [money, verdict] = fateOf(order);
   const items = [{ form: 'row', text: `Order ${id}`, small } as const, money];
   return { said: NO_NUMBER, widgets: [{ ...empty, items, verdict }] };
@@ -96,7 +96,7 @@ function arrows(seen: Watched<Record<string, unknown>>): Arrow[] {
     const order = isReverse && refused > i ? 2 * refused + 1 - i : undefined;
     const undo: Arrow = { ...ends, text: 'undo', look: 'repeat', order };
     if (state === 'running') return [{ ...step, fate: 'on-its-way' }];
-    if (state === 'refused') return [{ ...step, fate: 'turned-back', note: 'refused' }];
+    if (state === 'refused') return [{ ...step, fate: 'turned-back', note: 'rejected' }];
     if (state === 'undoing') return [step, { ...undo, fate: 'on-its-way' }];
     if (state === 'stuck') return [step, { ...undo, look: 'wrong', fate: 'turned-back' }];
     return state === 'undone' ? [step, undo] : [step];

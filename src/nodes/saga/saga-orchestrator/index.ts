@@ -278,9 +278,9 @@ export const kind = defineNode({
   onOutcome,
   actions: {
     retry: {
-      title: 'Retry by hand',
-      help: 'Continues every saga that needs a person from where it stopped.',
-      refuse: (state: OrchestratorState) => (state.persons > 0 ? null : 'No saga needs a person.'),
+      title: 'Retry manually',
+      help: 'Resumes every saga that needs manual intervention from where it stopped.',
+      refuse: (state: OrchestratorState) => (state.persons > 0 ? null : 'No saga needs manual intervention.'),
       run: (ctx, state) => {
         for (const { id } of needingPerson(state)) write(ctx, state, id, 'personRetries', -1);
         return null;
@@ -299,11 +299,11 @@ export const kind = defineNode({
     impact: [
       {
         metric: 'abandoned',
-        one: 'order was left half done',
-        many: 'orders were left half done',
+        one: 'order was left incomplete',
+        many: 'orders were left incomplete',
         stays: true,
       },
-      { metric: 'needPerson', one: 'order needs a person', many: 'orders need a person', stays: true },
+      { metric: 'needPerson', one: 'order needs manual intervention', many: 'orders need manual intervention', stays: true },
       { metric: 'underway', one: 'order is open', many: 'orders are open' },
     ],
   },

@@ -5,7 +5,7 @@ export const orchestratorParams = {
   ...placeParams,
   stepTimeoutMs: real({
     title: 'Step timeout',
-    help: 'How long the orchestrator waits for a participant. If too short, slow answers count as failures; if too long, a crash delays its sagas.',
+    help: 'How long the orchestrator waits for a participant. If too short, slow responses count as failures; if too long, a crash delays its sagas.',
     unit: 'ms',
     min: 1,
     max: 60_000,
@@ -15,7 +15,7 @@ export const orchestratorParams = {
   }),
   attempts: int({
     title: 'Attempts',
-    help: 'How often a step is tried before the saga is compensated. If too few, short faults cancel orders; if too many, orders wait for long.',
+    help: 'Maximum attempts at a step before the saga is compensated. If too few, short faults cancel orders; if too many, orders wait for long.',
     unit: '',
     min: 1,
     max: 100,
@@ -25,7 +25,7 @@ export const orchestratorParams = {
   }),
   ...repeatParams,
   logTimeMs: real({
-    title: 'Time to log',
+    title: 'Log write time',
     help: 'Time to write a log entry to disk. The next step starts only after the entry is written.',
     unit: 'ms',
     min: 0,
@@ -43,16 +43,16 @@ export const orchestratorParams = {
   }),
   compensates,
   undoOrder: choice({
-    title: 'Order of compensation',
-    help: 'In which order the steps are undone.',
+    title: 'Compensation order',
+    help: 'In which order the steps are compensated.',
     options: [
       { value: 'reverse', title: 'in reverse order', help: 'the last step is undone first' },
       {
         value: 'inOrder',
         title: 'in the original order',
-        help: 'an error: later steps still depend on the first one',
+        help: 'a bug: later steps still depend on the first one',
       },
-      { value: 'atOnce', title: 'all at once', help: 'an error: the steps can be undone in any order' },
+      { value: 'atOnce', title: 'all at once', help: 'a bug: the steps can be compensated in any order' },
     ],
     default: 'reverse',
   }),
@@ -60,6 +60,6 @@ export const orchestratorParams = {
     title: 'Compensate without waiting',
     help: 'A compensation counts as done when it is sent. The orchestrator does not check whether it arrived.',
     default: false,
-    breaks: 'A compensation that is lost is not sent again.',
+    breaks: 'A compensation that is lost is not retried.',
   }),
 };

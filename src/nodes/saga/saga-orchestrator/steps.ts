@@ -22,7 +22,7 @@ export const steps: StepDescriptions<Sent<SagaMessages>> = {
   isProtocol: true,
   events: {
     logging: '{me} finishes a write to its log',
-    again: '{me} has waited long enough for another attempt',
+    again: 'the backoff at {me} ends',
   },
   letter: sagaLetter,
 };
@@ -40,7 +40,7 @@ export const sayAnswered: StepFormatter<{
   event: SagaEventType;
   from: NodeId;
 }> = ({ saga, step, event, from }, me) => {
-  const did = event === 'stepDone' ? 'completed' : event === 'undone' ? 'undone' : 'refused';
+  const did = event === 'stepDone' ? 'completed' : event === 'undone' ? 'compensated' : 'rejected';
   const of = orderName(saga);
   return {
     says: `{${me}} learns that {${from}} has ${did} ${stepName(step)} for ${of}. It writes this to its log before it goes on.`,
@@ -50,7 +50,7 @@ export const sayAnswered: StepFormatter<{
 
 export const sayFailed: StepFormatter<Failure & { params: Params }> = (failure, me, nodes) => {
   const { saga, made, most, params } = failure;
-  const again = made < most ? ` It tries again in ${lasting(waitUs(params, made))}.` : '';
+  const again = made < most ? ` It retries in ${lasting(waitUs(params, made))}.` : '';
   return { says: failureWords(failure, me, nodes) + again, of: orderName(saga), notices: true };
 };
 
@@ -58,7 +58,7 @@ export const sayAgain: StepFormatter<{ saga: number; ask: Ask; params: Params }>
   { saga, ask, params },
   me,
 ) => ({
-  says: `{${me}} asks {${placeOf(params, ask.step)}} again to ${taskOf(ask, saga)}.`,
+  says: `{${me}} retries the command for {${placeOf(params, ask.step)}} to ${taskOf(ask, saga)}.`,
   of: orderName(saga),
   isMinor: true,
 });
@@ -110,20 +110,20 @@ function entered(turn: Entered, me: string, isAssumed: boolean): ProtocolStep {
   const order = orderName(saga.id);
   if (from === null)
     return {
-      says: `${me} accepts ${order}, and will lead it through ${ORDER_SAGA.length} steps. ${asking(turn)}`,
+      says: `${me} accepts ${order}, and will drive it through ${ORDER_SAGA.length} steps. ${asking(turn)}`,
       opens: params.memoryOnly,
     };
   if (entry.event === 'personRetries')
-    return { says: `${me} takes ${order} up again, as a person has asked. ${asking(turn)}`, notices: true };
+    return { says: `${me} resumes ${order} after a manual retry. ${asking(turn)}`, notices: true };
   if (saga.mode === 'needsPerson') {
     const left = counted(leftOf(saga, ORDER_SAGA).length, 'step');
-    return { says: `${me} leaves ${order} to a person, with ${left} to settle.`, ends: true };
+    return { says: `${me} escalates ${order} for manual intervention, with ${left} to settle.`, ends: true };
   }
   if (isAbandoned(params, saga))
-    return { says: `${me} gives ${order} up, and undoes none of its steps.`, ends: true };
+    return { says: `${me} abandons ${order}, and compensates none of its steps.`, ends: true };
   if (hasEnded(saga)) return { says: ending(turn, me, isAssumed), ends: true };
   if (saga.mode === from) {
-    const did = isAssumed ? 'undone without an answer' : entry.event === 'undone' ? 'undone' : 'completed';
+    const did = isAssumed ? 'compensated without an acknowledgement' : entry.event === 'undone' ? 'compensated' : 'completed';
     return {
       says: `${me} marks ${stepName(entry.step)} for ${order} as ${did}. ${asking(turn)}`,
       isMinor: !params.memoryOnly && !isAssumed,
@@ -131,15 +131,15 @@ function entered(turn: Entered, me: string, isAssumed: boolean): ProtocolStep {
   }
   if (saga.mode === 'committed')
     return {
-      says: `${me} has taken ${order} past the point of no return: from now on it only goes forward. ${asking(turn)}`,
+      says: `${me} has taken ${order} past the pivot: from now on it only goes forward. ${asking(turn)}`,
     };
   const how = { reverse: ', the last step first', inOrder: ', the first step first', atOnce: '' }[
     params.undoOrder
   ];
   const says =
     entry.event === 'stepRefused'
-      ? `${me} must undo the earlier steps of ${order}${how}.`
-      : `${me} must undo ${order}, even the step that it is not sure of.`;
+      ? `${me} must compensate the earlier steps of ${order}${how}.`
+      : `${me} must compensate ${order}, even the step whose result is unknown.`;
   return { says: `${says} ${asking(turn)}` };
 }
 
@@ -147,7 +147,7 @@ function ending({ saga, entry }: Entered, me: string, isAssumed: boolean): strin
   const order = orderName(saga.id);
   if (saga.mode === 'done') return `${me} ends ${order}: all ${ORDER_SAGA.length} steps are complete.`;
   if (entry.event !== 'undone')
-    return `${me} ends ${order}: its first step was refused, so there is nothing to undo.`;
+    return `${me} ends ${order}: its first step was rejected, so there is nothing to compensate.`;
   if (isAssumed) return `${me} ends ${order} without waiting for any compensation.`;
-  return `${me} ends ${order}: every step that it took is undone, and the order is cancelled.`;
+  return `${me} ends ${order}: every step that it took is compensated, and the order is cancelled.`;
 }

@@ -9,13 +9,13 @@ export const orchestratorMetrics = {
   sagasBegun: counter('sagas', 'sagas started'),
   sagasDone: counter('sagas', 'sagas that completed all steps', 'more'),
   sagasCompensated: counter('sagas', 'sagas that were compensated', 'less'),
-  sagasToPerson: counter('sagas', 'sagas handed over to a person', 'less'),
-  abandoned: counter('orders', 'orders that were given up, and whose steps nobody undoes', 'less'),
-  sagasResumed: counter('sagas', 'sagas continued after a crash'),
-  retries: counter('attempts', 'steps requested again because of a failure or a missing answer'),
+  sagasToPerson: counter('sagas', 'sagas escalated for manual intervention', 'less'),
+  abandoned: counter('orders', 'orders that were abandoned, and whose steps nobody compensates', 'less'),
+  sagasResumed: counter('sagas', 'sagas resumed after a crash'),
+  retries: counter('attempts', 'steps retried after a failure or a timeout'),
   sagaMs: histogram('ms', 'time from the start of a saga to its end', 'less'),
   underway: gauge('sagas', 'sagas that have not ended', 'less', 'disk'),
-  needPerson: gauge('sagas', 'sagas that need a person', 'less', 'disk'),
+  needPerson: gauge('sagas', 'sagas that need manual intervention', 'less', 'disk'),
 };
 
 /** The remaining work of a saga that needs a person, in words: `undo hold`. */
@@ -31,18 +31,18 @@ export function summary(state: OrchestratorState, params: OrchestratorContext['p
     headline: { value: sagas.size - persons, unit: 'open orders', help: 'sagas that have not ended' },
     chip:
       persons > 0
-        ? { text: `${persons} need a person`, tone: 'bad' }
+        ? { text: `${persons} escalated`, tone: 'bad' }
         : params.memoryOnly
           ? { text: 'no log', tone: 'warn' }
           : { text: 'calls each step', tone: 'muted' },
     meters: [
-      { label: 'done a second', text: { metric: 'sagasDone', stat: 'rate' } },
+      { label: 'completed/s', text: { metric: 'sagasDone', stat: 'rate' } },
       {
-        label: params.compensates ? 'compensating' : 'left half done',
+        label: params.compensates ? 'compensating' : 'incomplete',
         text: String(compensating),
         tone: compensating > 0 ? 'warn' : 'calm',
       },
-      { label: 'need a person', text: String(persons), tone: persons > 0 ? 'bad' : 'calm' },
+      { label: 'escalated', text: String(persons), tone: persons > 0 ? 'bad' : 'calm' },
     ],
     note: note === '' ? undefined : note,
   };

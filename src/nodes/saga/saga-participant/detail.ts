@@ -19,7 +19,7 @@ function cellsOf({ saga, price, isAbandoned }: SeenOrder, role: string): LogStep
   const [first, second] = ORDER_SAGA.flatMap(({ at }, i) => (at === role ? saga.steps[i] : []));
   const [thing, taken, settled, undone] = WORDS[role];
   const text = `${thing || price} ${taken}|${taken}`;
-  if (first === 'refused') return [{ text: `${thing || price} refused|refused`, state: 'waits' }];
+  if (first === 'refused') return [{ text: `${thing || price} rejected|rejected`, state: 'waits' }];
   if (first === 'waiting' || first === 'running' || first === 'unknown')
     return [{ text: 'not yet', state: 'due' }];
   if (first === 'undone')

@@ -192,10 +192,10 @@ export const kind = defineNode({
   onOutcome: onEventEnd,
   actions: {
     retry: {
-      title: 'Retry by hand',
-      help: 'Sends all events again that failed in all their attempts.',
+      title: 'Retry manually',
+      help: 'Retries all events that have used up their attempts.',
       refuse: ({ durable }: ParticipantState) =>
-        durable.parked.length > 0 ? null : 'No event needs a person.',
+        durable.parked.length > 0 ? null : 'No event needs manual intervention.',
       run: (ctx, state) => {
         sendParked(ctx, state);
         return null;
@@ -212,11 +212,11 @@ export const kind = defineNode({
     impact: [
       {
         metric: 'abandoned',
-        one: 'order was left half done',
-        many: 'orders were left half done',
+        one: 'order was left incomplete',
+        many: 'orders were left incomplete',
         stays: true,
       },
-      { metric: 'needPerson', one: 'order needs a person', many: 'orders need a person', stays: true },
+      { metric: 'needPerson', one: 'order needs manual intervention', many: 'orders need manual intervention', stays: true },
     ],
   },
   unaffectedBy: { skew: 'compares no clocks' },

@@ -48,7 +48,7 @@ export const participantParams = {
   }),
   each: int({
     title: 'Initial amount',
-    help: 'Amount in each account when the run starts. With small amounts, orders are soon refused.',
+    help: 'Amount in each account when the run starts. With small amounts, orders are soon rejected.',
     unit: '',
     min: 0,
     max: 1_000_000,
@@ -57,27 +57,28 @@ export const participantParams = {
     restarts: true,
   }),
   refusalRatio: share(
-    'Refusals',
-    'Share of orders that this participant refuses, for example because money or goods are missing. With a high share, most sagas are compensated.',
+    'Rejection rate',
+    'Fraction of orders that this participant rejects, for example because money or goods are missing. With a high rate, most sagas are compensated.',
   ),
   failureRatio: share(
-    'Failures',
-    'Share of commands and events that fail now but can succeed in a later attempt. With a high share, all attempts can fail.',
+    'Error rate',
+    'Fraction of commands and events that fail now but can succeed in a later attempt. With a high rate, all attempts can fail.',
   ),
   stuckRatio: share(
-    'Failing compensation',
-    'Share of orders whose step can never be undone, for example because an account was closed. Each of them needs a person.',
+    'Compensation failure rate',
+    'Fraction of orders whose step can never be compensated, for example because an account was closed. Each ' +
+'of them needs manual intervention.',
   ),
   compensates,
   idempotent: onOff({
     title: 'Idempotency keys',
-    help: 'A repeated command changes nothing. Without keys, a lost answer causes a second effect.',
+    help: 'A duplicate command changes nothing. Without keys, a lost response causes the command to be applied twice.',
     default: true,
-    breaks: 'A repeated command has a second effect.',
+    breaks: 'A duplicate command is applied twice.',
   }),
   remembersUndo: onOff({
     title: 'Remember early compensations',
-    help: 'A step that arrives after its compensation is refused. Without this, the step takes effect for a saga that has already ended.',
+    help: 'A step that arrives after its compensation is rejected. Without this, the step is applied for a saga that has already ended.',
     default: true,
     breaks: 'A compensation that arrives before its step is forgotten.',
     when: { param: 'idempotent', is: [true] },
@@ -91,7 +92,7 @@ export const participantParams = {
   }),
   eventTimeoutMs: real({
     title: 'Event timeout',
-    help: 'How long the participant waits for an answer to an event before it sends the event again.',
+    help: 'How long the participant waits for the acknowledgement of an event before it retries.',
     unit: 'ms',
     min: 1,
     max: 60_000,

@@ -28,7 +28,7 @@ export const steps: StepDescriptions<Sent<SagaMessages>> = {
   isProtocol: true,
   events: {
     step: '{me} finishes its local transaction',
-    again: '{me} has waited long enough to send an event again',
+    again: 'the backoff at {me} ends, so it can retry an event',
   },
   letter: sagaLetter,
 };
@@ -42,7 +42,7 @@ export const sayArrived: StepFormatter<{ message: ParticipantRequest; fits: bool
   if (!fits) return { says: `{${me}} is too busy for ${of}, and reports an error.`, of, notices: true };
   if (message.type === 'write')
     return {
-      says: `{${me}} gets ${of} from {${message.from}}. No orchestrator leads this order: each service tells the next.`,
+      says: `{${me}} gets ${of} from {${message.from}}. No orchestrator drives this order: each service tells the next.`,
       of,
       opens: true,
     };
@@ -83,11 +83,11 @@ export const sayBooked: StepFormatter<Booked> = (booked, me, nodes) => {
     return { ...step, says: `${did} It tells nobody, so the earlier steps stay.`, ends: true };
   if (news) return { ...step, says: `${did} It tells {${placeOf(params, news.step)}} to ${taskOf(news)}.` };
   if (news === undefined)
-    return { ...step, says: orchestrator ? `${did} It answers {${orchestrator}}.` : did };
+    return { ...step, says: orchestrator ? `${did} It responds to {${orchestrator}}.` : did };
   const isDone = booked.answer === 'done' && !told.undo;
   return {
     ...step,
-    says: `${did} ${isDone ? 'This was the last step.' : 'Nothing is left to undo.'}`,
+    says: `${did} ${isDone ? 'This was the last step.' : 'Nothing is left to compensate.'}`,
     ends: true,
   };
 };
@@ -103,12 +103,12 @@ function outcomeOf({ told, before, answer, effect, refuses }: Booked): string {
   }
   if (!effect)
     return undo
-      ? `has nothing to undo for ${orderName(saga)}`
+      ? `has nothing to compensate for ${orderName(saga)}`
       : `has completed ${stepName(step)} for ${orderName(saga)} before, so it changes nothing`;
   const done = task.replace(' ', 's ');
   const isRepeat = undo ? before === 'back' : before === 'taken' || (before === 'held' && does !== 'settle');
   if (isRepeat) return `${done} once more: it has no idempotency key`;
-  if (undo) return `${done}, which undoes step ${step + 1}`;
+  if (undo) return `${done}, which compensates step ${step + 1}`;
   const then = { compensable: ', and commits at once', pivot: ', which cannot be undone', retriable: '' };
   return done + then[nature];
 }
@@ -140,8 +140,8 @@ export const sayUndelivered: StepFormatter<Failure & { params: Params }> = (fail
   const { saga, made, most, params } = failure;
   const then =
     made < most
-      ? `It sends its event again in ${lasting(waitUs(params, made))}.`
-      : 'It leaves the order to a person.';
+      ? `It retries its event in ${lasting(waitUs(params, made))}.`
+      : 'It escalates the order for manual intervention.';
   return {
     says: `${failureWords(failure, me, nodes)} ${then}`,
     of: orderName(saga),

@@ -10,16 +10,16 @@ import type { ParticipantContext, ParticipantState } from './state';
 export const participantMetrics = {
   ...stationMetrics,
   effects: counter('steps', 'steps done'),
-  undone: counter('steps', 'steps undone'),
-  refusals: counter('orders', 'orders refused'),
+  undone: counter('steps', 'steps compensated'),
+  refusals: counter('orders', 'orders rejected'),
   abandoned: counter(
     'orders',
-    'choreographed orders that were given up here, and whose steps nobody undoes',
+    'choreographed orders that were abandoned here, and whose steps nobody compensates',
     'less',
   ),
   failures: counter('attempts', 'commands and events that failed', 'less'),
-  repeats: counter('commands', 'repeated commands and events that changed nothing'),
-  retries: counter('events', 'events sent again'),
+  repeats: counter('commands', 'duplicate commands and events that changed nothing'),
+  retries: counter('events', 'events retried'),
   parked: counter('events', 'events that failed in all their attempts', 'less'),
   shownPending: counter('reads', 'readers that saw an open order as pending'),
   dirtyReads: counter('reads', 'orders that readers saw as confirmed but that were cancelled later', 'less'),
@@ -28,15 +28,15 @@ export const participantMetrics = {
   sagasCompensated: counter('sagas', 'choreographed orders cancelled here', 'less'),
   sagaMs: histogram('ms', 'time from the start of a choreographed order to its end', 'less'),
   held: gauge('sagas', 'sagas for which this participant holds something', 'neither', 'disk'),
-  outbox: gauge('events', 'events without an answer yet', 'less', 'disk'),
-  needPerson: gauge('events', 'events that need a person', 'less', 'disk'),
+  outbox: gauge('events', 'events not acknowledged yet', 'less', 'disk'),
+  needPerson: gauge('events', 'events that need manual intervention', 'less', 'disk'),
 };
 
 export function summary(state: ParticipantState, params: ParticipantContext['params']): NodeSummary {
   const { station, durable, note } = state;
   const { parked, outbox, dirtyReads, books } = durable;
   const chip = (): NodeSummary['chip'] => {
-    if (parked.length > 0) return { text: `${parked.length} need a person`, tone: 'bad' };
+    if (parked.length > 0) return { text: `${parked.length} escalated`, tone: 'bad' };
     if (dirtyReads > 0) return { text: counted(dirtyReads, 'dirty read'), tone: 'bad' };
     return params.idempotent ? undefined : { text: 'no keys', tone: 'warn' };
   };
@@ -51,7 +51,7 @@ export function summary(state: ParticipantState, params: ParticipantContext['par
     meters: [
       busyMeter(station, params.workers),
       ...(books.started > 0 ? [{ label: 'available', text: String(available) }] : []),
-      { label: 'events to send', text: String(outbox.size), tone: outbox.size > 5 ? 'warn' : 'calm' },
+      { label: 'pending events', text: String(outbox.size), tone: outbox.size > 5 ? 'warn' : 'calm' },
     ],
     slots: queueSlots(station, params.queueCapacity),
     note: note === '' ? undefined : note,

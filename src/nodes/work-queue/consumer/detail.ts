@@ -27,19 +27,19 @@ function troubled(seen: Watched<Params>): List | null {
   const queue = seen.named(seen.params.queue).at(0);
   if (!queue || queue.params.delivery === 'atMostOnce') return null;
   const [lost, resent] = [unheard, again].map((jobs) => [...new Set(jobs.map((one) => bodyOf(one).id))]);
-  if (lost.length > 0) return { title: 'It has done these jobs', items: itemsOf(lost, 'asks') };
+  if (lost.length > 0) return { title: 'Processed jobs', items: itemsOf(lost, 'asks') };
   if (resent.length === 0) return null;
   const isRescue = seen.named(String(queue.params.consumers)).some(({ up }) => !up);
   const repeats = doneTwice(seen);
   const twice = isRescue ? [] : resent.filter((id) => repeats.includes(id));
   if (twice.length > 0)
     return {
-      title: `${counted(twice.length, 'job')} done a second time`,
+      title: `${counted(twice.length, 'job')} processed twice`,
       stress: 'hurts',
       items: itemsOf(twice, 'wrong'),
     };
   const isDone = again.every((one) => answerOf(one)?.status === 'completed');
-  return { title: isDone ? 'Sent again, and done here' : 'Sent again', items: itemsOf(resent, 'repeat') };
+  return { title: isDone ? 'Redelivered, and processed' : 'Redelivered', items: itemsOf(resent, 'repeat') };
 }
 
 /** The jobs that went to a consumer that is down now: lost, or still owed by the queue. */
@@ -68,7 +68,7 @@ function unfinished(seen: Watched<Params>): Slots | null {
   const owed: List =
     again.size > 0
       ? {
-          title: 'It never said “done”',
+          title: 'It never sent an ack',
           ...(finished.length > 0 && { note: `${open.length} unfinished, ${finished.length} finished` }),
           items: [...itemsOf(open, 'repeat'), ...itemsOf(finished, 'asks')],
         }
@@ -95,7 +95,7 @@ export const detail = defineDetail<ConsumerState, Params>({
       const [{ state, params, nowUs }, list] = [seen, troubled(seen)];
       if (list) return { is: 'slots', slots: [], more: 0, lists: [list] };
       const all = seatsOf(state.station, { word: 'worker', limit: params.prefetch, nowUs }, deliveryItem);
-      return { ...all, queue: { ...all.queue, says: 'waiting' } };
+      return { ...all, queue: { ...all.queue, says: 'queued' } };
     },
   },
   lasting: { unfinished },

@@ -212,13 +212,13 @@ function summary({ station, running }: ConsumerState, params: ConsumerContext['p
   return {
     headline: {
       value: { metric: 'handled', stat: 'rate' },
-      unit: 'done/s',
-      help: 'messages handled per second',
+      unit: 'msg/s',
+      help: 'messages processed per second',
     },
     chip: running ? undefined : { text: 'starting', tone: 'bad' },
     meters: [
       busyMeter(station, params.workers),
-      { label: 'refused', text: { metric: 'refused', stat: 'rate' }, unit: '/s' },
+      { label: 'nacked', text: { metric: 'refused', stat: 'rate' }, unit: '/s' },
     ],
     slots: {
       label: `${station.busy} of ${params.workers} workers`,
@@ -245,8 +245,8 @@ export const kind = defineNode({
   params: consumerParams,
   metrics: {
     ...stationMetrics,
-    handled: counter('messages', 'messages handled and acknowledged', 'more'),
-    refused: counter('messages', 'messages refused', 'less'),
+    handled: counter('messages', 'messages processed and acknowledged', 'more'),
+    refused: counter('messages', 'messages rejected (nacked)', 'less'),
     processCrashes: counter('crashes', 'times a message crashed its process', 'less'),
   },
   traits: [timeout(LEDGER, 'ledgerTimeoutMs')],
@@ -278,8 +278,8 @@ export const kind = defineNode({
   steps: {
     events: {
       handling: '{me} finishes its work on a message',
-      ask: 'it is time for {me} to ask the queue for messages',
-      start: '{me} has started again',
+      ask: 'it is time for {me} to poll the queue for messages',
+      start: '{me} has restarted',
     },
   },
 });

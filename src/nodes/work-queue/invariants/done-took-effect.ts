@@ -13,9 +13,9 @@ interface Memo {
 /** After an acknowledgement the queue may forget the message. */
 export const invariant = defineInvariant<Memo>({
   id: 'done-took-effect',
-  title: 'Acknowledged means done',
+  title: 'Acknowledged means processed',
   explain:
-    'A message that its consumer has acknowledged has taken effect in the ledger. It breaks when a consumer marks a message as seen first and crashes before the work is recorded.',
+    'A message that its consumer has acknowledged has been applied to the ledger. It is violated when a consumer marks a message as seen first and crashes before the work is recorded.',
   on: ['send'],
   init: () => ({ acknowledged: 0, request: 0, trail: createTrail() }),
   observe: (memo, { subject }, world) => {
@@ -33,10 +33,10 @@ export const invariant = defineInvariant<Memo>({
     const key = `request ${request}`;
     const isBooked = world.nodes.some((node) => diskOf(node, LEDGER)?.times.has(key));
     if (!isBooked) {
-      memo.broken ||= `The message of ${key} was acknowledged, and never took effect.`;
+      memo.broken ||= `The message of ${key} was acknowledged, but never applied.`;
       blame(memo.trail, world, request);
     }
   },
   blames,
-  holds: ({ acknowledged }) => `${counted(acknowledged, 'message')} acknowledged, and all took effect.`,
+  holds: ({ acknowledged }) => `${counted(acknowledged, 'message')} acknowledged, and all applied.`,
 });

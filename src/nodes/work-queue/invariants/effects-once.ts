@@ -15,9 +15,9 @@ interface Memo {
 /** Users of at-least-once delivery need this, and an idempotent consumer gives it. */
 export const invariant = defineInvariant<Memo>({
   id: 'effects-once',
-  title: 'No effect twice',
+  title: 'No duplicate side effects',
   explain:
-    'What was requested once takes effect once, however often its message is delivered. At-least-once delivery alone does not promise this; an idempotent consumer does.',
+    'What was requested once is applied once, however often its message is delivered. At-least-once delivery alone does not guarantee this; an idempotent consumer does.',
   on: ['work'],
   init: () => ({ seen: new Map<number, Booking>(), booked: 0, keptOut: 0, trail: createTrail() }),
   check: (memo, world, only) => {
@@ -30,12 +30,12 @@ export const invariant = defineInvariant<Memo>({
       if (!repeated) memo.booked++;
       else if (times === 1) memo.keptOut++;
       else {
-        memo.broken ||= `${entry.key} took effect ${counted(times, 'time')}.`;
+        memo.broken ||= `${entry.key} was applied ${counted(times, 'time')}.`;
         blame(memo.trail, world, entry.key);
       }
     }
   },
   blames,
   holds: ({ booked, keptOut }) =>
-    `${counted(booked, 'effect')}, each once; ${counted(keptOut, 'repeat was', 'repeats were')} kept out.`,
+    `${counted(booked, 'effect')}, each once; ${counted(keptOut, 'duplicate was', 'duplicates were')} ignored.`,
 });

@@ -18,7 +18,8 @@ export const invariant = defineInvariant<Memo>({
   id: 'groups-in-order',
   title: 'Order within a group',
   explain:
-    'In a queue with ordered groups, a message takes effect only when all earlier messages of its group are done or dead. A repeat of an earlier effect does not count.',
+    'In a queue with ordered groups, a message is applied only when all earlier messages of its group are ' +
+'processed or dead-lettered. A duplicate of an earlier effect does not count.',
   on: ['work'],
   init: () => ({ seen: new Map<number, Booking>(), judged: 0, effective: new Set<number>() }),
   check: (memo, world, only) => {
@@ -36,13 +37,13 @@ export const invariant = defineInvariant<Memo>({
       memo.effective.add(position);
       if (memo.effective.size > SWEEP_FROM) sweep(memo, books);
       if (open.length > 0) {
-        memo.broken ||= `In group ${group} place ${position} took effect before place ${open[0]}.`;
+        memo.broken ||= `In group ${group} position ${position} was applied before position ${open[0]}.`;
       }
     }
   },
   holds: ({ judged }) =>
     judged === 0
-      ? 'The queue promises no order.'
+      ? 'The queue guarantees no ordering.'
       : `${counted(judged, 'effect')}, each after those before it in its group.`,
 });
 

@@ -30,7 +30,8 @@ export const invariant = defineInvariant<Memo>({
   id: 'messages-conserved',
   title: 'No message disappears',
   explain:
-    'Messages acknowledged to producers = done + waiting + in flight + dead + lost, also when the queue crashes. A message is lost only where it is delivered at most once, and it is counted.',
+    'Messages acknowledged to producers = processed + queued + in flight + dead-lettered + lost, also when ' +
+'the queue crashes. A message is lost only where it is delivered at most once, and it is counted.',
   on: ['send', 'node', 'deliver', 'timer', 'work', 'input'],
   init: () => ({ accounts: new Map<number, Account>(), trail: createTrail() }),
   observe: ({ accounts, trail }, entry, world) => {
@@ -52,7 +53,7 @@ export const invariant = defineInvariant<Memo>({
       const { acknowledged, done, left, lost, doneBefore } = account;
       const missing = acknowledged - doneBefore - done - left - lost;
       if (missing !== 0) {
-        memo.broken ||= `${node.id} acknowledged ${counted(acknowledged, 'message')}, and knows nothing of ${missing} that were not done.`;
+        memo.broken ||= `${node.id} acknowledged ${counted(acknowledged, 'message')}, and has no record of ${missing} that were not processed.`;
         blame(memo.trail, world, node.index);
       }
     }
@@ -66,7 +67,7 @@ export const invariant = defineInvariant<Memo>({
       sum(({ done, doneBefore }) => done + doneBefore),
       'message is',
       'messages are',
-    )} done, ${sum(({ left }) => left)} are in the queue${lost > 0 ? `, ${lost} were given up` : ''}.`;
+    )} processed, ${sum(({ left }) => left)} are in the queue${lost > 0 ? `, ${lost} were dropped` : ''}.`;
   },
 });
 

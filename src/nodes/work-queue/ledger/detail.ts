@@ -29,8 +29,8 @@ function booked(seen: Watched): LogRows {
     },
   );
   const note =
-    noteOver(entries, 'harm', ['done more than once'], 'hurts') ??
-    noteOver(entries, 'late', ['they came again, but each was done once', 'came again'], 'warns');
+    noteOver(entries, 'harm', ['duplicated'], 'hurts') ??
+    noteOver(entries, 'late', ['redelivered, but each was applied once', 'redelivered'], 'warns');
   const row = { name: 'done', entries, note };
   return { is: 'log', form: 'row', group: 'requests', rows: [row], keep: keptAround(note?.from) };
 }

@@ -57,12 +57,12 @@ function book(ctx: LedgerContext, state: LedgerState, entry: Entry): Booking {
 function summary({ station, durable }: LedgerState, params: LedgerContext['params']): NodeSummary {
   const { times, twice } = durable;
   return {
-    headline: { value: times.size + twice, unit: 'booked', help: 'bookings, repeated ones too' },
-    chip: twice > 0 ? { text: `${twice} too many`, tone: 'bad' } : { text: 'none twice', tone: 'muted' },
+    headline: { value: times.size + twice, unit: 'applied', help: 'entries applied, including duplicates' },
+    chip: twice > 0 ? { text: `${twice} duplicated`, tone: 'bad' } : { text: 'none twice', tone: 'muted' },
     meters: [
       busyMeter(station, params.workers),
-      { label: 'effects', text: { metric: 'effects', stat: 'rate' }, unit: '/s' },
-      { label: 'repeats ignored', text: { metric: 'repeatsKeptOut', stat: 'rate' }, unit: '/s' },
+      { label: 'applied', text: { metric: 'effects', stat: 'rate' }, unit: '/s' },
+      { label: 'duplicates ignored', text: { metric: 'repeatsKeptOut', stat: 'rate' }, unit: '/s' },
     ],
     slots: queueSlots(station, params.queueCapacity),
   };
@@ -74,9 +74,9 @@ export const kind = defineNode<typeof ledgerParams, LedgerState, QueueMessages>(
   glyph: 'database',
   params: ledgerParams,
   metrics: {
-    effects: counter('effects', 'entries received, including repeated ones'),
-    duplicateEffects: counter('effects', 'entries that took effect again', 'less'),
-    repeatsKeptOut: counter('entries', 'repeated entries that had no second effect'),
+    effects: counter('effects', 'entries received, including duplicate ones'),
+    duplicateEffects: counter('effects', 'entries that were applied again', 'less'),
+    repeatsKeptOut: counter('entries', 'duplicate entries that were ignored'),
   },
   traits: [workerPool(['booking', 'marking'], answer, { work: 'booking', spans: spanCalled('booking') })],
   disk: () => ({ times: new Map(), twice: 0, seen: new Set() }),
@@ -93,16 +93,16 @@ export const kind = defineNode<typeof ledgerParams, LedgerState, QueueMessages>(
     impact: [
       {
         metric: 'duplicateEffects',
-        one: 'job took effect twice',
-        many: 'jobs took effect twice',
+        one: 'job was applied twice',
+        many: 'jobs were applied twice',
         stays: true,
       },
     ],
     explains: ({ me, it, isGone }) =>
       isGone && it === me
-        ? 'without {it} every try fails; after its last try a message is set aside as dead'
+        ? 'without {it} every attempt fails; after its last attempt a message goes to the dead-letter queue'
         : null,
   },
   unaffectedBy: { skew: 'compares no clocks', drift: 'measures service time by work, not by its clock' },
-  steps: { events: { booking: '{me} finishes a booking' } },
+  steps: { events: { booking: '{me} finishes a write' } },
 });

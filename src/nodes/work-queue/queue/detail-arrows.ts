@@ -55,15 +55,15 @@ export function troubledJobs(seen: Watched<QueueContext['params']>): Arrow[] {
     if (isAcknowledged && up && unheard.length > 0)
       return [
         { ...there, text: 'jobs', look: 'asks' },
-        { ...back, text: '“done” is lost|done', look: 'answers', fate: 'lost' },
+        { ...back, text: 'ack is lost|ack', look: 'answers', fate: 'lost' },
       ];
     if (!up && own.some(({ reply }) => !reply)) {
-      const note = isAcknowledged ? 'no “done” comes back|no “done”' : 'sent, and forgotten|forgotten';
+      const note = isAcknowledged ? 'no ack comes back|no ack' : 'sent, and deleted|deleted';
       return [{ ...there, text: 'jobs', look: 'dim', note }];
     }
     if (again.length === 0 || !up) return [];
-    const resent: Arrow = { ...there, text: 'sent again|again', look: 'repeat' };
+    const resent: Arrow = { ...there, text: 'redelivered|again', look: 'repeat' };
     const isDone = again.some((one) => answerOf(one)?.status === 'completed');
-    return isDone ? [resent, { ...back, text: 'done', look: 'answers' }] : [resent];
+    return isDone ? [resent, { ...back, text: 'ack', look: 'answers' }] : [resent];
   });
 }

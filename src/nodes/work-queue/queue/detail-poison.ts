@@ -40,7 +40,7 @@ function poisonRows(nowUs: number, { entry, dueAtUs }: ReturnType<typeof openIn>
       end: `sent ${entry.attempts === 1 ? 'once' : `${entry.attempts} times`}`,
       state: 'harm',
     },
-    { text: `never done: goes out ${again}|goes out ${again}|${again}`, state: 'gap' },
+    { text: `never acked: resent ${again}|resent ${again}|${again}`, state: 'gap' },
   ];
 }
 
@@ -58,7 +58,7 @@ function deliveries(seen: Watched, attempts: number): Arrow[] {
         {
           from: id,
           to: node.id,
-          text: up ? 'done' : 'no “done”',
+          text: up ? 'ack' : 'no ack',
           look: up ? 'answers' : 'wrong',
           at: back,
           ...(!up && { fate: 'lost' }),
@@ -104,7 +104,7 @@ export function handler(seen: Watched): Lent {
     id: 'web',
     title: 'Web requests',
     state: up ? 'held' : 'stale',
-    note: [up ? 'are answered' : 'get no answer'],
+    note: [up ? 'succeed' : 'get no response'],
   };
   const working = params.poisonDoes === 'crashes' ? ['run'] : ['now survive a bad event', 'catch panics'];
   const events: Slot = {
@@ -132,7 +132,7 @@ export function clients(seen: Watched): Lent {
     const [out, back] = params.takesFrom ? [0.77, 0.9] : [0.4, 0.7];
     const asks: Arrow = { from: node.id, to: id, text: 'requests', look: 'asks', at: out };
     return up
-      ? [asks, { from: id, to: node.id, text: 'answers', look: 'answers', at: back }]
+      ? [asks, { from: id, to: node.id, text: 'responses', look: 'answers', at: back }]
       : [{ ...asks, fate: 'lost' }];
   });
   const lists = [2, 1, 0].map((older) => outcomesOf(seen, older));

@@ -29,7 +29,7 @@ function itemOf({ message: { id } }: Entry, look: Item['look']): Item {
 function waiting({ state }: Queue): Vessel {
   const books = booksOf(state);
   const all = [...books.waiting, ...books.postponed.map(({ entry }) => entry)];
-  return pileOf('jobs wait', all, (entry) => itemOf(entry, entry.attempts > 0 ? 'repeat' : 'asks'));
+  return pileOf('jobs queued', all, (entry) => itemOf(entry, entry.attempts > 0 ? 'repeat' : 'asks'));
 }
 
 /** The waiting jobs alone and without names, or the place for them while nobody sends any. */
@@ -52,7 +52,7 @@ function backlog(seen: Queue): Vessel {
 
 function kept({ state, params }: Queue): Vessel {
   const leases = [...booksOf(state).leases.values()].filter(({ atMostOnce }) => !atMostOnce);
-  const pile = pileOf('kept until done', leases, ({ entry }) =>
+  const pile = pileOf('kept until acked', leases, ({ entry }) =>
     itemOf(entry, entry.attempts > 1 ? 'repeat' : 'answers'),
   );
   if (params.delivery === 'atMostOnce' && leases.length === 0)
@@ -66,7 +66,7 @@ function impact(seen: Queue): Vessel[] {
   const wrong = (id: number): Item => ({ id, text: messageName(id), look: 'wrong' });
   const isDown = seen.named(seen.params.consumers).some(({ up }) => !up);
   const piles = [
-    pileOf('given up', dead, (entry) => itemOf(entry, 'wrong')),
+    pileOf('in the DLQ', dead, (entry) => itemOf(entry, 'wrong')),
     ...(isDown ? [] : [pileOf('jobs lost', lost, wrong)]),
   ];
   return piles
@@ -97,7 +97,7 @@ export const detail = defineDetail<QueueState, QueueContext['params']>({
     role === 'reply' &&
     status === 'completed' &&
     params.delivery !== 'atMostOnce'
-      ? { text: 'done', look: 'answers' }
+      ? { text: 'ack', look: 'answers' }
       : null,
   wires: (sampled) => sampled.map((wire) => ({ ...wire, items: wire.items.slice(-1) })),
   arrows: (seen) => (seen.shows.includes('waiting') ? [] : troubledJobs(seen)),

@@ -308,8 +308,8 @@ export const kind = defineNode({
   actions: {
     redrive: {
       title: 'Redrive',
-      help: 'Puts all dead messages back at the end of the queue, like new messages.',
-      refuse: (state: QueueState) => (booksOf(state).dead.length > 0 ? null : 'There are no dead messages.'),
+      help: 'Puts all messages of the dead-letter queue back at the end of the queue, like new messages.',
+      refuse: (state: QueueState) => (booksOf(state).dead.length > 0 ? null : 'The dead-letter queue is empty.'),
       run: (ctx, state) => {
         const redriven = redrive(booksOf(state));
         replicate(ctx, state);
@@ -322,7 +322,7 @@ export const kind = defineNode({
     },
     purge: {
       title: 'Purge',
-      help: 'Deletes all messages that wait or are in flight.',
+      help: 'Deletes all messages that are queued or in flight.',
       isUnsearched: true,
       run: (ctx, state) => {
         const ids = purge(booksOf(state));
@@ -336,7 +336,7 @@ export const kind = defineNode({
     },
     poison: {
       title: 'Poison a message',
-      help: 'Makes the first waiting message, or the next new one, impossible to handle for every consumer.',
+      help: 'Makes the first queued message, or the next new one, impossible to process for every consumer.',
       run: (ctx, state) => {
         const id = poison(booksOf(state));
         replicate(ctx, state);
@@ -351,12 +351,12 @@ export const kind = defineNode({
   narration: {
     impact: [
       { metric: 'lost', one: 'job was lost', many: 'jobs were lost', stays: true },
-      { metric: 'waiting', one: 'message waits', many: 'messages wait' },
-      { metric: 'postponed', one: 'message waits for another try', many: 'messages wait for another try' },
+      { metric: 'waiting', one: 'message is queued', many: 'messages are queued' },
+      { metric: 'postponed', one: 'message waits for a retry', many: 'messages wait for a retry' },
       {
         metric: 'dead',
-        one: 'message failed too often and lies dead',
-        many: 'messages failed too often and lie dead',
+        one: 'message failed too often and is in the dead-letter queue',
+        many: 'messages failed too often and are in the dead-letter queue',
         stays: true,
       },
     ],
@@ -364,6 +364,6 @@ export const kind = defineNode({
   unaffectedBy: ({ memoryOnly }): Unaffected => (memoryOnly ? { slow: 'does no processing of its own' } : {}),
   steps: {
     messages: STANDBY_MESSAGES,
-    events: { storing: '{me} has stored a message', due: '{me} looks for messages whose time is over' },
+    events: { storing: '{me} has stored a message', due: '{me} checks for expired visibility timeouts and backoffs' },
   },
 });

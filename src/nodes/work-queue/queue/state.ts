@@ -176,7 +176,7 @@ export function inspectQueue(state: QueueState, ordered: boolean, clockUs: numbe
     triedAgainLater: listed(postponed, ({ entry, readyAtUs }) =>
       line(entry, ordered, `in ${seconds(readyAtUs - clockUs)}`),
     ),
-    dead: listed(dead, (entry) => line(entry, ordered, `tried ${entry.attempts}×`)),
+    dead: listed(dead, (entry) => line(entry, ordered, `attempts: ${entry.attempts}`)),
     asking: Object.fromEntries(state.asking.map(({ consumer, free }) => [consumer, `can take ${free}`])),
   };
 }

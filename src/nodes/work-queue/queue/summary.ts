@@ -15,16 +15,16 @@ export function summary(state: QueueState, params: QueueContext['params']): Node
   return {
     headline: standbyHeadline(state, waiting) ?? {
       value: waiting,
-      unit: 'waiting',
+      unit: 'queued',
       help: 'messages ready for delivery',
     },
     chip: roleChip(state) ?? chipOf(dead, lost, params),
     meters: [
       { label: 'in flight', text: String(out) },
-      { label: 'waiting for retry', text: String(postponed), tone: postponed > 0 ? 'warn' : 'calm' },
+      { label: 'in backoff', text: String(postponed), tone: postponed > 0 ? 'warn' : 'calm' },
       params.delivery === 'atMostOnce' || lost > 0
         ? { label: 'lost', text: String(lost), tone: lost > 0 ? 'bad' : 'calm' }
-        : { label: 'dead', text: String(dead), tone: dead > 0 ? 'bad' : 'calm' },
+        : { label: 'in DLQ', text: String(dead), tone: dead > 0 ? 'bad' : 'calm' },
     ],
     slots: params.hidesDelivery
       ? undefined
@@ -45,7 +45,7 @@ function chipOf(
   lost: number,
   { delivery, order, hidesDelivery }: QueueContext['params'],
 ): NodeSummary['chip'] {
-  if (dead > 0) return { text: `${dead} dead`, tone: 'bad' };
+  if (dead > 0) return { text: `${dead} in DLQ`, tone: 'bad' };
   if (lost > 0) return { text: `${lost} lost`, tone: 'bad' };
   if (hidesDelivery) return undefined;
   if (delivery === 'atMostOnce') return { text: 'at most once', tone: 'muted' };
