@@ -3,7 +3,7 @@ import type { LabCard } from '../../scenario/types';
 export const card: LabCard = {
   title: 'API design',
   family: 'services',
-  summary: 'Choose statuses, pages, tags and versions that stay right while things change and fail.',
+  summary: 'Choose status codes, pagination, ETags and versions that stay correct under change and failure.',
   question: 'Can a 200 be a failure?',
   order: 5,
 };

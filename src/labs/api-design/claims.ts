@@ -35,7 +35,7 @@ export const claims: Claims = {
         [errors, retries, stopped].every(([own, others]) => own === 0 && others > 0) &&
         cached[0] > 0 &&
         cached[1] === 0,
-      says: `api sent ${run.count('api.failuresAs200')} failures as 200: ${errors[0]} errors, ${retries[0]} retries, and ${cached[0]} failures from the cache. With 503 there were ${errors[1]} errors and ${retries[1]} retries, and the breaker refused ${stopped[1]} requests.`,
+      says: `api sent ${run.count('api.failuresAs200')} failures as 200: ${errors[0]} errors, ${retries[0]} retries, and ${cached[0]} failures from the cache. With 503 there were ${errors[1]} errors and ${retries[1]} retries, and the breaker rejected ${stopped[1]} requests.`,
     };
   },
   'shifting-pages': (run, other) => {

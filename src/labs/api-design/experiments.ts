@@ -5,7 +5,7 @@ export const experiments: readonly Experiment[] = [
     id: 'always-200',
     title: '200 OK, success: false',
     expect:
-      'While db is down, no error is counted, nobody retries, the breaker stays closed, and the cache stores the failures. With 503 each of them does its work.',
+      'While db is down, no error is counted, no client retries, the breaker stays closed, and the cache stores the failures. With 503 each of them does its work.',
     inputs: ['3s..9s crash db'],
     beside: { title: 'problem details', knobs: { 'api.errors': 'problem' } },
     untilSec: 15,
@@ -15,7 +15,7 @@ export const experiments: readonly Experiment[] = [
     id: 'shifting-pages',
     title: 'Pages that shift',
     expect:
-      'By offset, new products make the exporter get others twice, and removed ones make it miss others. By cursor it gets each once.',
+      'With offsets, inserts make the exporter get duplicates, and deletions make it miss products. With a cursor it gets each once.',
     knobs: { 'api.paging': 'offset' },
     beside: { title: 'by cursor', knobs: { 'api.paging': 'cursor' } },
     untilSec: 15,
@@ -23,9 +23,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'moving-key',
-    title: 'A cursor on the time of change',
+    title: 'A cursor on the update time',
     expect:
-      'In a list by time of change, a product that a clerk changes jumps to the pages already read, and is missed. In a list by id none is.',
+      'In a list sorted by update time, a product that a clerk updates jumps to the pages already read, and is missed. In a list sorted by id none is.',
     knobs: { 'api.order': 'changed' },
     beside: { title: 'by id', knobs: { 'api.order': 'id' } },
     untilSec: 15,
@@ -42,7 +42,7 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'not-modified',
-    title: 'Has it changed?',
+    title: 'Conditional GET',
     expect:
       'With If-None-Match most responses to shoppers are 304 and have no body. Without it each has the whole product.',
     knobs: { 'exporter.users': 0, 'supplier.users': 0, 'clerks.users': 1 },
@@ -62,7 +62,7 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'repeated-post',
-    title: 'A POST is sent again',
+    title: 'A POST is retried',
     expect:
       'When its response is lost, a POST is retried and creates a second product. With an idempotency key it does not.',
     knobs: { 'supplier.changes': 'adds', 'supplier.sendsKey': false },
@@ -84,9 +84,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'moved',
-    title: 'The addresses move',
+    title: 'The URLs move',
     expect:
-      'Shoppers with addresses in their code get 404 from then on. Shoppers who follow links lose no request.',
+      'Shoppers with hard-coded URLs get 404 from then on. Shoppers who follow links lose no request.',
     knobs: { 'shoppers.followsLinks': false },
     inputs: ['6s set api.hasMoved true'],
     beside: { title: 'follow links', knobs: { 'shoppers.followsLinks': true } },

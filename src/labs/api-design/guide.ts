@@ -11,7 +11,7 @@ export const guide: Guide = {
       atSec: 10,
       caption: 'Four clients use api, the HTTP API of a shop.',
       look: { views: ['matrix'], cards: ['api'] },
-      text: 'The table says what each one does, and counts its responses by status.',
+      text: 'The table says what each one does, and counts its responses by status code.',
       task: { says: 'Crash db, which api needs for every product.', does: 'crash db' },
       pace: 0.05,
       shows: [{ ...ERRORS, atMost: 0 }],
@@ -33,7 +33,7 @@ export const guide: Guide = {
     {
       atSec: 22,
       caption: 'Every response is wrong, and no client counts an error.',
-      text: 'Charts, retries and caches read only the status. The cache of shoppers even stores the failures.',
+      text: 'Charts, retries and caches read only the status code. The shoppers’ cache even stores the failures.',
       shows: [
         { ...ERRORS, atMost: 0 },
         { metric: 'shoppers.failuresFromCache', stat: 'count', atLeast: 1 },
@@ -43,7 +43,7 @@ export const guide: Guide = {
     {
       run: { knobs: { 'api.errors': 'problem' }, inputs: ['10s crash db'] },
       atSec: 22,
-      caption: 'We start again: db is down, and api answers with an error status.',
+      caption: 'We start again: db is down, and api returns an error status.',
       text: 'With 503 the clients count errors and retry.',
       shows: [
         { metric: 'requests.completed', stat: 'count', fromSec: 12, atMost: 0 },
@@ -55,16 +55,16 @@ export const guide: Guide = {
       run: { knobs: { 'api.errors': 'problem' } },
       atSec: 10,
       caption: 'We start again, without a fault. exporter lists all products, page by page.',
-      text: 'A cursor says where the next page begins: “after product 81”. An offset says “leave out the first 20”.',
+      text: 'A cursor says where the next page begins: “after product 81”. An offset says “skip the first 20”.',
       look: { views: ['topology'], nodes: ['exporter'] },
-      task: { says: 'Set Paging to “by offset”.', does: 'set api.paging offset' },
+      task: { says: 'Set Pagination to “by offset”.', does: 'set api.paging offset' },
       pace: 2,
       shows: [{ promise: 'pages-complete', held: true }],
     },
     {
       atSec: 22,
       caption: 'exporter now gets some products twice, and misses others.',
-      text: 'supplier adds and removes products, and that shifts all later pages. The price of a cursor: nobody can jump to page 7.',
+      text: 'supplier adds and removes products, and that shifts all later pages. A cursor’s trade-off: no client can jump to page 7.',
       look: { views: ['topology'], nodes: ['exporter', 'supplier'] },
       shows: [
         { metric: 'exporter.listedTwice', stat: 'count', atLeast: 1 },

@@ -13,6 +13,7 @@ export const words: LabWords = {
     'versioning',
     'hateoas',
     'merge patch',
+    'conditional request',
   ],
   products: ['rest', 'openapi', 'swagger', 'json:api', 'postman', 'github api', 'stripe'],
   symptoms: [

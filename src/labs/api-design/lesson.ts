@@ -10,12 +10,12 @@ export const lesson: FixLesson = {
     'shoppers.revalidates': false,
   },
   invitation: {
-    is: 'api always answers 200 OK, also when it fails. The monitor reads only that status.',
+    is: 'api always returns 200 OK, also when it fails. The monitor reads only that status.',
     try: 'Crash db.',
   },
   chart: {
     opposite: {
-      says: 'real answers',
+      says: 'succeeded',
       metric: 'shoppers.requests.completed',
       less: 'shoppers.hiddenFailures',
     },
@@ -36,7 +36,7 @@ export const lesson: FixLesson = {
   },
   impact: { says: 'hidden failures', metric: 'shoppers.hiddenFailures', stat: 'count' },
   cure: {
-    button: 'Answer with 503',
+    button: 'Return 503',
     setting: 'an error status',
     knobs: { 'api.errors': 'problem' },
     words: {
@@ -55,9 +55,9 @@ export const lesson: FixLesson = {
     words: {
       trouble: 'db is down',
       during:
-        'A client that sees an error tries again. Retries: {#total.before without an error status}, {#total with it}.',
+        'A client that sees an error retries. Retries: {#total.before without an error status}, {#total with it}.',
       outcome:
-        'The price: a 503 makes clients try again, in vain while {db} is down. Retries: {#total.before without an error status}, {#total with it}.',
+        'Trade-off: a 503 makes clients retry, in vain while {db} is down. Retries: {#total.before without an error status}, {#total with it}.',
     },
   },
 };

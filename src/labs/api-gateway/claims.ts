@@ -21,7 +21,7 @@ export const claims: Claims = {
     const [refused, beside] = [run, other].map((view) => view.count('users.requests.rejected'));
     return {
       held: refused > 0 && beside === 0 && run.count('gateway.userOverLimit') >= refused,
-      says: `${refused} requests of users were refused, and ${beside} with the limit after the check.`,
+      says: `${refused} user requests were rejected, and ${beside} with the limit after the check.`,
     };
   },
   'wrong-requests': (run) => {
@@ -29,7 +29,7 @@ export const claims: Claims = {
     return {
       held:
         counts.every(([status, count]) => count === (status === 401 ? 2 : 1)) && run.held('one-status-each'),
-      says: `The gateway answered ${counts.map(([status, count]) => `${count} × ${status}`).join(', ')}.`,
+      says: `The gateway returned ${counts.map(([status, count]) => `${count} × ${status}`).join(', ')}.`,
     };
   },
   'auth-down': (run, other) => {
@@ -37,7 +37,7 @@ export const claims: Claims = {
     const [kept, dropped] = [run, other].map((view) => view.count('users.droppedTokens'));
     return {
       held: logins === 0 && kept === 0 && dropped >= 20 && storm > 80 && run.count('gateway.status503') > 0,
-      says: `With 503, users tried ${logins} logins. With 401, they threw ${dropped} tokens away and tried ${storm}.`,
+      says: `With 503, users tried ${logins} logins. With 401, they discarded ${dropped} tokens and tried ${storm}.`,
     };
   },
   'service-fails': (run) => {
@@ -58,7 +58,7 @@ export const claims: Claims = {
         !run.held('own-answers-only') &&
         beside === 0 &&
         other.held('own-answers-only'),
-      says: `${foreign} of ${answers} answers were made for another user, and ${beside} with the user in the key.`,
+      says: `${foreign} of ${answers} responses were made for another user, and ${beside} with the user in the key.`,
     };
   },
 };

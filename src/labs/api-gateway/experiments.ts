@@ -7,7 +7,7 @@ export const experiments: readonly Experiment[] = [
     id: 'flood',
     title: 'A flood of forged tokens',
     expect:
-      'The bot sends 500 forged tokens a second. With the limit by address first, users lose less than 1 % of their requests. With the token check first, they lose more than 75 %.',
+      'The bot sends 500 forged tokens a second. With the per-IP rate limit first, users lose less than 1 % of their requests. With the token check first, they lose more than 75 %.',
     inputs: [FLOOD],
     beside: { title: 'token first', knobs: { 'gateway.order': 'kong' } },
     untilSec: 20,
@@ -15,20 +15,20 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'claimed-name',
-    title: 'A limit on a name that is not proven',
+    title: 'Rate limiting an unverified user',
     expect:
-      'The forged tokens claim to be from ann. When both limits come before the token check, the flood uses up her limit, and she gets 429. When her limit comes after the check, no user is refused.',
+      'The forged tokens claim to be from ann. When both limits come before the token check, the flood uses up her limit, and she gets 429. When her limit comes after the check, no user is rejected.',
     knobs: { 'gateway.order': 'nginx' },
     inputs: [FLOOD],
-    beside: { title: 'limit by proven user', knobs: { 'gateway.order': 'addressFirst' } },
+    beside: { title: 'limit by verified user', knobs: { 'gateway.order': 'addressFirst' } },
     untilSec: 20,
     nodes: ['bot', 'users'],
   },
   {
     id: 'wrong-requests',
-    title: 'Six wrong requests',
+    title: 'Six bad requests',
     expect:
-      'Each wrong request gets its own status, and none reaches a service. No token and a forged one get 401, the orders of another user 403, an unknown path 404, a wrong method 405, and a large body 413.',
+      'Each bad request gets its own status, and none reaches a service. No token and a forged one get 401, the orders of another user 403, an unknown path 404, a wrong method 405, and a large body 413.',
     inputs: ['5s do users wrong'],
     untilSec: 8,
     nodes: ['users', 'gateway'],
@@ -37,7 +37,7 @@ export const experiments: readonly Experiment[] = [
     id: 'auth-down',
     title: 'The auth service is down',
     expect:
-      'With 503, users keep their tokens and nobody logs in again. With 401, all twenty throw good tokens away and try more than 80 logins.',
+      'With 503, users keep their tokens and nobody logs in again. With 401, all twenty discard valid tokens and try more than 80 logins.',
     inputs: ['5s..15s crash auth'],
     beside: { title: '401 when auth fails', knobs: { 'gateway.blamesToken': true } },
     untilSec: 22,
@@ -47,7 +47,7 @@ export const experiments: readonly Experiment[] = [
     id: 'service-fails',
     title: 'Four ways for a service to fail',
     expect:
-      'First products fails by itself: its 500 is passed on. Then its server is removed: 502. Then it crashes and is silent: 504, until the circuit breaker opens and answers 503.',
+      'First products itself fails: its 500 is passed on. Then its server is removed: 502. Then it crashes and is silent: 504, until the circuit breaker opens and returns 503.',
     inputs: [
       '3s..6s set products.failureRatio 0.2',
       '8s leave products',
@@ -61,7 +61,7 @@ export const experiments: readonly Experiment[] = [
     id: 'steam',
     title: 'Steam’s shared cache',
     expect:
-      'The cache key lacks the user, so most reads get a page that was made for somebody else. With the user in the key, none does.',
+      'The cache key lacks the user, so most reads get a page that was made for another user. With the user in the key, none does.',
     knobs: { 'gateway.cache': true, 'gateway.keysByUser': false },
     beside: { title: 'user in the key', knobs: { 'gateway.keysByUser': true } },
     untilSec: 12,

@@ -12,7 +12,7 @@ const NO_ERRORS: Fact = { metric: 'errorsPerSec', stat: 'count', atMost: 0 };
 
 export const guide: Guide = {
   id: 'tour',
-  title: 'One door, and the order of its checks',
+  title: 'One entry point, and the order of its checks',
   stops: [
     {
       run: {},
@@ -25,8 +25,8 @@ export const guide: Guide = {
     },
     {
       atSec: 21,
-      caption: 'bot sends 500 requests a second and is refused. All users are served.',
-      text: 'gateway first limits each address to 10 requests a second. So auth hardly sees the flood.',
+      caption: 'bot sends 500 req/s and is rejected. All users are served.',
+      text: 'gateway first rate-limits each IP address to 10 req/s. So auth hardly sees the flood.',
       look: { nodes: ['gateway'] },
       shows: [
         { metric: 'bot.requests.rejected', stat: 'rate', fromSec: 11, atLeast: 480, atMost: 520 },
@@ -37,10 +37,10 @@ export const guide: Guide = {
     {
       run: { knobs: { 'gateway.order': 'kong' }, inputs: ['10s do bot flood'] },
       atSec: 10.01,
-      caption: 'We start again with the same flood. Now the token check comes before the limit.',
+      caption: 'We start again with the same flood. Now the token check comes before the rate limit.',
       pace: 2,
       question: {
-        asks: 'How many requests of users get a good answer?',
+        asks: 'How many user requests succeed?',
         answers: [
           { text: 'Nearly all', when: [answersToUsers({ atLeast: 24 })] },
           { text: 'About half', when: [answersToUsers({ atLeast: 10, atMost: 23.9 })] },
@@ -51,8 +51,9 @@ export const guide: Guide = {
     },
     {
       atSec: 22,
-      caption: 'The flood overloads auth. Most requests of users fail too.',
-      text: 'gateway cannot check their tokens and answers 503: not now. Cheap checks belong before costly ones.',
+      caption: 'The flood overloads auth. Most user requests fail too.',
+      text: 'gateway cannot check their tokens and returns 503: Service Unavailable. Cheap checks belong before ' +
+'expensive ones.',
       look: { nodes: ['auth'] },
       shows: [
         answersToUsers({ atMost: 7.5 }),
@@ -62,16 +63,16 @@ export const guide: Guide = {
     {
       run: {},
       atSec: 10,
-      caption: 'We start again, without a flood. This table counts the answers by path and status.',
+      caption: 'We start again, without a flood. This table counts responses by path and status.',
       text: 'So far every status is 200: OK.',
       look: { views: ['matrix'] },
-      task: { says: 'Let users send six wrong requests.', does: 'do users wrong' },
+      task: { says: 'Let users send six bad requests.', does: 'do users wrong' },
       shows: [NO_ERRORS],
     },
     {
       atSec: 13,
       caption: 'Each mistake gets its own status, so the client knows what to change.',
-      text: '401 asks for a good token. 403 says that this user may not. In the view Exchange you can write your own request.',
+      text: '401 asks for a valid token. 403 says that this user lacks permission. In the Exchange view you can write your own request.',
       look: { views: ['matrix'] },
       shows: [answered(401, 2), ...[403, 404, 405, 413].map((status) => answered(status, 1))],
     },

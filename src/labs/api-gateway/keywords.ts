@@ -13,6 +13,7 @@ export const words: LabWords = {
     'kong',
     'cache key',
     'steam',
+    'token introspection',
   ],
   products: [
     'kong',

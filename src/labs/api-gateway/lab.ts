@@ -16,7 +16,7 @@ function own(label: string, statuses: readonly number[], colour: ChartSeries['co
 export const lab: Lab = {
   invitation: {
     is: 'users and a bot reach products and orders through gateway. auth checks the token of each request.',
-    try: 'Crash auth and see what gateway tells the users.',
+    try: 'Crash auth and see what gateway returns to users.',
   },
   firstBreak: 'crash auth',
   scenario: {
@@ -94,10 +94,10 @@ export const lab: Lab = {
     { target: 'gateway.timeoutMs', range: [50, 3000], section: 'Forwarding' },
     { target: 'gateway.breaker', section: 'Forwarding' },
     { target: 'gateway.retry', section: 'Forwarding' },
-    { target: 'auth.workers', title: 'Workers of auth', range: [1, 40], section: 'Services' },
-    { target: 'auth.queueCapacity', title: 'Queue of auth', range: [0, 1000], section: 'Services' },
-    { target: 'products.failureRatio', title: 'Failures of products', section: 'Services' },
-    { target: 'users.ratePerSec', title: 'Requests of users', range: [0, 200], section: 'Traffic' },
+    { target: 'auth.workers', title: 'auth workers', range: [1, 40], section: 'Services' },
+    { target: 'auth.queueCapacity', title: 'auth queue size', range: [0, 1000], section: 'Services' },
+    { target: 'products.failureRatio', title: 'products error rate', section: 'Services' },
+    { target: 'users.ratePerSec', title: 'User request rate', range: [0, 200], section: 'Traffic' },
     { target: 'bot.floodPerSec', range: [1, 2000], section: 'Traffic' },
   ],
   mainKnobs: [
@@ -110,12 +110,12 @@ export const lab: Lab = {
   charts: [
     {
       id: 'refusals',
-      title: 'Refused by the gateway',
+      title: 'Rejected by the gateway',
       unit: '/s',
-      help: 'Responses per second that say what is wrong with the request.',
+      help: 'Responses per second with a client error (4xx).',
       series: [
-        own('401 who are you?', [401], 'bad'),
-        own('429 too many', [429], 'warn'),
+        own('401 unauthorized', [401], 'bad'),
+        own('429 rate limited', [429], 'warn'),
         own('403, 404, 405, 413', [403, 404, 405, 413], 'muted'),
       ],
     },
@@ -123,30 +123,30 @@ export const lab: Lab = {
       id: 'errors',
       title: 'Errors',
       unit: '/s',
-      help: 'Errors per second that the gateway has found, and those of services that it has passed on.',
+      help: 'Errors per second that the gateway generates, and upstream errors that it passes on.',
       series: [
-        { label: '500 of a service', metric: 'gateway.serviceError', stat: 'rate', colour: 'calm' },
-        own('502 no proper answer', [502], 'muted'),
-        own('503 not now', [503], 'bad'),
-        own('504 too late', [504], 'warn'),
+        { label: '500 from upstream', metric: 'gateway.serviceError', stat: 'rate', colour: 'calm' },
+        own('502 bad gateway', [502], 'muted'),
+        own('503 unavailable', [503], 'bad'),
+        own('504 timeout', [504], 'warn'),
       ],
     },
     {
       id: 'auth',
-      title: 'Work for auth',
+      title: 'Load on auth',
       unit: '/s',
-      help: 'Tokens that auth checks, requests for which it has no room, and logins that users try, per second.',
+      help: 'Token checks, requests rejected by a full queue, and login attempts, per second.',
       series: [
         { label: 'tokens checked', metric: 'auth.checks', stat: 'rate', colour: 'calm' },
-        { label: 'no room', metric: 'auth.requests.rejected', stat: 'rate', colour: 'bad' },
-        { label: 'logins tried', metric: 'users.logins', stat: 'rate', colour: 'warn' },
+        { label: 'queue full', metric: 'auth.requests.rejected', stat: 'rate', colour: 'bad' },
+        { label: 'login attempts', metric: 'users.logins', stat: 'rate', colour: 'warn' },
       ],
     },
     {
       id: 'cache',
       title: 'The cache',
       unit: '/s',
-      help: 'Reads per second that share an answer, and answers that reach the wrong user.',
+      help: 'Reads per second that share a response, and responses that reach the wrong user.',
       series: [
         { label: 'shared', metric: 'gateway.shared', stat: 'rate', colour: 'calm' },
         { label: 'to the wrong user', metric: 'users.foreignPages', stat: 'rate', colour: 'bad' },
@@ -163,11 +163,11 @@ export const lab: Lab = {
   invariants: ['one-status-each', 'own-answers-only'],
   experiments,
   code: [
-    { title: 'Orders of the stages', file: 'patterns/edge/stages.ts' },
+    { title: 'Stage order', file: 'patterns/edge/stages.ts' },
     { title: 'The stages', file: 'nodes/edge/api-gateway/checks.ts' },
     { title: 'Causes and statuses', file: 'patterns/edge/statuses.ts' },
     { title: 'Routes', file: 'patterns/edge/routes.ts' },
-    { title: 'Shared answers', file: 'patterns/edge/sharing.ts' },
+    { title: 'Shared responses', file: 'patterns/edge/sharing.ts' },
     { title: 'Forwarding', file: 'nodes/edge/api-gateway/forwarding.ts' },
   ],
 };

@@ -1,7 +1,7 @@
 import type { FixLesson } from '../../scenario/lesson';
 
 const FAILED = {
-  says: 'requests of users failed',
+  says: 'user requests failed',
   metric: 'users.requests.{failed,rejected,timedOut,dropped}',
   stat: 'count',
 } as const;
@@ -9,7 +9,7 @@ const FAILED = {
 export const lesson: FixLesson = {
   opening: { 'gateway.order': 'kong' },
   invitation: {
-    is: 'The gateway asks auth about each token before it applies any limit.',
+    is: 'The gateway calls auth to check each token before it applies any rate limit.',
     try: 'Let bot flood it with forged tokens. Who suffers?',
   },
   break: {
@@ -20,12 +20,12 @@ export const lesson: FixLesson = {
       during:
         '{bot} floods {gateway} with forged tokens, and each one goes to {auth}. Requests of {users} failed: {#total}.',
       outcome:
-        'The flood fills {auth} before any limit sees it. The tokens of {users} cannot be checked: {#total requests} failed.',
+        'The flood overloads {auth} before any limit sees it. The tokens of {users} cannot be checked: {#total requests} failed.',
     },
   },
   impact: FAILED,
   cure: {
-    button: 'Limit by address first',
+    button: 'Rate-limit by IP first',
     setting: 'the limit first',
     knobs: { 'gateway.order': 'addressFirst' },
     words: {
@@ -47,9 +47,9 @@ export const lesson: FixLesson = {
       before: 'with the user limit last',
       now: 'with it earlier',
       during:
-        'Now the limit by user comes before the token check. The forged tokens of {bot} carry the name ann.',
+        'Now the per-user limit comes before the token check. The forged tokens of {bot} carry the name ann.',
       outcome:
-        '{bot} uses up the limit of ann, so she is refused. Failed: {#total.before with the user limit last}, {#total with it earlier}.',
+        '{bot} uses up ann’s rate limit, so she is rejected. Failed: {#total.before with the user limit last}, {#total with it earlier}.',
     },
   },
 };

@@ -10,7 +10,7 @@ const takes =
   (own: number, others: number, how: string): Claims[string] =>
   (run, other) => ({
     held: sqlPerAnswer(run) === own && sqlPerAnswer(other) === others,
-    says: `An answer took ${sqlPerAnswer(run)} SQL queries, and ${sqlPerAnswer(other)} ${how}.`,
+    says: `A response took ${sqlPerAnswer(run)} SQL queries, and ${sqlPerAnswer(other)} ${how}.`,
   });
 
 /** @param how the setting of the other run */
@@ -21,7 +21,7 @@ const answersWrongly =
     const errors = run.count('errorsPerSec');
     return {
       held: !run.held('each-gets-its-own') && other.held('each-gets-its-own') && errors === 0,
-      says: `${own} answers were wrong, and ${errors} requests failed. ${how} ${others} were wrong.`,
+      says: `${own} responses were wrong, and ${errors} requests failed. ${how} ${others} were wrong.`,
     };
   };
 
@@ -51,7 +51,7 @@ export const claims: Claims = {
     const refused = other.count('api.overLimit');
     return {
       held: run.count('api.overLimit') === 0 && refused > 20 && own > 10 * others,
-      says: `Behind the aliases the profile page took ${millis(own)}. The node limit refused ${refused} queries, and the profile page took ${millis(others)}.`,
+      says: `Behind the aliases the profile page took ${millis(own)}. The node limit rejected ${refused} queries, and the profile page took ${millis(others)}.`,
     };
   },
 };

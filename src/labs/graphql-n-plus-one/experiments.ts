@@ -16,7 +16,8 @@ export const experiments: readonly Experiment[] = [
     id: 'slow-database',
     title: 'A slow database',
     expect:
-      'The SQL queries of the feed fill the pool. The feed fails, and the profile page waits behind it. With batching nothing fails.',
+      'The SQL queries of the feed exhaust the connection pool. The feed fails, and the profile page queues ' +
+'behind it. With batching nothing fails.',
     inputs: ['3s slow db 5'],
     beside: { title: 'with batching', knobs: BATCHING },
     untilSec: 15,
@@ -26,7 +27,7 @@ export const experiments: readonly Experiment[] = [
     id: 'larger-pool',
     title: 'More connections',
     expect:
-      'With 30 connections instead of 5 the feed is faster, but not six times: its SQL queries now wait in the database.',
+      'With 30 connections instead of 5 the feed is faster, but not six times: its SQL queries now queue in the database.',
     knobs: { 'api.connections': 30 },
     beside: { title: '5 connections', knobs: { 'api.connections': 5 } },
     untilSec: 8,
@@ -36,7 +37,7 @@ export const experiments: readonly Experiment[] = [
     id: 'same-authors',
     title: 'Twelve posts, four authors',
     expect:
-      'Without batching, a cache for each request loads every author once: 1 + 4 SQL queries instead of 1 + 12.',
+      'Without batching, a per-request cache loads every author once: 1 + 4 SQL queries instead of 1 + 12.',
     knobs: { 'api.query': 'authors' },
     beside: { title: 'without a cache', knobs: { 'api.caches': false } },
     untilSec: 8,
@@ -66,7 +67,7 @@ export const experiments: readonly Experiment[] = [
     id: 'aliases',
     title: 'A hundred aliases',
     expect:
-      'A query with 100 aliases is only two levels deep, so the depth limit lets it fill the pool. A node limit of 1,000 refuses it before its first SQL query.',
+      'A query with 100 aliases is only two levels deep, so the depth limit lets it exhaust the pool. A node limit of 1,000 rejects it before its first SQL query.',
     knobs: { ...BATCHING, 'api.query': 'aliases', 'api.depthLimit': 2, 'api.nodeLimit': 5000 },
     beside: { title: 'at most 1,000 nodes', knobs: { 'api.nodeLimit': 1000 } },
     untilSec: 8,

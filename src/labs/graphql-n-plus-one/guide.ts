@@ -10,7 +10,7 @@ export const guide: Guide = {
       run: {},
       atSec: 10,
       caption: 'One GraphQL query of the feed page takes 41 SQL queries.',
-      text: 'api asks db for 10 users, then for the posts of each user, then for the comments of each post.',
+      text: 'api queries db for 10 users, then for the posts of each user, then for the comments of each post.',
       task: { says: 'Make db five times slower.', does: 'slow db 5' },
       pace: 0.05,
       shows: [{ metric: 'api.sqlPerAnswer', stat: 'mean', atLeast: 41, atMost: 41 }],
@@ -18,11 +18,11 @@ export const guide: Guide = {
     {
       atSec: 10.2,
       caption: 'db is slow now. The profile page needs only one SQL query.',
-      text: 'With its way to db and back, that query now takes 60 ms.',
+      text: 'With the round trip to db, that query now takes 60 ms.',
       look: { views: ['topology'], nodes: ['profile'] },
       pace: 2,
       question: {
-        asks: 'How long will api need for the profile page?',
+        asks: 'What is the latency of the profile page?',
         answers: [
           { text: 'About 60 ms', when: [{ metric: 'api.smallMs', stat: 'mean', fromSec: 15, atMost: 100 }] },
           { text: 'Much longer', when: [{ metric: 'api.smallMs', stat: 'mean', fromSec: 15, atLeast: 200 }] },
@@ -32,8 +32,8 @@ export const guide: Guide = {
     },
     {
       atSec: 22,
-      caption: 'The feed fails, and the profile page waits behind it for about 500 ms.',
-      text: 'Both share 5 connections to db, and the SQL queries of the feed keep all of them busy.',
+      caption: 'The feed fails, and the profile page queues behind it for about 500 ms.',
+      text: 'Both share a pool of 5 connections to db, and the SQL queries of the feed keep all of them busy.',
       look: { views: ['topology'], chart: 'times' },
       task: { says: 'Switch Batching on.', does: 'set api.batches true' },
       pace: 2,
@@ -45,7 +45,7 @@ export const guide: Guide = {
     {
       atSec: 36,
       caption: 'Now the feed takes 3 SQL queries. db is still slow, and nothing fails.',
-      text: 'A loader collects the keys of a round, and asks for all of them at once.',
+      text: 'A loader collects the keys of a round, and fetches them all in one query.',
       shows: [
         { metric: 'api.sqlPerAnswer', stat: 'mean', fromSec: 26, atLeast: 3, atMost: 3 },
         { metric: 'errorsPerSec', stat: 'count', fromSec: 26, atMost: 0 },
@@ -55,7 +55,7 @@ export const guide: Guide = {
       run: { knobs: { 'api.batches': true, 'api.trustsOrder': true } },
       atSec: 10,
       caption: 'We start again, with a careless loader. Comments go to the wrong posts.',
-      text: 'The price of batching: db returns the rows in its own order, and the loader must sort them by key.',
+      text: 'The trade-off of batching: db returns the rows in its own order, and the loader must sort them by key.',
       shows: [{ promise: 'each-gets-its-own', held: false }],
     },
   ],

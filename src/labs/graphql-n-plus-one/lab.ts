@@ -3,7 +3,7 @@ import { experiments } from './experiments';
 
 export const lab: Lab = {
   invitation: {
-    is: 'The feed page sends one GraphQL query, and api makes 41 SQL queries of it.',
+    is: 'The feed page sends one GraphQL query, and api turns it into 41 SQL queries.',
     try: 'Slow db down and see what happens to the profile page, which needs only one.',
   },
   firstBreak: 'slow db 5',
@@ -42,7 +42,7 @@ export const lab: Lab = {
   knobs: [
     { target: 'api.batches', section: 'Loaders' },
     { target: 'api.caches', section: 'Loaders' },
-    { target: 'api.query', title: 'Query of the feed', section: 'Query' },
+    { target: 'api.query', title: 'Feed query', section: 'Query' },
     { target: 'api.users', section: 'Query' },
     { target: 'api.depthLimit', section: 'Limits' },
     { target: 'api.nodeLimit', section: 'Limits' },
@@ -50,8 +50,8 @@ export const lab: Lab = {
     { target: 'api.trustsOrder', section: 'Mistakes' },
     { target: 'api.keepsLoaders', section: 'Mistakes' },
     { target: 'api.connections', section: 'Database' },
-    { target: 'db.workers', title: 'Workers of the database', range: [1, 100], section: 'Database' },
-    { target: 'db.serviceTimeMs', title: 'Time of an SQL query', range: [1, 200], section: 'Database' },
+    { target: 'db.workers', title: 'Database workers', range: [1, 100], section: 'Database' },
+    { target: 'db.serviceTimeMs', title: 'SQL query time', range: [1, 200], section: 'Database' },
     { target: 'feed.ratePerSec', title: 'Feed requests', range: [0, 100], section: 'Traffic' },
     { target: 'profile.ratePerSec', title: 'Profile requests', range: [0, 100], section: 'Traffic' },
   ],
@@ -60,7 +60,7 @@ export const lab: Lab = {
     {
       id: 'dataloader',
       title: 'DataLoader',
-      help: 'Batching and a cache for each request, as DataLoader has them by default.',
+      help: 'Batching and a per-request cache, as DataLoader has them by default.',
       knobs: { 'api.batches': true, 'api.caches': true },
     },
     {
@@ -75,7 +75,7 @@ export const lab: Lab = {
       id: 'sql',
       title: 'SQL queries',
       unit: '/s',
-      help: 'SQL queries that api sends, beside the GraphQL requests that it gets.',
+      help: 'SQL queries that api sends, and the GraphQL requests that it receives.',
       series: [
         { label: 'SQL queries', metric: 'api.sqlQueries', stat: 'rate', colour: 'calm' },
         { label: 'requests', metric: 'api.requests.arrived', stat: 'rate', colour: 'muted' },
@@ -83,16 +83,16 @@ export const lab: Lab = {
     },
     {
       id: 'waiting',
-      title: 'SQL queries waiting',
+      title: 'SQL queries queued',
       unit: 'queries',
-      help: 'SQL queries that wait in api for a free connection.',
-      series: [{ label: 'waiting', metric: 'api.waiting', stat: 'mean', colour: 'warn' }],
+      help: 'SQL queries queued in api for a free connection.',
+      series: [{ label: 'queued', metric: 'api.waiting', stat: 'mean', colour: 'warn' }],
     },
     {
       id: 'times',
-      title: 'Time of each page',
+      title: 'Latency by page',
       unit: 'ms',
-      help: 'Mean time that api needs to answer the feed page and the profile page.',
+      help: 'Mean server latency of the feed page and the profile page.',
       series: [
         { label: 'feed', metric: 'api.mainMs', stat: 'mean', overSec: 2, colour: 'warn' },
         { label: 'profile', metric: 'api.smallMs', stat: 'mean', overSec: 2, colour: 'calm' },
@@ -100,11 +100,11 @@ export const lab: Lab = {
     },
     {
       id: 'trouble',
-      title: 'Wrong and refused',
+      title: 'Wrong and rejected',
       unit: '/s',
-      help: 'Answers with rows that belong elsewhere, and queries that were over a limit.',
+      help: 'Responses with rows that belong elsewhere, and queries that were over a limit.',
       series: [
-        { label: 'wrong answers', metric: 'api.wrongAnswers', stat: 'rate', colour: 'bad' },
+        { label: 'wrong responses', metric: 'api.wrongAnswers', stat: 'rate', colour: 'bad' },
         { label: 'over a limit', metric: 'api.overLimit', stat: 'rate', colour: 'warn' },
       ],
     },

@@ -3,7 +3,7 @@ import type { FixLesson } from '../../scenario/lesson';
 export const lesson: FixLesson = {
   opening: { 'profile.ratePerSec': 0 },
   invitation: {
-    is: 'A page sends one GraphQL query, and api makes 41 SQL queries of it.',
+    is: 'A page sends one GraphQL query, and api turns it into 41 SQL queries.',
     try: 'Slow db down.',
   },
   broken: { 'each-gets-its-own': 'A page got the wrong rows' },
@@ -20,29 +20,29 @@ export const lesson: FixLesson = {
   },
   impact: { says: 'pages failed', metric: 'errorsPerSec', stat: 'count' },
   cure: {
-    button: 'Batch the loads',
+    button: 'Batch the queries',
     knobs: { 'api.batches': true },
-    setting: 'batches',
+    setting: 'batching',
     words: {
-      now: 'with them',
+      now: 'with it',
       during:
-        'Same slow {db}, but one query loads all rows of a level. Pages failed: {#total.before without batches}, {#total with them}.',
+        'Same slow {db}, but one query loads all rows of a level. Pages failed: {#total.before without batching}, {#total with it}.',
       outcome:
-        'One query now loads all rows of a level, so {db} keeps up. Pages failed: {#total.before without batches}, {#total with them}.',
+        'One query now loads all rows of a level, so {db} keeps up. Pages failed: {#total.before without batching}, {#total with it}.',
     },
   },
   price: {
     isDamage: true,
-    button: 'Trust the order of the rows',
+    button: 'Trust the row order',
     inputs: ['0s set api.trustsOrder true'],
     figure: { says: 'wrong pages', metric: 'api.wrongAnswers', stat: 'count' },
     words: {
       breaks: 'each-gets-its-own',
       trouble: 'api trusts the order',
-      now: 'with them',
+      now: 'with it',
       during: '{api} now matches the rows of a batch by their order. Wrong pages so far: {#total}.',
       outcome:
-        'The price is a new bug: rows come in another order, and {api} mixes them up. Wrong pages: {#total.before without batches}, {#total with them}.',
+        'Trade-off: rows come in another order, and {api} mixes them up. Wrong pages: {#total.before without batching}, {#total with it}.',
     },
   },
 };

@@ -4,7 +4,7 @@ const YEAR_SEC = 365 * 86_400;
 
 export const capacity: Capacity = {
   scale: 'scale',
-  note: 'The paper counts a warm standby. A server works on one request at a time. Prices are round guesses.',
+  note: 'The estimate assumes a warm standby. A server works on one request at a time. Prices are round guesses.',
   steps: [
     {
       title: 'Users',
@@ -17,45 +17,45 @@ export const capacity: Capacity = {
     {
       title: 'Requests',
       rows: [
-        { id: 'each', title: 'Requests/s of a user', is: 1 },
+        { id: 'each', title: 'Req/s per user', is: 1 },
         {
           id: 'requests',
-          title: 'Requests/s',
+          title: 'Req/s',
           is: { times: ['users', 'each'] },
           measured: { metric: 'requests.arrived', stat: 'rate' },
         },
-        { id: 'share', title: 'Share of writes', is: 0.3 },
+        { id: 'share', title: 'Write ratio', is: 0.3 },
         {
           id: 'writes',
           title: 'Writes/s',
           is: { times: ['requests', 'share'] },
           measured: { metric: ['east.writes', 'west.writes'], stat: 'rate' },
         },
-        { id: 'lagSec', title: 'Seconds between copies', is: 1 },
+        { id: 'lagSec', title: 'Replication interval (s)', is: 1 },
         { id: 'atRisk', title: 'Writes a crash can lose', is: { times: ['writes', 'lagSec'] } },
       ],
     },
     {
       title: 'Machines',
       rows: [
-        { id: 'requestSec', title: 'Seconds for a request', is: 0.15 },
+        { id: 'requestSec', title: 'Service time (s)', is: 0.15 },
         {
           id: 'busy',
           title: 'Busy servers',
           is: { times: ['requests', 'requestSec'] },
           measured: { metric: ['east.busyServers', 'west.busyServers'], stat: 'mean' },
         },
-        { id: 'load', title: 'Load of one region alone', is: 0.75 },
-        { id: 'full', title: 'Servers of a full region', is: { times: ['busy'], over: ['load'] } },
-        { id: 'size', title: 'Size of the standby', is: 0.5 },
-        { id: 'standby', title: 'Servers of the standby', is: { times: ['full', 'size'] } },
+        { id: 'load', title: 'Utilisation of one region', is: 0.75 },
+        { id: 'full', title: 'Servers per full region', is: { times: ['busy'], over: ['load'] } },
+        { id: 'size', title: 'Standby size', is: 0.5 },
+        { id: 'standby', title: 'Standby servers', is: { times: ['full', 'size'] } },
         {
           id: 'servers',
           title: 'Running servers',
           is: { sum: ['full', 'standby'] },
           measured: { metric: ['east.runningServers', 'west.runningServers'], stat: 'mean' },
         },
-        { id: 'perMachine', title: 'Servers on a machine', is: 32 },
+        { id: 'perMachine', title: 'Servers per machine', is: 32 },
         {
           id: 'machines',
           title: 'Machines',
@@ -66,7 +66,7 @@ export const capacity: Capacity = {
     {
       title: 'Storage',
       rows: [
-        { id: 'bytes', title: 'Bytes of a write', is: 500 },
+        { id: 'bytes', title: 'Bytes per write', is: 500 },
         {
           id: 'yearTb',
           title: 'TB written a year',
@@ -77,13 +77,13 @@ export const capacity: Capacity = {
       ],
     },
     {
-      title: 'Money a month',
+      title: 'Monthly cost',
       rows: [
-        { id: 'machinePrice', title: '$ for a machine', is: 1000 },
-        { id: 'diskPrice', title: '$ for a TB', is: 100 },
+        { id: 'machinePrice', title: '$ per machine', is: 1000 },
+        { id: 'diskPrice', title: '$ per TB', is: 100 },
         { id: 'machineCost', title: '$ for machines', is: { times: ['machines', 'machinePrice'] } },
         { id: 'diskCost', title: '$ for storage', is: { times: ['storedTb', 'diskPrice'] } },
-        { id: 'cost', title: '$ in all', is: { sum: ['machineCost', 'diskCost'] } },
+        { id: 'cost', title: '$ in total', is: { sum: ['machineCost', 'diskCost'] } },
       ],
     },
   ],

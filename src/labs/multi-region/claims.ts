@@ -44,7 +44,7 @@ export const claims: Claims = {
       !run.held('users-follow-the-name') &&
       run.count('errorsPerSec', 35) > 0 &&
       other.count('errorsPerSec', 35) === 0,
-    says: `At the end, ${whole(run.rate('errorsPerSec', 35))} requests a second still failed. When all users obey the TTL: ${whole(other.rate('errorsPerSec', 35))}.`,
+    says: `At the end, ${whole(run.rate('errorsPerSec', 35))} req/s still failed. When all users obey the TTL: ${whole(other.rate('errorsPerSec', 35))}.`,
   }),
   synchronous: (run, other) => {
     const moreMs = run.mean('writeMs', 0, 10) - other.mean('writeMs', 0, 10);
@@ -62,12 +62,12 @@ export const claims: Claims = {
     const refused = run.count('west.overloaded', 33) / run.count('requests.arrived', 33);
     return {
       held: Math.abs(before - 60) < 1 && Math.abs(after - 120) < 1 && Math.abs(refused - 1 / 6) < 0.01,
-      says: `The load of west rose from ${whole(before)} % to ${whole(after)} %, and it refused ${whole(100 * refused)} % of the requests.`,
+      says: `The utilisation of west rose from ${whole(before)} % to ${whole(after)} %, and it rejected ${whole(100 * refused)} % of the requests.`,
     };
   },
   github: (run, other) => ({
     held: hasForked(run) && !hasForked(other) && lost(run) > 5 * lost(other),
-    says: `east acknowledged ${whole(lost(run))} writes that west never got. When it obeys its lease: ${whole(lost(other))}.`,
+    says: `east acknowledged ${whole(lost(run))} writes that west never received. When it obeys its lease: ${whole(lost(other))}.`,
   }),
   'no-witness': (run, other) => ({
     held: hasForked(run) && lost(run) > 0 && !hasForked(other) && lost(other) === 0,
@@ -101,7 +101,7 @@ export const claims: Claims = {
     return {
       held:
         run.mean('west.deletedRows', 16, 17) > 0.8 * deleted && restored > 0 && missing > 0 && without === 0,
-      says: `Both regions deleted ${whole(deleted)} rows. The backup brought ${whole(restored)} back, and lacked the last write of ${whole(missing)}. The copy brought ${whole(without)} back.`,
+      says: `Both regions deleted ${whole(deleted)} rows. The backup brought ${whole(restored)} back, and lacked the last write of ${whole(missing)}. The replica brought ${whole(without)} back.`,
     };
   },
 };

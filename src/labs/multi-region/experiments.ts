@@ -6,7 +6,7 @@ export const experiments: readonly Experiment[] = [
   {
     id: 'region-lost',
     title: 'A region is lost',
-    expect: 'The last user reaches west within three check intervals, a timeout, the promotion and the TTL.',
+    expect: 'The last user reaches west within three health check intervals, a timeout, the promotion and the TTL.',
     inputs: CRASH,
     untilSec: 35,
     nodes: ['east', 'dns'],
@@ -25,7 +25,7 @@ export const experiments: readonly Experiment[] = [
   {
     id: 'ignored-ttl',
     title: 'Users who ignore the TTL',
-    expect: 'Users who never ask again stay at the lost region, long after all others have moved.',
+    expect: 'Users who never re-resolve DNS stay at the lost region, long after all others have moved.',
     knobs: { 'users.ignoreTtl': 3 },
     beside: { title: 'All obey the TTL', knobs: { 'users.ignoreTtl': 0 } },
     inputs: CRASH,
@@ -46,7 +46,7 @@ export const experiments: readonly Experiment[] = [
   {
     id: 'sixty-percent',
     title: 'Two regions at 60 %',
-    expect: 'The region that is left gets 120 % of what it can do, and refuses every sixth request.',
+    expect: 'The surviving region gets 120 % of its capacity, and rejects every sixth request.',
     knobs: { 'regions.readiness': 'activeActive', 'regions.servers': 5 },
     inputs: CRASH,
     untilSec: 45,
@@ -55,7 +55,7 @@ export const experiments: readonly Experiment[] = [
   {
     id: 'github',
     title: 'GitHub’s 43 seconds',
-    expect: 'When nothing stops east during a cut of 43 s, both coasts take writes, and the histories fork.',
+    expect: 'When nothing stops east during a partition of 43 s, both coasts accept writes, and the histories diverge.',
     knobs: { 'regions.ignoresLease': true },
     beside: { title: 'east obeys its lease', knobs: { 'regions.ignoresLease': false } },
     inputs: ['10s..53s partition east,east-users | west,west-users,dns,witness'],
@@ -65,8 +65,8 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'no-witness',
-    title: 'A cut without a witness',
-    expect: 'Without a witness, a cut between two healthy regions makes both take writes.',
+    title: 'A partition without a witness',
+    expect: 'Without a witness, a partition between two healthy regions makes both accept writes (split brain).',
     knobs: { 'regions.hasWitness': false },
     beside: { title: 'With a witness', knobs: { 'regions.hasWitness': true } },
     inputs: ['10s..22s cut east<->west'],
@@ -83,20 +83,20 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'last-writer-wins',
-    title: 'Both regions write during a cut',
+    title: 'Both regions write during a partition',
     expect:
-      'Last writer wins answers every write, and drops some without a word. A home region for each key drops none, and lets writes fail.',
+      'Last writer wins accepts every write, and silently drops some. A home region for each key drops none, and lets writes fail.',
     knobs: { 'regions.writesAt': 'nearest' },
-    beside: { title: 'A home for each key', knobs: { 'regions.writesAt': 'home' } },
+    beside: { title: 'A home region per key', knobs: { 'regions.writesAt': 'home' } },
     inputs: ['5s..20s cut east<->west'],
     untilSec: 25,
     nodes: ['east', 'west'],
   },
   {
     id: 'commit-wait',
-    title: 'Clocks that are off by 200 ms',
+    title: 'Clock skew of 200 ms',
     expect:
-      'A later write can get the earlier timestamp. A commit wait of 400 ms ends that, and adds 320 ms to the 80 ms of the copy.',
+      'A later write can get the earlier timestamp. A commit wait of 400 ms ends that, and adds 320 ms to the 80 ms of replication.',
     knobs: { 'regions.writesAt': 'home', 'regions.waitsFor': 'all', 'regions.clockErrorMs': 0 },
     beside: { title: 'With a commit wait', knobs: { 'regions.clockErrorMs': 200 } },
     inputs: ['2s skew east +200ms', '2s skew west -200ms'],
@@ -105,10 +105,10 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'deletion',
-    title: 'A copy is no backup',
+    title: 'A replica is not a backup',
     expect:
-      'A deletion reaches west within the lag. Only a backup brings rows back, without the writes after it.',
-    beside: { title: 'Only the copy', knobs: { 'regions.keepsBackups': false } },
+      'A deletion reaches west within the replication lag. Only a backup brings rows back, without the writes after it.',
+    beside: { title: 'Only the replica', knobs: { 'regions.keepsBackups': false } },
     inputs: ['14.5s do east deleteAll', '18s do east restore'],
     untilSec: 22,
     nodes: ['east'],

@@ -7,8 +7,8 @@ export const guide: Guide = {
     {
       run: {},
       atSec: 10.9,
-      caption: 'Region east is the primary: it takes all writes. west copies them once a second.',
-      text: 'west is a standby with half of its servers. dns checks both regions, and sends every fourth user to west.',
+      caption: 'Region east is the primary: it takes all writes. west replicates them once a second.',
+      text: 'west is a standby with half of its servers. dns health-checks both regions, and sends every fourth user to west.',
       look: { nodes: ['east'] },
       task: { says: 'Crash east.', does: 'crash east' },
       shows: [
@@ -19,11 +19,11 @@ export const guide: Guide = {
     },
     {
       atSec: 19.5,
-      caption: 'dns gives east up only after three failed checks. Now west takes over.',
-      text: 'A witness in a third place picks the new primary, so that there are never two.',
+      caption: 'dns marks east unhealthy only after three failed health checks. west takes over.',
+      text: 'A witness in a third site picks the new primary, so that there are never two.',
       look: { nodes: ['dns', 'west'] },
       question: {
-        asks: 'When dns sends all users to west, will all requests be answered at once?',
+        asks: 'When dns sends all users to west, will all requests succeed at once?',
         answers: [
           { text: 'Yes', when: [{ metric: 'errorsPerSec', stat: 'count', fromSec: 22, atMost: 0 }] },
           { text: 'No', when: [{ metric: 'errorsPerSec', stat: 'count', fromSec: 22, atLeast: 1 }] },
@@ -36,8 +36,8 @@ export const guide: Guide = {
     },
     {
       atSec: 23,
-      caption: 'dns now answers “west”, but users keep the old address for up to six seconds.',
-      text: 'This is the time to live (TTL) of an address. And west is still starting its other servers.',
+      caption: 'dns now returns “west”, but users cache the old address for up to six seconds.',
+      text: 'This is the time to live (TTL) of a DNS record. And west is still starting its other servers.',
       look: { nodes: ['dns'] },
       pace: 2,
       shows: [
@@ -58,15 +58,15 @@ export const guide: Guide = {
     {
       run: { knobs: { 'regions.waitsFor': 'all', 'regions.readiness': 'activeActive' } },
       atSec: 10.9,
-      caption: 'We start again. Now west runs all its servers, and each write waits for its copy.',
+      caption: 'We start again. Now west runs all its servers, and replication is synchronous.',
       pace: 3,
       task: { says: 'Crash east again.', does: 'crash east' },
       shows: [{ metric: 'west.runningServers', stat: 'now', atLeast: 8 }],
     },
     {
       atSec: 39,
-      caption: 'No write is lost, and west has enough servers. Checks and TTL still take time.',
-      text: 'The price: each write waited 80 ms for the other region, and most servers were idle.',
+      caption: 'No write is lost, and west has enough servers. Detection and TTL still take time.',
+      text: 'Trade-off: each write waited 80 ms for the other region, and most servers were idle.',
       shows: [
         { promise: 'primary-has-acknowledged-writes', held: true },
         { metric: 'west.overloaded', stat: 'count', atMost: 0 },

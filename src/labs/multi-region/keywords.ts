@@ -16,6 +16,7 @@ export const words: LabWords = {
     'commit wait',
     'route 53',
     'github',
+    'replication lag',
   ],
   products: [
     'route 53',

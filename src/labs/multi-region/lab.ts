@@ -44,7 +44,7 @@ const links: ScenarioLink[] = [
 
 export const lab: Lab = {
   invitation: {
-    is: 'Region east takes all writes. Standby west copies them, and dns sends it every fourth user.',
+    is: 'Region east takes all writes. Standby west replicates them, and dns sends it every fourth user.',
     try: 'Crash east and see how long it takes until west serves all users.',
   },
   firstBreak: 'crash east',
@@ -77,9 +77,9 @@ export const lab: Lab = {
     { target: 'regions.scaleUpMs', range: [0, 60_000], section: 'Regions' },
     { target: 'regions.warmUpMs', range: [0, 20_000], section: 'Regions' },
     { target: 'witness.leaseMs', range: [500, 20_000], section: 'Regions' },
-    { target: 'dns.ttlMs', range: [500, 60_000], section: 'Names' },
-    { target: 'dns.checkEveryMs', range: [500, 30_000], section: 'Names' },
-    { target: 'dns.failedChecks', section: 'Names' },
+    { target: 'dns.ttlMs', range: [500, 60_000], section: 'DNS' },
+    { target: 'dns.checkEveryMs', range: [500, 30_000], section: 'DNS' },
+    { target: 'dns.failedChecks', section: 'DNS' },
     { target: 'regions.writesAt', section: 'Data' },
     { target: 'regions.clockErrorMs', range: [0, 500], section: 'Data' },
     { target: 'regions.waitsFor', section: 'Data' },
@@ -109,16 +109,17 @@ export const lab: Lab = {
     },
     {
       id: 'load',
-      title: 'Load by region',
+      title: 'Utilisation by region',
       unit: '%',
-      help: 'Work that arrives at a region, in per cent of what its running servers can do.',
+      help: 'Work that arrives at a region, in per cent of the capacity of its running servers.',
       series: [{ label: '', metric: 'load', of: 'regions', stat: 'rate' }],
     },
     {
       id: 'writes',
       title: 'Writes by region',
       unit: '/s',
-      help: 'Writes that each region accepts itself. With a primary, two lines at the same time mean that the histories fork.',
+      help: 'Writes that each region accepts itself. With a primary, two lines at the same time mean that the ' +
+'histories diverge (split brain).',
       series: [{ label: '', metric: 'writes', of: 'regions', stat: 'rate' }],
     },
     {
@@ -137,7 +138,7 @@ export const lab: Lab = {
     },
     {
       id: 'write-time',
-      title: 'Time of a write',
+      title: 'Write latency',
       unit: 'ms',
       help: 'Time until a user has the acknowledgement of a write.',
       series: [{ label: 'mean', metric: 'writeMs', stat: 'mean' }],
@@ -177,8 +178,8 @@ export const lab: Lab = {
   ],
   experiments,
   code: [
-    { title: 'Readiness', file: 'patterns/regions/readiness.ts' },
-    { title: 'The name service', file: 'nodes/replication/name-service/index.ts' },
+    { title: 'Standby mode', file: 'patterns/regions/readiness.ts' },
+    { title: 'DNS', file: 'nodes/replication/name-service/index.ts' },
     { title: 'A region', file: 'nodes/replication/region/index.ts' },
     { title: 'Writes in all regions', file: 'patterns/regions/writers.ts' },
     { title: 'Backups', file: 'patterns/regions/backups.ts' },

@@ -2,20 +2,20 @@ import type { FixLesson } from '../../scenario/lesson';
 
 export const lesson: FixLesson = {
   invitation: {
-    is: 'Region east takes all writes. Standby west copies them, and dns sends it every fourth user.',
+    is: 'Region east takes all writes. Standby west replicates them, and dns sends it every fourth user.',
     try: 'Lose the east, and see how long its users wait.',
   },
   figures: { lost: { says: 'writes lost', metric: 'lostWrites', stat: 'count' } },
-  broken: { 'primary-has-acknowledged-writes': 'A write was lost before it was copied' },
+  broken: { 'primary-has-acknowledged-writes': 'A write was lost before it was replicated' },
   break: {
     button: 'Lose the east',
     inputs: ['0s crash east'],
     words: {
       trouble: 'east is lost',
       during:
-        '{east} is lost. {dns} must notice it, {west} must take over, and users must ask anew: {#total request|requests} failed so far.',
+        '{east} is lost. {dns} must notice it, {west} must take over, and users must re-resolve: {#total request|requests} failed so far.',
       outcome:
-        '{east} is lost. {dns} notices it late, and users keep the old address: {#total requests} failed.',
+        '{east} is lost. {dns} detects it late, and users cache the old address: {#total requests} failed.',
     },
   },
   impact: {
@@ -26,7 +26,7 @@ export const lesson: FixLesson = {
     toSec: 8,
   },
   cure: {
-    button: 'Keep both regions live, switch fast',
+    button: 'Go active-active, fail over fast',
     knobs: { 'regions.readiness': 'activeActive', 'dns.ttlMs': 1000, 'dns.checkEveryMs': 500 },
     setting: 'fast failover',
     words: {
@@ -34,23 +34,23 @@ export const lesson: FixLesson = {
       before: 'with slow failover',
       now: 'with fast',
       during:
-        'Same loss, but {dns} probes often and {west} is live. Failed: {#total.before with slow failover}, {#total with fast}.',
+        'Same loss, but {dns} checks often and {west} is active. Failed: {#total.before with slow failover}, {#total with fast}.',
       outcome:
-        '{west} is live and takes over sooner, with {#lost confirmed write|confirmed writes} lost. Requests failed: {#total.before with slow failover}, {#total with fast}.',
+        '{west} is active and takes over sooner, with {#lost acked write|acked writes} lost. Requests failed: {#total.before with slow failover}, {#total with fast}.',
     },
   },
   price: {
-    button: 'What does it cost?',
+    button: 'Show the trade-off',
     inputs: [],
     figure: { says: 'servers run in west', metric: 'west.runningServers', stat: 'last' },
     chart: { says: 'busy and spare servers in west' },
     words: {
       before: 'as a standby',
-      now: 'when live',
+      now: 'when active',
       during:
-        'Nothing is broken now, and both regions are live. Servers that run in {west}: {#figure.before as a standby}, {#figure when live}.',
+        'Nothing is broken now, and both regions are active. Servers that run in {west}: {#figure.before as a standby}, {#figure when active}.',
       outcome:
-        'The price: each region pays for spares, in case the other fails. Busy and spare servers in {west}: {#figure.before as a standby}, {#figure when live}.',
+        'Trade-off: each region pays for spares, in case the other fails. Busy and spare servers in {west}: {#figure.before as a standby}, {#figure when active}.',
     },
   },
 };

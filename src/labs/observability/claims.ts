@@ -31,7 +31,7 @@ export const claims: Claims = {
     const spent = run.count('errorsPerSec', 60, firedSec) / budget;
     return {
       held: Math.abs(firedSec - 70) < 4 && Math.abs(endedSec - 84.5) < 1 && Math.abs(spent - 0.02) < 0.004,
-      says: `The alert fired after ${(firedSec - 60).toFixed(1)} s, when ${(spent * 100).toFixed(1)} % of the budget were spent. It ended ${(endedSec - 80).toFixed(1)} s after the errors.`,
+      says: `The alert fired after ${(firedSec - 60).toFixed(1)} s, when ${(spent * 100).toFixed(1)} % of the budget was spent. It resolved ${(endedSec - 80).toFixed(1)} s after the errors.`,
     };
   },
   'head-or-tail': (run, other) => {
@@ -65,14 +65,14 @@ export const claims: Claims = {
     const [cut, intact] = [run, other].map((view) => keptShares(view).all);
     return {
       held: cut === 2 && intact === 1,
-      says: `There were ${whole(cut)} traces for each request, and ${whole(intact)} when the context was passed on.`,
+      says: `There were ${whole(cut)} traces for each request, and ${whole(intact)} when the context was propagated.`,
     };
   },
   blind: (run, other) => {
     const [alerts, instead] = [run, other].map((view) => view.count('metrics.alerts'));
     return {
       held: alerts === 0 && instead > 0 && !run.held('alert-in-time') && other.held('alert-in-time'),
-      says: `${whole(run.count('errorsPerSec'))} requests failed, and ${whole(alerts)} alerts fired. With the last list one fired ${(other.lastSec('metrics.alerts') - 15).toFixed(1)} s after the crash of pay.`,
+      says: `${whole(run.count('errorsPerSec'))} requests failed, and ${whole(alerts)} alerts fired. With the last known targets, one fired ${(other.lastSec('metrics.alerts') - 15).toFixed(1)} s after the crash of pay.`,
     };
   },
 };

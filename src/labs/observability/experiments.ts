@@ -27,9 +27,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'burn-rate',
-    title: 'An alert on the burn rate',
+    title: 'A burn-rate alert',
     expect:
-      'From 60 s to 80 s one request in ten fails. The alert fires 6 to 14 s after the start, when 2 % of the month’s error budget are spent. It ends about 4 s after the errors.',
+      'From 60 s to 80 s one request in ten fails. The alert fires 6 to 14 s after the start, when 2 % of the month’s error budget is spent. It resolves about 4 s after the errors.',
     knobs: { 'clients.ratePerSec': 50 },
     inputs: ['60s set front.failureRatio 0.1', '80s set front.failureRatio 0'],
     untilSec: 90,
@@ -38,7 +38,7 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'head-or-tail',
-    title: 'Sampling at the head or at the tail',
+    title: 'Head or tail sampling',
     expect:
       'Head sampling keeps a tenth of all traces, and so about a tenth of the errors. Tail sampling keeps every error, and a tenth of the rest.',
     knobs: { ...ERRORS, 'front.sampleRatio': 0.1 },
@@ -64,7 +64,7 @@ export const experiments: readonly Experiment[] = [
     id: 'omission',
     title: 'Coordinated omission',
     expect:
-      'The service front answers alone, and pauses once for 10 s. A load test that waits for each answer reports its usual 0.1 s as the p99. Clients that keep sending 100 requests a second see more than 9 s.',
+      'The service front runs alone, and pauses once for 10 s. A closed-loop load test that waits for each response reports its usual 0.1 s as the p99. Clients that keep sending 100 req/s see more than 9 s.',
     knobs: {
       ...BARE_FRONT,
       'clients.mode': 'closed',
@@ -85,10 +85,10 @@ export const experiments: readonly Experiment[] = [
     id: 'cut-traces',
     title: 'A service drops the context',
     expect:
-      'The service catalog calls stock without the header traceparent. So stock begins a trace of its own, and every request leaves two traces instead of one.',
+      'The service catalog calls stock without the traceparent header. So stock begins a trace of its own, and every request leaves two traces instead of one.',
     knobs: { 'catalog.dropsContext': true },
     inputs: ['15s spike clients 0x 10s'],
-    beside: { title: 'passes it on', knobs: { 'catalog.dropsContext': false } },
+    beside: { title: 'propagates it', knobs: { 'catalog.dropsContext': false } },
     untilSec: 17,
     nodes: ['catalog'],
   },

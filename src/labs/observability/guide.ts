@@ -2,7 +2,7 @@ import type { Guide } from '../../scenario/guide';
 
 export const guide: Guide = {
   id: 'tour',
-  title: 'That something is wrong, and where',
+  title: 'Detect a problem, then locate it',
   stops: [
     {
       atSec: 12,
@@ -24,7 +24,7 @@ export const guide: Guide = {
       look: { views: ['waterfall'], nodes: ['pay'] },
       pace: 2,
       question: {
-        asks: 'Which of the two rises much?',
+        asks: 'Which of the two rises sharply?',
         answers: [
           { text: 'Both', when: [{ metric: 'metrics.p50Ms', stat: 'now', atLeast: 600 }] },
           {
@@ -41,7 +41,7 @@ export const guide: Guide = {
     },
     {
       atSec: 23,
-      caption: 'p99 says that something is slow. Its trace says who: pay.',
+      caption: 'p99 says that something is slow. Its trace says where: pay.',
       text: 'Most requests do not need pay, so p50 stays. Click the amber row to read its span.',
       look: { views: ['waterfall'] },
       shows: [
@@ -53,7 +53,7 @@ export const guide: Guide = {
       run: { inputs: ['10s crash pay'] },
       atSec: 21,
       caption: 'We start again and crash pay. Orders fail, and an alert fires.',
-      text: 'One request in a thousand may fail: the error budget. The alert says how many times more do.',
+      text: 'One request in a thousand may fail: the error budget. The burn rate says how many times more do.',
       look: { views: ['waterfall'], nodes: ['pay'] },
       shows: [
         { metric: 'metrics.burnAlerts', stat: 'count', atLeast: 1 },
@@ -67,7 +67,7 @@ export const guide: Guide = {
       },
       atSec: 21,
       caption: 'We start again. The same orders fail, but no alert fires.',
-      text: 'This monitoring finds the services in a registry, which crashed first. So it asks nobody. Roblox was blind in this way in 2021.',
+      text: 'This monitoring discovers its targets in a registry, which crashed first. So it scrapes nothing. Roblox was blind in this way in 2021.',
       look: { views: ['waterfall'] },
       shows: [
         { metric: 'errorsPerSec', stat: 'count', atLeast: 10 },

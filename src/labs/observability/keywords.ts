@@ -18,6 +18,8 @@ export const words: LabWords = {
     'alert',
     'coordinated omission',
     'monitoring',
+    'tail sampling',
+    'head sampling',
   ],
   products: [
     'opentelemetry',

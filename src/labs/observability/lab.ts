@@ -33,7 +33,7 @@ const link = (a: string, b: string): ScenarioLink => ({ between: [a, b], latency
 
 export const lab: Lab = {
   invitation: {
-    is: 'Requests pass up to six services. A trace shows where one request has spent its time.',
+    is: 'Requests pass through up to six services. A trace shows where one request has spent its time.',
     try: 'Make pay slow, and see where the traces of orders spend their time.',
   },
   firstBreak: 'slow pay 10',
@@ -73,9 +73,9 @@ export const lab: Lab = {
     ],
   },
   knobs: [
-    { target: 'pay.failureRatio', title: 'Failures of pay', section: 'Services' },
-    { target: 'pay.serviceTimeMs', title: 'Time of pay', range: [1, 5000], section: 'Services' },
-    { target: 'front.failureRatio', title: 'Failures of front', section: 'Services' },
+    { target: 'pay.failureRatio', title: 'pay error rate', section: 'Services' },
+    { target: 'pay.serviceTimeMs', title: 'pay service time', range: [1, 5000], section: 'Services' },
+    { target: 'front.failureRatio', title: 'front error rate', section: 'Services' },
     { target: 'front.sampleRatio', section: 'Traces' },
     { target: 'collector.samplesTail', section: 'Traces' },
     { target: 'collector.waitMs', range: [50, 30_000], section: 'Traces' },
@@ -112,26 +112,26 @@ export const lab: Lab = {
       id: 'burn',
       title: 'Burn rate',
       unit: '×',
-      help: 'Errors of front as a multiple of its error budget. The alert fires while both windows are above the limit.',
+      help: 'The error rate of front as a multiple of its error budget. The alert fires while both windows are above the threshold.',
       series: [
         { label: 'long window', metric: 'metrics.burnRate', stat: 'last', colour: 'bad' },
         { label: 'short window', metric: 'metrics.shortBurnRate', stat: 'last', colour: 'warn' },
-        { label: 'limit', metric: 'metrics.burnLimit', stat: 'last', colour: 'muted' },
+        { label: 'threshold', metric: 'metrics.burnLimit', stat: 'last', colour: 'muted' },
       ],
     },
     {
       id: 'alerts',
       title: 'Alerts',
       unit: '',
-      help: 'Alerts that fire: on the burn rate, and on missing data.',
+      help: 'Firing alerts: on the burn rate, and on missing data.',
       top: 2,
       series: [{ label: 'firing', metric: 'metrics.firing', stat: 'highest', colour: 'bad' }],
     },
     {
       id: 'percentiles',
-      title: 'Percentiles of front',
+      title: 'Latency percentiles of front',
       unit: 'ms',
-      help: 'What the metrics store estimates from the buckets of 10 s, beside the times that the simulator has measured.',
+      help: 'What the metrics store estimates from 10 s of histogram buckets, beside the latencies that the simulator has measured.',
       series: [
         { label: 'p50 from buckets', metric: 'metrics.p50Ms', stat: 'last', colour: 'calm' },
         { label: 'p50', metric: 'front.responseTimeMs', stat: 'p50', colour: 'muted' },
@@ -166,7 +166,7 @@ export const lab: Lab = {
   code: [
     { title: 'Trace context', file: 'patterns/telemetry/context.ts' },
     { title: 'Spans and sampling', file: 'patterns/telemetry/spans.ts' },
-    { title: 'Buckets', file: 'patterns/telemetry/buckets.ts' },
+    { title: 'Histogram buckets', file: 'patterns/telemetry/buckets.ts' },
     { title: 'Burn rate', file: 'patterns/telemetry/burn-rate.ts' },
     { title: 'In a service', file: 'nodes/serving/service/telemetry.ts' },
   ],

@@ -21,7 +21,7 @@ export const lesson: FixLesson = {
   },
   impact: { says: 'errors without a trace', metric: '{front,collector}.untracedErrors', stat: 'count' },
   cure: {
-    button: 'Decide when the trace has ended',
+    button: 'Use tail sampling',
     knobs: { 'front.sampleRatio': 1, 'collector.samplesTail': true },
     setting: 'tail sampling',
     words: {
@@ -30,7 +30,7 @@ export const lesson: FixLesson = {
       during:
         'Now {collector} decides at the end of a trace. Errors without a trace: {#total.before with head sampling}, {#total now}.',
       outcome:
-        '{collector} chooses at the end, and keeps every error. Without a trace: {#total.before with head sampling}, {#total now}.',
+        '{collector} samples at the end, and keeps every error. Without a trace: {#total.before with head sampling}, {#total now}.',
     },
   },
   price: {
@@ -42,7 +42,7 @@ export const lesson: FixLesson = {
       during:
         'Nothing fails, but traffic grows. Traces in memory: {#total.before with head sampling}, {#total with tail sampling}.',
       outcome:
-        'The price: {collector} must hold every trace until it ends. In memory: {#total.before with head sampling}, {#total now}.',
+        'Trade-off: {collector} must buffer every trace until it ends. In memory: {#total.before with head sampling}, {#total now}.',
     },
   },
 };

@@ -1,6 +1,6 @@
 /** What the player of an outage and its story page both say. */
 
-export const STOP_NAMES = ['Calm', 'The trigger', 'Does it recover?', 'You are on call', 'What they did'];
+export const STOP_NAMES = ['Healthy', 'The trigger', 'Does it recover?', 'You are on call', 'What they did'];
 
 export const A_MODEL = 'A model of the mechanism. Its sizes are made up.';
 

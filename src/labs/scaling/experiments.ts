@@ -37,7 +37,7 @@ export const experiments: readonly Experiment[] = [
     id: 'kill-each',
     title: 'Crash one server of each system',
     expect:
-      'Without the big server its system gives no answers. Without s2 the other three small servers answer all requests, and errors end within 4 s.',
+      'Without the big server its system serves nothing. Without s2 the other three small servers serve all requests, and errors end within 4 s.',
     inputs: ['6s crash big', '6s crash s2'],
     untilSec: 18,
     nodes: ['big', 's2'],
@@ -46,7 +46,7 @@ export const experiments: readonly Experiment[] = [
     id: 'a-quarter-less',
     title: 'Crash one server under full load',
     expect:
-      'The traffic is higher than either system can serve. The crash of one of four small servers costs a quarter of the answers. The crash of the big server costs all of them.',
+      'The traffic is higher than either system can serve. The crash of one of four small servers costs a quarter of the throughput. The crash of the big server costs all of it.',
     knobs: {
       'clients.ratePerSec': 48,
       'servers.queueCapacity': 4,
@@ -86,7 +86,7 @@ export const experiments: readonly Experiment[] = [
     id: 'store-down',
     title: 'A shared dependency',
     expect:
-      'While the session store is down, neither system answers any request. With sessions in memory its crash has no effect.',
+      'While the session store is down, neither system serves any request. With sessions in memory its crash has no effect.',
     inputs: ['5s..10s crash sessions'],
     beside: { title: 'in memory', knobs: STATEFUL },
     untilSec: 20,
@@ -96,7 +96,7 @@ export const experiments: readonly Experiment[] = [
     id: 'faster-or-more',
     title: 'One fast server or four slow ones',
     expect:
-      'At 80 % load, one server of speed four answers sooner than four servers with one shared queue. Four servers with a queue each take more than twice as long as those.',
+      'At 80 % utilisation, one server of speed four has lower latency than four servers with one shared queue. Four servers with a queue each take more than twice as long as those.',
     knobs: { ...THEORY, 'clients.ratePerSec': 25.6, 'lb.atOnce': 1 },
     beside: { title: 'one queue per server', knobs: { 'lb.atOnce': 0, 'lb.strategy': 'random' } },
     untilSec: 240,
@@ -127,7 +127,7 @@ export const experiments: readonly Experiment[] = [
     id: 'cool-down',
     title: 'No cool-down',
     expect:
-      'Without a cool-down the autoscaler decides by outdated measurements. Under steady traffic it keeps adding and removing servers, at least three times as often as with a cool-down of 16 s.',
+      'Without a cool-down the autoscaler acts on stale metrics. Under steady traffic it keeps adding and removing servers, at least three times as often as with a cool-down of 16 s.',
     knobs: {
       'clients.ratePerSec': 24,
       'autoscaler.min': 1,
@@ -143,7 +143,7 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'quick-to-come',
-    title: 'Add quickly, remove slowly',
+    title: 'Scale out fast, scale in slowly',
     expect:
       'Traffic grows in two steps. With one cool-down of 30 s for both directions, the second step has to wait for it. With a wait of 4 s before adding, errors fall by more than half.',
     knobs: {
@@ -183,7 +183,8 @@ export const experiments: readonly Experiment[] = [
     id: 'no-barrier',
     title: 'Skip the barrier between phases',
     expect:
-      'All parts of the job are given out at once. It ends sooner than the law allows, because some parts start without the results that they need.',
+      'All tasks of the job are dispatched at once. It ends sooner than the scalability law allows, because ' +
+'some tasks start without the results that they need.',
     knobs: { ...JOB_ALONE, 'lb.atOnce': 1, 'job.skipsBarrier': true },
     inputs: ['1s do job run'],
     beside: { title: 'with the barrier', knobs: { 'job.skipsBarrier': false } },

@@ -8,7 +8,7 @@ export const guide: Guide = {
       run: { inputs: ['10.1s crash s2'] },
       atSec: 10,
       caption: 'One big server and four small ones get the same requests.',
-      text: 'Buying a bigger machine is scaling up. Adding machines is scaling out. The big one answers faster.',
+      text: 'Buying a bigger machine is scaling up. Adding machines is scaling out. The big one has lower latency.',
       look: { views: ['topology'], chart: 'response-time' },
       pace: 0.05,
       task: { says: 'Crash big. To compare, we crash the small s2 too.', does: 'crash big' },
@@ -22,7 +22,7 @@ export const guide: Guide = {
       caption: 'Each system has lost one machine.',
       look: { views: ['topology'], nodes: ['big', 's2'], cards: ['clients', 'big', 'lb', 'servers'] },
       question: {
-        asks: 'After a few seconds, how many requests do the small servers answer?',
+        asks: 'After a few seconds, how many requests do the small servers serve?',
         answers: [
           { text: 'None', when: [{ metric: 'clients.answers', stat: 'count', fromSec: 15, atMost: 0 }] },
           {
@@ -49,7 +49,7 @@ export const guide: Guide = {
     {
       atSec: 20,
       caption: 'The other small servers took over. Nothing can take over for big.',
-      text: 'This works because logins are kept in a shared store, so any server can serve any client.',
+      text: 'This works because sessions are kept in a shared store, so any server can serve any client.',
       look: { views: ['topology'], chart: 'answers' },
       shows: [
         { metric: 'clients.errors', stat: 'count', fromSec: 15, atMost: 0 },
@@ -67,7 +67,7 @@ export const guide: Guide = {
         },
       },
       atSec: 12,
-      caption: 'We start again. Now each server keeps the logins of its clients in memory.',
+      caption: 'We start again. Now each server keeps the sessions of its clients in memory.',
       pace: 2,
       task: { says: 'Add a fifth small server, s5.', does: 'join s5' },
       shows: [{ metric: 'clients.sessionsLost', stat: 'count', atMost: 0 }],
@@ -75,7 +75,7 @@ export const guide: Guide = {
     {
       atSec: 28,
       caption: 'Nothing crashed, but 14 clients were logged out.',
-      text: 'lb sent them to s5, which did not know them. To scale out, first move the state out of the servers.',
+      text: 'lb sent them to s5, which lacked their sessions. To scale out, first move the state out of the servers.',
       look: { nodes: ['s5'], chart: 'trouble' },
       shows: [{ metric: 'clients.sessionsLost', stat: 'count', atMost: 14, atLeast: 14 }],
     },

@@ -14,6 +14,7 @@ export const words: LabWords = {
     'cost',
     "Amdahl's law",
     'universal scalability law',
+    'throughput',
   ],
   products: [
     'kubernetes hpa',

@@ -168,8 +168,8 @@ describe('figures of the story', BUSY, () => {
     };
     expect(lab.scenario.seed).toBe(7);
     expect(story).toContain(
-      `*Nobody is logged out* breaks at ${brokenSec('logged-out', 'sessions-kept')} with seed 7`,
+      `*Nobody is logged out* is violated at ${brokenSec('logged-out', 'sessions-kept')} with seed 7`,
     );
-    expect(story).toContain(`*Phases run in order* breaks at ${brokenSec('no-barrier', 'parts-in-order')}`);
+    expect(story).toContain(`*Phases run in order* is violated at ${brokenSec('no-barrier', 'parts-in-order')}`);
   });
 });

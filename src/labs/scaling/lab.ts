@@ -115,9 +115,9 @@ export const lab: Lab = {
     { target: 'clients.periodSec', section: 'Traffic' },
     { target: 'clients.clients', range: [1, 10_000], section: 'Traffic' },
     { target: 'clients.timeoutMs', section: 'Traffic' },
-    { target: 'big.speed', title: 'Speed of the big server', range: [1, 64], section: 'Servers' },
+    { target: 'big.speed', title: 'Big server speed', range: [1, 64], section: 'Servers' },
     { target: 'servers.present', title: 'Small servers', section: 'Servers' },
-    { target: 'servers.speed', title: 'Speed of a small server', range: [0.5, 16], section: 'Servers' },
+    { target: 'servers.speed', title: 'Small server speed', range: [0.5, 16], section: 'Servers' },
     { target: 'servers.serviceTimeMs', title: 'Service time, small', range: [1, 5000], section: 'Servers' },
     {
       target: 'big.serviceTimeMs',
@@ -150,13 +150,14 @@ export const lab: Lab = {
     {
       id: 'theory',
       title: 'One queue, as in the textbook',
-      help: 'Four small servers with one shared queue, and a server that is four times as fast, at 80 % load. Links have no delay, and queues have no limit.',
+      help: 'Four small servers with one shared queue, and a server that is four times as fast, at 80 % utilisation. Links have no delay, and queues have no limit.',
       knobs: { ...THEORY, 'clients.ratePerSec': 25.6, 'lb.atOnce': 1 },
     },
     {
       id: 'stateful',
       title: 'Sessions in memory',
-      help: 'Every server stores the sessions of its own clients, and each client always goes to the same server.',
+      help: 'Every server stores the sessions of its own clients, and each client always goes to the same server ' +
+'(sticky sessions).',
       knobs: STATEFUL,
     },
     {
@@ -178,7 +179,7 @@ export const lab: Lab = {
       id: 'response-time',
       title: 'p95 latency by system',
       unit: 'ms',
-      help: 'Time from a client’s request to its good answer, including links, queues and the read of the session. Both systems get the same requests.',
+      help: 'Time from a client’s request to its successful response, including links, queues and the read of the session. Both systems get the same requests.',
       scale: 'log',
       series: [
         { label: 'big', metric: 'clients.otherTimeMs', stat: 'p95', colour: 'warn' },
@@ -187,9 +188,9 @@ export const lab: Lab = {
     },
     {
       id: 'answers',
-      title: 'Good answers',
+      title: 'Throughput',
       unit: '/s',
-      help: 'Requests per second that each system answers well.',
+      help: 'Successful requests per second in each system.',
       series: [
         { label: 'big', metric: 'clients.otherAnswers', stat: 'rate', colour: 'warn' },
         { label: 'small', metric: 'clients.answers', stat: 'rate', colour: 'calm' },
@@ -199,7 +200,7 @@ export const lab: Lab = {
       id: 'trouble',
       title: 'Errors, lost sessions',
       unit: '/s',
-      help: 'Requests without a good answer, and clients that were logged in and lost their session.',
+      help: 'Failed requests, and clients that were logged in and lost their session.',
       series: [
         { label: 'errors, big', metric: 'clients.otherErrors', stat: 'rate', colour: 'warn' },
         { label: 'errors, small', metric: 'clients.errors', stat: 'rate', colour: 'calm' },
@@ -215,9 +216,9 @@ export const lab: Lab = {
       id: 'fleet',
       title: 'Small servers',
       unit: '',
-      help: 'Number of small servers that are present, and how many of them are busy.',
+      help: 'Number of small servers that are running, and how many of them are busy.',
       series: [
-        { label: 'present', metric: 'autoscaler.consumers', stat: 'last', colour: 'calm' },
+        { label: 'running', metric: 'autoscaler.consumers', stat: 'last', colour: 'calm' },
         {
           label: 'busy',
           metric: servers.map(({ id }) => `${id}.busyWorkers`),
@@ -230,7 +231,7 @@ export const lab: Lab = {
       id: 'cost',
       title: 'Cost',
       unit: '¢/h',
-      help: 'Cost per hour of the machines that are present.',
+      help: 'Cost per hour of the machines that are running.',
       series: [
         { label: 'big', metric: 'bill.secondCost', stat: 'mean', colour: 'warn' },
         { label: 'small', metric: 'bill.firstCost', stat: 'mean', colour: 'calm' },
@@ -254,23 +255,23 @@ export const lab: Lab = {
     {
       id: 'all-places-taken',
       title: 'The autoscaler is at its limit',
-      help: 'All eight small servers are present, and the autoscaler cannot add another one.',
+      help: 'All eight small servers are running, and the autoscaler cannot add another one.',
       when: { metric: 'autoscaler.consumers', above: 7 },
       untilSec: 40,
     },
     {
       id: 'small-ones-fail',
       title: 'An outage of the small servers',
-      help: 'For two seconds the small servers answer almost no request.',
+      help: 'For two seconds the small servers serve almost no request.',
       when: { metric: 'clients.answers', below: 1, overSec: 2 },
     },
   ],
   experiments,
   code: [
     { title: 'Scaling by utilisation', file: 'patterns/autoscaling/utilisation.ts' },
-    { title: 'Who comes and who goes', file: 'patterns/autoscaling/change.ts' },
+    { title: 'Scaling out and in', file: 'patterns/autoscaling/change.ts' },
     { title: 'Phases of the job', file: 'patterns/batch-job/phases.ts' },
-    { title: 'The law of its speed-up', file: 'patterns/batch-job/law.ts' },
+    { title: 'The scalability law', file: 'patterns/batch-job/law.ts' },
     { title: 'One queue for all servers', file: 'nodes/balancing/balancer/waiting.ts' },
   ],
 };

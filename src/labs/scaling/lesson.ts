@@ -8,7 +8,7 @@ export const lesson: FixLesson = {
     'autoscaler.on': false,
   },
   invitation: {
-    is: 'A balancer sends each user to one of four servers, which keeps the login in its memory.',
+    is: 'A load balancer sends each user to one of four servers, which keeps the session in its memory.',
     try: 'Add a fifth server. What can go wrong?',
   },
   broken: { 'sessions-kept': 'A user was logged out' },
@@ -21,7 +21,7 @@ export const lesson: FixLesson = {
       during:
         '{lb} moves some users to the new {s5}, which does not know them. Logged out so far: {#total user|users}.',
       outcome:
-        'Nothing crashed, but {#total users} were logged out. {lb} moved them to {s5}, and their logins stayed behind.',
+        'Nothing crashed, but {#total users} were logged out. {lb} moved them to {s5}, and their sessions stayed behind.',
     },
   },
   impact: { says: 'users logged out', metric: 'clients.sessionsLost', stat: 'count' },
@@ -31,9 +31,9 @@ export const lesson: FixLesson = {
     setting: 'a session store',
     words: {
       during:
-        'Now all servers ask {sessions} for the login. Logged out: {#total.before without a store}, {#total with it}.',
+        'Now all servers read sessions from {sessions}. Logged out: {#total.before without a store}, {#total with it}.',
       outcome:
-        'The logins are in {sessions}, so the new {s5} finds them too. Logged out: {#total.before without a store}, {#total with it}.',
+        'The sessions are in {sessions}, so the new {s5} finds them too. Logged out: {#total.before without a store}, {#total with it}.',
     },
   },
   price: {
@@ -49,7 +49,7 @@ export const lesson: FixLesson = {
       during:
         'Now {sessions} crashes, and every request needs it. Failed: {#total.before without a store}, {#total with it}.',
       outcome:
-        'The price: all servers depend on {sessions}. Requests failed: {#total.before without a store}, {#total with it}.',
+        'Trade-off: all servers depend on {sessions}. Requests failed: {#total.before without a store}, {#total with it}.',
     },
   },
 };

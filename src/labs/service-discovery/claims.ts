@@ -27,7 +27,7 @@ export const claims: Claims = {
         run.held('gone-is-forgotten-in-time') &&
         evictions(run) === 1 &&
         Math.abs(share - 1 / 3) < 0.03,
-      says: `Callers asked s2 for ${askedSec.toFixed(0)} s after its crash. ${errors(run)} requests failed, ${percent(share)} of those in that time.`,
+      says: `Callers kept calling s2 for ${askedSec.toFixed(0)} s after its crash. ${errors(run)} requests failed, ${percent(share)} of those in that time.`,
     };
   },
   shutdown: (run, other) => ({

@@ -6,7 +6,7 @@ export const guide: Guide = {
   stops: [
     {
       atSec: 5,
-      caption: 'Three instances send heartbeats to the registry. balancer copies its list.',
+      caption: 'Three instances send heartbeats to the registry. balancer caches its list.',
       text: 'Each heartbeat renews a lease: the time for which the instance stays listed.',
       look: { nodes: ['registry'] },
       task: { says: 'Crash s2.', does: 'crash s2' },
@@ -14,10 +14,10 @@ export const guide: Guide = {
     },
     {
       atSec: 10,
-      caption: 'Requests to s2 fail. Its lease still runs, so every list still has it.',
+      caption: 'Requests to s2 fail. Its lease has not expired, so every list still has it.',
       look: { nodes: ['s2'] },
       question: {
-        asks: 'Soon the registry removes s2. When do requests stop failing?',
+        asks: 'Soon the registry evicts s2. When do requests stop failing?',
         answers: [
           {
             text: 'At that moment',
@@ -36,7 +36,7 @@ export const guide: Guide = {
     },
     {
       atSec: 15.6,
-      caption: 'The registry has removed s2. Its cached answer and both copies still list it.',
+      caption: 'The registry has evicted s2. Its response cache and both callers still list it.',
       text: 'The table also has app, a second caller. Requests go on failing.',
       look: { views: ['beliefs'], nodes: ['balancer', 'app'] },
       pace: 2,
@@ -49,8 +49,8 @@ export const guide: Guide = {
     },
     {
       atSec: 30,
-      caption: 'Now s2 is in no list, and every request is answered.',
-      text: 'Four waits add up: the lease, the search for ended leases, the cached answer, and the next copy.',
+      caption: 'Now s2 is in no list, and every request succeeds.',
+      text: 'Four delays add up: the lease, the eviction sweep, the response cache, and the callers’ next fetch.',
       look: { views: ['beliefs'] },
       shows: [
         { metric: 'balancer.listed', stat: 'now', atMost: 2 },
@@ -61,7 +61,7 @@ export const guide: Guide = {
     {
       run: {},
       atSec: 5,
-      caption: 'We start again. This time s2 tells the registry first, and stops 7 s later.',
+      caption: 'We start again. This time s2 deregisters first, and stops 7 s later.',
       look: { nodes: ['s2'] },
       pace: 1.5,
       task: { says: 'Shut s2 down.', does: 'do s2 shutDown' },
@@ -69,7 +69,7 @@ export const guide: Guide = {
     },
     {
       atSec: 15,
-      caption: 'No request failed. s2 went on answering until it was in no list.',
+      caption: 'No request failed. s2 kept serving until it was in no list.',
       text: 'This wait is called draining.',
       pace: 1.5,
       task: { says: 'Crash the registry.', does: 'crash registry' },
@@ -80,8 +80,8 @@ export const guide: Guide = {
     },
     {
       atSec: 25,
-      caption: 'Every request is still answered: callers use their copies of the list.',
-      text: 'The copies that kept a dead instance now keep the system alive. But they learn of no change.',
+      caption: 'Every request still succeeds: callers use their cached lists.',
+      text: 'The caches that kept a dead instance now keep the system alive. But they learn of no change.',
       look: { nodes: ['balancer'] },
       shows: [
         { node: 'registry', up: false },

@@ -11,6 +11,8 @@ export const words: LabWords = {
     'graceful shutdown',
     'self-preservation',
     'dynamodb outage',
+    'eviction',
+    'connection draining',
   ],
   products: [
     'consul',

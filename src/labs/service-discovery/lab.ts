@@ -62,10 +62,10 @@ export const lab: Lab = {
     ],
   },
   knobs: [
-    { target: 'registry.leaseMs', range: [500, 90_000], section: 'Time to forget' },
-    { target: 'registry.sweepMs', range: [0, 60_000], section: 'Time to forget' },
-    { target: 'registry.cacheMs', range: [0, 30_000], section: 'Time to forget' },
-    { target: 'callers.fetchMs', range: [100, 30_000], section: 'Time to forget' },
+    { target: 'registry.leaseMs', range: [500, 90_000], section: 'Detection time' },
+    { target: 'registry.sweepMs', range: [0, 60_000], section: 'Detection time' },
+    { target: 'registry.cacheMs', range: [0, 30_000], section: 'Detection time' },
+    { target: 'callers.fetchMs', range: [100, 30_000], section: 'Detection time' },
     { target: 'instances.heartbeatMs', range: [100, 30_000], section: 'Instances' },
     { target: 'instances.drainMs', range: [0, 30_000], section: 'Instances' },
     { target: 'instances.present', range: [1, 4], section: 'Instances' },
@@ -75,8 +75,8 @@ export const lab: Lab = {
     { target: 'registry.countsTwice', section: 'Registry' },
     { target: 'registry.takesOlderPlans', section: 'Registry' },
     { target: 'callers.keepsLastList', section: 'Callers' },
-    { target: 'app.retry', title: 'app tries another instance', section: 'Callers' },
-    { target: 'balancer.probes', title: 'balancer probes the instances', section: 'Callers' },
+    { target: 'app.retry', title: 'app retries on another instance', section: 'Callers' },
+    { target: 'balancer.probes', title: 'balancer runs health checks', section: 'Callers' },
     { target: 'users.ratePerSec', range: [1, 200], section: 'Callers' },
   ],
   mainKnobs: [
@@ -89,13 +89,13 @@ export const lab: Lab = {
   presets: [
     {
       id: 'eureka',
-      title: 'Eureka as it is coded',
+      title: 'Eureka as implemented',
       help: 'Self-preservation is on, each sweep is limited, and a renewed lease counts twice. Times are a tenth of the real ones.',
       knobs: { 'registry.preserves': true, 'registry.limitsSweep': true, 'registry.countsTwice': true },
     },
     {
       id: 'short-times',
-      title: 'Short times',
+      title: 'Short intervals',
       help: 'A dead instance is forgotten within two seconds. The registry gets six times the messages.',
       knobs: {
         'instances.heartbeatMs': 500,
@@ -111,7 +111,7 @@ export const lab: Lab = {
       id: 'lists',
       title: 'Listed instances',
       unit: 'instances',
-      help: 'Instances in the list of the registry, in its cached answer, and in the copy of each caller.',
+      help: 'Instances in the registry, in its response cache, and in each caller’s cached list.',
       top: 4,
       series: [
         { label: 'registry', metric: 'registry.listed', stat: 'last' },
@@ -124,7 +124,7 @@ export const lab: Lab = {
       id: 'arrivals',
       title: 'Requests per instance',
       unit: '/s',
-      help: 'Requests that reach each instance in a second.',
+      help: 'Requests that reach each instance per second.',
       series: [{ label: 'requests', metric: 'requests.arrived', of: 'instances', stat: 'rate' }],
     },
   ],
@@ -143,7 +143,7 @@ export const lab: Lab = {
       id: 'crash',
       title: 'An instance crashes',
       expect:
-        'Callers go on asking s2 for more than 6 s, and for at most 21 s and two message delays. A third of the requests fail in that time.',
+        'Callers keep calling s2 for more than 6 s, and for at most 21 s and two message delays. A third of the requests fail in that time.',
       inputs: ['5s crash s2'],
       untilSec: 30,
       pace: 2,
@@ -153,7 +153,7 @@ export const lab: Lab = {
       id: 'shutdown',
       title: 'Drain before you stop',
       expect:
-        'Instance s2 deregisters, answers for 7 s more and stops: no request fails. When it deregisters and stops at once, requests fail until the callers have a new list.',
+        'Instance s2 deregisters, serves for 7 s more and stops: no request fails. When it deregisters and stops at once, requests fail until the callers have a new list.',
       inputs: ['5s do s2 shutDown'],
       beside: { title: 'stops at once', knobs: { 'instances.drainMs': 0 } },
       untilSec: 16,
@@ -163,16 +163,16 @@ export const lab: Lab = {
       id: 'registry-down',
       title: 'The registry is down',
       expect:
-        'Callers go on with their copies, and no request fails. The new instance s4 gets nothing. When app restarts at 14 s, it has no list and all its requests fail.',
+        'Callers keep using their cached lists, and no request fails. The new instance s4 gets nothing. When app restarts at 14 s, it has no list and all its requests fail.',
       inputs: ['5s crash registry', '7s join s4', '14s..14.5s crash app'],
       untilSec: 22,
       nodes: ['registry', 'app'],
     },
     {
       id: 'empty-answer',
-      title: 'The empty answer (DynamoDB, 2025)',
+      title: 'The empty response (DynamoDB, 2025)',
       expect:
-        'A late update overwrites a newer one and is then cleaned up, so the registry answers with an empty list. Callers that believe it fail every request. Callers that keep their last list fail none.',
+        'A late update overwrites a newer one and is then cleaned up, so the registry returns an empty list. Callers that trust it fail every request. Callers that keep their last list fail none.',
       knobs: { 'registry.takesOlderPlans': true },
       inputs: ['3s do registry delayUpdate'],
       beside: { title: 'callers keep the last list', knobs: { 'callers.keepsLastList': true } },
@@ -181,9 +181,9 @@ export const lab: Lab = {
     },
     {
       id: 'cut-off',
-      title: 'The registry hears no heartbeats',
+      title: 'The registry gets no heartbeats',
       expect:
-        'The network separates the registry from three healthy instances. It removes all three, and every request fails. With self-preservation it removes none, and no request fails.',
+        'A partition separates the registry from three healthy instances. It evicts all three, and every request fails. With self-preservation it evicts none, and no request fails.',
       inputs: ['5s partition registry | s1,s2,s3'],
       beside: { title: 'self-preservation', knobs: { 'registry.preserves': true } },
       untilSec: 30,
@@ -192,9 +192,9 @@ export const lab: Lab = {
     },
     {
       id: 'price-of-preservation',
-      title: 'The price of self-preservation',
+      title: 'The trade-off of self-preservation',
       expect:
-        'One instance of three crashes, so a third of the heartbeats are missing. With self-preservation s2 stays listed and requests fail to the end. Without it s2 is removed.',
+        'One instance of three crashes, so a third of the heartbeats are missing. With self-preservation s2 stays listed and requests fail to the end. Without it s2 is evicted.',
       knobs: { 'registry.preserves': true },
       inputs: ['5s crash s2'],
       beside: { title: 'without self-preservation', knobs: { 'registry.preserves': false } },
@@ -205,7 +205,7 @@ export const lab: Lab = {
   ],
   code: [
     { title: 'The list and its leases', file: 'patterns/registry/listing.ts' },
-    { title: 'The cached answer', file: 'patterns/registry/plans.ts' },
+    { title: 'The response cache', file: 'patterns/registry/plans.ts' },
     { title: 'Sweeps and updates', file: 'nodes/discovery/registry/rounds.ts' },
     { title: 'An instance', file: 'nodes/serving/traits/registering.ts' },
     { title: 'A caller', file: 'nodes/serving/traits/looking-up.ts' },

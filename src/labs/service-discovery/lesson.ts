@@ -13,9 +13,9 @@ export const lesson: FixLesson = {
     words: {
       trouble: 's2 crashes',
       during:
-        '{s2} crashed. Callers ask it as long as it stands in their copy of the list: {#total request|requests} failed so far.',
+        '{s2} crashed. Callers call it as long as it is in their cached list: {#total request|requests} failed so far.',
       outcome:
-        '{s2} is dead, but {registry} lists it until its lease ends. So it is still called, and {#total requests} failed.',
+        '{s2} is dead, but {registry} lists it until its lease expires. So it is still called, and {#total requests} failed.',
     },
   },
   impact: { says: 'requests failed', metric: 'errorsPerSec', stat: 'count' },
@@ -35,7 +35,7 @@ export const lesson: FixLesson = {
       during:
         'Same crash, with short leases and fresh lists. Requests failed: {#total.before with long leases}, {#total with short ones}.',
       outcome:
-        'The short lease of {s2} ran out, and it left the list. Failed: {#total.before with long leases}, {#total with short ones}.',
+        'The short lease of {s2} expired, and it left the list. Failed: {#total.before with long leases}, {#total with short ones}.',
     },
   },
   price: {
@@ -46,9 +46,9 @@ export const lesson: FixLesson = {
       breaks: 'healthy-stay-listed',
       trouble: 'heartbeats are lost',
       during:
-        'All servers are well, but {registry} misses their heartbeats. Failed: {#total.before with long leases}, {#total with short ones}.',
+        'All servers are healthy, but {registry} misses their heartbeats. Failed: {#total.before with long leases}, {#total with short ones}.',
       outcome:
-        'The price: lost heartbeats soon drop healthy servers. Failed: {#total.before with long leases}, {#total with short ones}.',
+        'Trade-off: lost heartbeats soon evict healthy servers. Failed: {#total.before with long leases}, {#total with short ones}.',
     },
   },
 };

@@ -25,7 +25,7 @@ export const claims: Claims = {
     const newcomer = run.count('orders3.requests.arrived');
     return {
       held: errors(run, 0, 15) === 0 && newcomer === 0 && lastSec < 20.2 && failing(run, 26) === 1,
-      says: `${errors(run, 0, 15)} requests failed in the first 10 s, and orders3 got ${newcomer}. The last good answer came ${lastSec.toFixed(0)} s after the crash.`,
+      says: `${errors(run, 0, 15)} requests failed in the first 10 s, and orders3 got ${newcomer}. The last successful request came ${lastSec.toFixed(0)} s after the crash.`,
     };
   },
   canary: (run, other) => {
@@ -38,12 +38,12 @@ export const claims: Claims = {
         errors(run, 16) === 0 &&
         rollbacks(other) === 0 &&
         Math.abs(failing(other, 6) - 0.02) < 0.005,
-      says: `The canary was rolled back after ${afterSec.toFixed(0)} s. Judged by all errors it stayed, and ${finePercent(failing(other, 6))} of all requests failed.`,
+      says: `The canary was rolled back after ${afterSec.toFixed(0)} s. Judged by the overall error rate it stayed, and ${finePercent(failing(other, 6))} of all requests failed.`,
     };
   },
   'too-few': (run, other) => ({
     held: checks(run, 'unknown') === 10 && checks(run, 'good') === 0 && checks(other, 'good') > 5,
-    says: `${checks(run, 'unknown')} of 10 checks said “not known”. With any number of requests, ${checks(other, 'good')} called the canary good.`,
+    says: `${checks(run, 'unknown')} of 10 checks said “inconclusive”. With no minimum sample, ${checks(other, 'good')} passed the canary.`,
   }),
   retries: (run, other) => ({
     held: Math.round(callsToBank(run)) === 27 && callsToBank(other) <= 1.73,
@@ -73,7 +73,7 @@ export const claims: Claims = {
     const [strict, open] = [run, other].map((one) => one.count('legacy.requests.completed'));
     return {
       held: strict === 0 && open > 0 && run.held('only-known-peers') && !other.held('only-known-peers'),
-      says: `legacy got ${strict} good answers, and ${open} when plain calls are accepted.`,
+      says: `legacy got ${strict} successful responses, and ${open} when plaintext is accepted.`,
     };
   },
 };

@@ -7,7 +7,7 @@ export const guide: Guide = {
     {
       atSec: 6,
       caption: 'Each instance has a sidecar: a proxy for its calls. control gives it routes.',
-      text: 'canary is a new version of orders, and gets a tenth of the requests. pay and bank stand behind orders.',
+      text: 'canary is a new version of orders, and gets a tenth of the requests. pay and bank are behind orders.',
       look: { views: ['topology'], nodes: ['control', 'canary'] },
       pace: 1.5,
       task: { says: 'Let canary fail every fifth request.', does: 'set canary.failureRatio 0.2' },
@@ -47,7 +47,7 @@ export const guide: Guide = {
     },
     {
       atSec: 33,
-      caption: 'Calls went on until the certificates ran out. Now every request fails.',
+      caption: 'Calls went on until the certificates expired. Now every request fails.',
       pace: 3,
       task: { says: 'Restart control.', does: 'restart control' },
       look: { views: ['topology'] },
@@ -58,14 +58,14 @@ export const guide: Guide = {
     },
     {
       atSec: 45,
-      caption: 'control has renewed the certificates. Every request is answered again.',
+      caption: 'control has renewed the certificates. Every request succeeds again.',
       look: { views: ['topology'] },
       shows: [{ metric: 'errorsPerSec', stat: 'count', fromSec: 35, atMost: 0 }],
     },
     {
       run: { knobs: { 'control.loadsUnchecked': true } },
       atSec: 5,
-      caption: 'We start again. Sidecars need a file of rules, and now load it unchecked.',
+      caption: 'We start again. Sidecars need a rule file, and now load it unvalidated.',
       look: { views: ['topology'], nodes: ['control'] },
       pace: 3,
       task: { says: 'Push an oversized file.', does: 'do control pushDoubled' },
@@ -74,7 +74,7 @@ export const guide: Guide = {
     {
       atSec: 16,
       caption: 'One push broke every sidecar at once. Every request fails.',
-      text: 'The remedy: check each file, and send it to one instance first.',
+      text: 'The fix: validate each file, and roll it out to one instance first.',
       look: { views: ['topology'] },
       shows: [{ metric: 'throughputPerSec', stat: 'count', fromSec: 6, atMost: 0 }],
     },

@@ -12,6 +12,7 @@ export const words: LabWords = {
     'certificate',
     'retry budget',
     'cloudflare outage',
+    'canary analysis',
   ],
   products: ['istio', 'envoy', 'linkerd', 'cilium', 'consul connect', 'kuma', 'app mesh', 'kubernetes'],
   symptoms: [

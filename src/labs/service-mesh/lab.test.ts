@@ -128,7 +128,7 @@ describe('while the control plane is down', BUSY, () => {
     expect(run.count('errorsPerSec', 0, 15)).toBe(0);
     expect(run.rate('throughputPerSec', 6, 15)).toBeGreaterThan(50);
     expect(run.count('orders3.requests.arrived')).toBe(0);
-    expect(column(sessionOf('control-down'), 'routes')).toContain('has got nothing');
+    expect(column(sessionOf('control-down'), 'routes')).toContain('has no config');
   });
 
   it.each([20_000, 8000])(
@@ -165,11 +165,11 @@ describe('while the control plane is down', BUSY, () => {
   it('line and table count down, and name the certificates', () => {
     const session = runFor(lab, 13, { inputs: ['10s crash control'] });
     expect(textOf(narrate(session)?.parts ?? [])).toMatch(
-      /nobody renews the certificates: the first runs out in \d+ s/,
+      /nobody renews the certificates: the first expires in \d+ s/,
     );
     session.advance(31 * US_PER_S);
-    expect(textOf(narrate(session)?.parts ?? [])).toContain('certificates of 10 sidecars have run out');
-    expect(new Set(column(session, 'certificate'))).toEqual(new Set(['ran out']));
+    expect(textOf(narrate(session)?.parts ?? [])).toContain('certificates of 10 sidecars have expired');
+    expect(new Set(column(session, 'certificate'))).toEqual(new Set(['expired']));
   });
 });
 

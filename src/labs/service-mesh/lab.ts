@@ -119,16 +119,16 @@ export const lab: Lab = {
   charts: [
     {
       id: 'canary',
-      title: 'Share of the canary',
+      title: 'Canary weight',
       unit: '%',
-      help: 'The share of the requests to orders that the routes give to the canary.',
+      help: 'The fraction of the requests to orders that the routes give to the canary.',
       series: [{ label: 'canary', metric: 'control.canaryPercent', stat: 'last' }],
     },
     {
       id: 'certificates',
       title: 'Certificates',
       unit: 's',
-      help: 'The time until the certificate of a sidecar runs out.',
+      help: 'The time until the certificate of a sidecar expires.',
       series: ['web', 'orders1', 'orders2', 'canary'].map((id) => ({
         label: id,
         metric: `${id}.certificateLeftSec`,
@@ -139,7 +139,7 @@ export const lab: Lab = {
       id: 'calls',
       title: 'Calls per service',
       unit: '/s',
-      help: 'Requests that reach each service in a second, with all retries.',
+      help: 'Requests that reach each service per second, including retries.',
       scale: 'log',
       series: Object.entries({ web: [web], orders, pay, bank }).map(([label, nodes]) => ({
         label,
@@ -155,7 +155,7 @@ export const lab: Lab = {
       id: 'control-down',
       title: 'The control plane is down',
       expect:
-        'Calls go on, and the new instance orders3 gets nothing. Between 10 and 20 s after the crash the certificates run out, and then every request fails.',
+        'Calls go on, and the new instance orders3 gets nothing. Between 10 and 20 s after the crash the certificates expire, and then every request fails.',
       inputs: ['5s crash control', '7s join orders3'],
       untilSec: 28,
       pace: 2,
@@ -165,10 +165,10 @@ export const lab: Lab = {
       id: 'canary',
       title: 'A bad canary',
       expect:
-        'The canary gets 10 % of 200 requests a second and fails every fifth: 2 % of all. Judged by its own errors, it is rolled back after three checks, in 9 s. Judged by all errors with a limit of 5 %, it stays.',
+        'The canary gets 10 % of 200 req/s and fails every fifth: 2 % of all. Judged by its own errors, it is rolled back after three checks, in 9 s. Judged by the overall error rate with a threshold of 5 %, it stays.',
       knobs: { 'users.ratePerSec': 200 },
       inputs: ['6s set canary.failureRatio 0.2'],
-      beside: { title: 'judged by all errors', knobs: { 'control.judges': 'total' } },
+      beside: { title: 'judged by overall errors', knobs: { 'control.judges': 'total' } },
       untilSec: 25,
       pace: 2,
       nodes: ['canary', 'control'],
@@ -177,9 +177,9 @@ export const lab: Lab = {
       id: 'too-few',
       title: 'Too few requests to judge',
       expect:
-        'At 5 requests a second a check sees one or two at the bad canary. Its verdict is always “not known”. Without a least number of requests, most checks call the canary good.',
+        'At 5 req/s a check sees one or two at the bad canary. Its result is always “inconclusive”. Without a minimum number of requests, most checks pass the canary.',
       knobs: { 'users.ratePerSec': 5, 'canary.failureRatio': 0.2 },
-      beside: { title: 'any number is enough', knobs: { 'control.leastRequests': 0 } },
+      beside: { title: 'no minimum', knobs: { 'control.leastRequests': 0 } },
       untilSec: 31,
       pace: 3,
       nodes: ['canary', 'control'],
@@ -188,7 +188,7 @@ export const lab: Lab = {
       id: 'retries',
       title: 'Retries multiply',
       expect:
-        'A request goes from web to orders, to pay and to bank, with three tries at each step. The failing bank gets 27 calls for one request. With a retry budget of 20 % it gets at most 1.73.',
+        'A request goes from web to orders, to pay and to bank, with three attempts at each hop. The failing bank gets 27 calls for one request. With a retry budget of 20 % it gets at most 1.73.',
       knobs: { 'control.retry': true, 'users.ratePerSec': 10, 'users.arrivals': 'even' },
       inputs: ['3s set bank.failureRatio 1'],
       beside: { title: 'with a budget', knobs: { 'control.retryBudget': true } },
@@ -200,7 +200,7 @@ export const lab: Lab = {
       id: 'poison',
       title: 'An oversized file (Cloudflare, 2025)',
       expect:
-        'Sidecars load a rule file that is too large for them. Pushed to all at once, it fails every request. Pushed to the canary first, it is taken back at the next check, and only the canary’s 10 % fail until then.',
+        'Sidecars load a rule file that is too large for them. Pushed to all at once, it fails every request. Pushed to the canary first, it is rolled back at the next check, and only the canary’s 10 % fail until then.',
       knobs: { 'control.loadsUnchecked': true, 'users.ratePerSec': 200 },
       inputs: ['6s do control pushDoubled'],
       beside: { title: 'canary first', knobs: { 'control.staged': true } },
@@ -209,9 +209,9 @@ export const lab: Lab = {
     },
     {
       id: 'last-good-file',
-      title: 'Keep the last good file',
+      title: 'Keep the last known good file',
       expect:
-        'Sidecars refuse the oversized file and go on with the old one. After a restart orders1 reads that from its disk. With the file in memory only, it has none and fails every request.',
+        'Sidecars reject the oversized file and go on with the old one. After a restart orders1 reads that from its disk. With the file in memory only, it has none and fails every request.',
       inputs: ['5s do control pushDoubled', '8s..8.2s crash orders1'],
       beside: { title: 'in memory only', knobs: { 'control.forgetsFile': true } },
       untilSec: 16,
@@ -221,18 +221,18 @@ export const lab: Lab = {
       id: 'no-sidecar',
       title: 'A caller without a sidecar',
       expect:
-        'The caller legacy has no certificate, so all its calls fail. When sidecars accept plain calls, legacy is served, and so is any stranger.',
+        'The caller legacy has no certificate, so all its calls fail. When sidecars accept plaintext, legacy is served, and so is any unauthenticated caller.',
       inputs: ['5s join legacy'],
-      beside: { title: 'plain calls accepted', knobs: { 'control.isPermissive': true } },
+      beside: { title: 'plaintext accepted', knobs: { 'control.isPermissive': true } },
       untilSec: 14,
       nodes: ['orders1'],
     },
   ],
   code: [
     { title: 'Requests in a sidecar', file: 'nodes/serving/service/sidecar-calls.ts' },
-    { title: 'A sidecar takes its configuration', file: 'nodes/serving/service/sidecar.ts' },
+    { title: 'A sidecar applies its configuration', file: 'nodes/serving/service/sidecar.ts' },
     { title: 'Routes', file: 'nodes/mesh/control-plane/config.ts' },
-    { title: 'Checks of a canary', file: 'patterns/rollout/rollout.ts' },
+    { title: 'Canary analysis', file: 'patterns/rollout/rollout.ts' },
     { title: 'Certificates', file: 'patterns/certificates/index.ts' },
   ],
 };

@@ -13,7 +13,7 @@ export const lesson: FixLesson = {
       trouble: 'bank1 fails',
       during:
         '{bank1} fails every call, and each error goes all the way back to {users}. Failed so far: {#total request|requests}.',
-      outcome: 'Every third call goes to {bank1}, and nobody tries another server. {#total requests} failed.',
+      outcome: 'Every third call goes to {bank1}, and nobody retries on another server. {#total requests} failed.',
     },
   },
   impact: {
@@ -30,7 +30,7 @@ export const lesson: FixLesson = {
       during:
         'Now all sidecars retry, and no code has changed. Failed: {#total.before without retries}, {#total with them}.',
       outcome:
-        'When {bank1} fails, a sidecar asks another server. Failed: {#total.before without retries}, {#total with them}.',
+        'When {bank1} fails, a sidecar retries on another server. Failed: {#total.before without retries}, {#total with them}.',
     },
   },
   price: {
@@ -40,9 +40,9 @@ export const lesson: FixLesson = {
     words: {
       trouble: 'all banks fail',
       during:
-        'Now the whole bank fails, and each of three hops tries three times. Calls to it: {#total.before without retries}, {#total with them}.',
+        'Now the whole bank fails, and each of three hops makes three attempts. Calls to it: {#total.before without retries}, {#total with them}.',
       outcome:
-        'The price: retries multiply, up to 3 × 3 × 3 times. Calls to the bank: {#total.before without retries}, {#total with them}.',
+        'Trade-off: retries multiply, up to 3 × 3 × 3 times. Calls to the bank: {#total.before without retries}, {#total with them}.',
     },
   },
 };

@@ -21,11 +21,11 @@ function isWholly(run: RunView, attack: string): boolean {
 export const claims: Claims = {
   filter: (run, other) => ({
     held: isPartly(run, 'injection') && isWholly(other, 'injection'),
-    says: `The filter stopped ${outcome(run, 'injection')} injections, bound values ${outcome(other, 'injection')}.`,
+    says: `The WAF stopped ${outcome(run, 'injection')} injections, bound parameters ${outcome(other, 'injection')}.`,
   }),
   validation: (run) => ({
     held: isWholly(run, 'injection') && run.count('shop.honest.validation') > 0,
-    says: `Validation stopped ${outcome(run, 'injection')} injections, and refused ${run.count('users.requests.rejected')} honest requests.`,
+    says: `Validation stopped ${outcome(run, 'injection')} injections, and rejected ${run.count('users.requests.rejected')} legitimate requests.`,
   }),
   'unsafe-inline': (strict, loose) => ({
     held: loose.count('script.through') === 20 && isWholly(strict, 'script'),
@@ -42,7 +42,7 @@ export const claims: Claims = {
     const lockedOut = run.count('shop.honest.loginLimit');
     return {
       held: own === 0 && others === ATTACKS.length && lockedOut > 0,
-      says: `${own} attacks did harm instead of ${others}. The login limit refused ${lockedOut} logins of the real user.`,
+      says: `${own} attacks succeeded instead of ${others}. The account lockout rejected ${lockedOut} logins of the real user.`,
     };
   },
 };

@@ -24,19 +24,20 @@ const NO_DEFENCES = {
 export const experiments: readonly Experiment[] = [
   {
     id: 'filter',
-    title: 'A filter, or bound values',
+    title: 'A WAF, or bound parameters',
     expect:
-      'The edge filter stops the plain injections, and their variants read the orders of others. Bound values stop all of them.',
+      'The web application firewall (WAF) stops the plain injections, and their variants read the orders of ' +
+'others. Bound parameters stop all of them.',
     knobs: { 'edge.filters': true },
     inputs: ['2s do attacker injection'],
-    beside: { title: 'bound values', knobs: { 'edge.filters': false, 'shop.binds': true } },
+    beside: { title: 'bound parameters', knobs: { 'edge.filters': false, 'shop.binds': true } },
     untilSec: 8,
     nodes: ['edge'],
   },
   {
     id: 'validation',
     title: 'O’Brien cannot order',
-    expect: 'Validation stops every injection, and refuses the honest name O’Brien too.',
+    expect: 'Input validation stops every injection, and rejects the legitimate name O’Brien too.',
     knobs: { 'shop.validates': true },
     inputs: ['2s do attacker injection'],
     untilSec: 8,
@@ -44,8 +45,8 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'unsafe-inline',
-    title: 'A policy that allows everything',
-    expect: 'A script policy with unsafe-inline stops no script in a comment. A strict one stops all.',
+    title: 'A CSP that allows everything',
+    expect: 'A content security policy (CSP) with unsafe-inline stops no script in a comment. A strict one stops all.',
     knobs: { 'shop.csp': 'strict' },
     inputs: ['2s do attacker script'],
     beside: { title: 'with unsafe-inline', knobs: { 'shop.csp': 'unsafeInline' } },
@@ -67,7 +68,7 @@ export const experiments: readonly Experiment[] = [
     id: 'all-attacks',
     title: 'All attacks at once',
     expect:
-      'In the defended shop no attack does harm, but the login limit locks the attacked user out. Without defences all five succeed.',
+      'In the defended shop no attack succeeds, but the account lockout also blocks the attacked user. Without defences all five succeed.',
     knobs: ALL_DEFENCES,
     inputs: matrix.rows.map(({ does }) => `2s ${does}`),
     beside: { title: 'no defences', knobs: NO_DEFENCES },

@@ -34,7 +34,7 @@ function filled(knobs: KnobValues, seed: number): { attacks: string[][]; refused
 
 function lineAfter(attack: string, knobs: KnobValues, sec: number): string {
   const session = runFor(lab, 10 + sec, { knobs, inputs: [`10s do attacker ${attack}`] });
-  return textOf(narrate(session)?.parts ?? []).replace(/^You told attacker: “.*?”\. /, '');
+  return textOf(narrate(session)?.parts ?? []).replace(/^You ran “.*?” on attacker\. /, '');
 }
 
 describe('the matrix', BUSY, () => {
@@ -95,14 +95,14 @@ describe('the layers', BUSY, () => {
 
 describe('the line', BUSY, () => {
   it('names the cause of an attack that works', () => {
-    expect(lineAfter('injection', {}, 4)).toMatch(/^The shop pastes text into SQL, so 20 searches/);
-    expect(lineAfter('injection', {}, 8)).toBe('No defence stopped it: 20 tries read other people’s orders.');
+    expect(lineAfter('injection', {}, 4)).toMatch(/^The shop concatenates input into SQL, so 20 searches/);
+    expect(lineAfter('injection', {}, 8)).toBe('No defence stopped it: 20 attempts read other people’s orders.');
   });
 
   it('names the layer that stops one', () => {
-    expect(lineAfter('injection', { 'shop.binds': true }, 4)).toBe('Bound values stopped all 20 tries.');
+    expect(lineAfter('injection', { 'shop.binds': true }, 4)).toBe('Bound parameters stopped all 20 attempts.');
     expect(lineAfter('guessing', { 'shop.limitsLogins': true }, 10)).toMatch(
-      /^The login limit stopped 15 of 20 tries; 5 reached the password check, and none was right\./,
+      /^The account lockout stopped 15 of 20 attempts; 5 reached the password check, and none was right\./,
     );
   });
 

@@ -22,7 +22,7 @@ function tries(label: string, end: 'good' | 'bad'): ChartSeries {
 
 export const lab: Lab = {
   invitation: {
-    is: 'This shop has eight defences, and all are off. The view Matrix shows what each would stop.',
+    is: 'This shop has eight defences, and all are off. The Matrix view shows what each would stop.',
     try: 'Attack the shop, switch a defence on, and attack again.',
   },
   firstBreak: 'do attacker injection',
@@ -58,8 +58,8 @@ export const lab: Lab = {
   },
   knobs: [
     ...section('Against injection', 'edge.filters', 'shop.validates', 'shop.binds'),
-    ...section('Against scripts', 'shop.output', 'shop.csp'),
-    ...section('Against cross-site requests', 'shop.sameSite', 'shop.postOnly'),
+    ...section('Against XSS', 'shop.output', 'shop.csp'),
+    ...section('Against CSRF', 'shop.sameSite', 'shop.postOnly'),
     ...section('Accounts', 'shop.checksOwner', 'shop.limitsLogins', 'shop.wrongPerMinute'),
     { target: 'users.users', range: [1, 200], section: 'Load' },
   ],
@@ -75,19 +75,19 @@ export const lab: Lab = {
   charts: [
     {
       id: 'attacks',
-      title: 'Tries of attacks',
+      title: 'Attack attempts',
       unit: '/s',
-      help: 'Tries of all five attacks, by how they ended.',
+      help: 'Attempts of all five attacks, by outcome.',
       series: [tries('got through', 'bad'), tries('stopped', 'good')],
     },
     {
       id: 'honest',
-      title: 'Honest requests',
+      title: 'Legitimate requests',
       unit: '/s',
-      help: 'Requests of users that were answered, and that a defence refused.',
+      help: 'User requests that succeeded, and those that a defence rejected.',
       series: [
-        { label: 'answered', metric: 'users.requests.completed', stat: 'rate', colour: 'good' },
-        { label: 'refused', metric: 'users.requests.rejected', stat: 'rate', colour: 'bad' },
+        { label: 'succeeded', metric: 'users.requests.completed', stat: 'rate', colour: 'good' },
+        { label: 'rejected', metric: 'users.requests.rejected', stat: 'rate', colour: 'bad' },
       ],
     },
   ],
@@ -112,7 +112,7 @@ export const lab: Lab = {
   experiments,
   code: [
     { title: 'The shop', file: 'nodes/web/web-app/pages.ts' },
-    { title: 'Pasted and bound', file: 'patterns/web-defences/orders.ts' },
+    { title: 'Concatenated and bound', file: 'patterns/web-defences/orders.ts' },
     { title: 'Defences', file: 'patterns/web-defences/defences.ts' },
     { title: 'Payloads', file: 'patterns/web-defences/payloads.ts' },
     { title: 'Browsers', file: 'nodes/web/web-users/index.ts' },

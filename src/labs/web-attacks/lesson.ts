@@ -22,12 +22,12 @@ const attacked: Opening = {
 export const lesson: FixLesson = {
   picture: { opening: usual },
   invitation: {
-    is: 'Users search their own orders in a shop. It pastes the search text into its SQL.',
+    is: 'Users search their own orders in a shop. It concatenates the search text into its SQL.',
     try: 'Let an attacker type SQL into the search box.',
   },
   broken: {
     'injection-stopped': 'The attacker read the orders of others',
-    'script-stopped': 'A script of the attacker ran in a browser',
+    'script-stopped': 'The attacker’s script ran in a browser',
   },
   break: {
     button: 'Inject SQL',
@@ -37,24 +37,24 @@ export const lesson: FixLesson = {
       picture: { opening: attacked },
       trouble: 'SQL injection',
       atSec: 4,
-      during: '{attacker} types SQL into the search box of {shop}. Tries that got through: {#total}.',
+      during: '{attacker} types SQL into the search box of {shop}. Attempts that got through: {#total}.',
       outcome:
         '{shop} pasted the text into its query, and ran it as SQL. {#total searches} showed the orders of other people.',
     },
   },
   impact: { says: 'injections got through', metric: 'injection.through', stat: 'count' },
   cure: {
-    button: 'Bind the values',
-    setting: 'bound values',
+    button: 'Use bound parameters',
+    setting: 'bound parameters',
     knobs: { 'shop.binds': true },
     words: {
       atSec: 4,
       picture: { opening: attacked },
       now: 'with them',
       during:
-        'Same texts, but {shop} sends them beside the query. Got through: {#total.before without bound values}, {#total with them}.',
+        'Same input, but {shop} binds it as a value. Got through: {#total.before without bound parameters}, {#total with them}.',
       outcome:
-        'The text is now only a value, and finds no order. Got through: {#total.before without bound values}, {#total with them}.',
+        'The text is now only a value, and finds no order. Got through: {#total.before without bound parameters}, {#total with them}.',
     },
   },
   price: {
@@ -81,7 +81,7 @@ export const lesson: FixLesson = {
       during:
         'Now {attacker} posts comments with scripts. Scripts that ran in the browsers of readers: {#total}.',
       outcome:
-        'Bound values protect only SQL: {#total scripts} ran in the browsers of readers. Each attack needs its own defence.',
+        'Bound parameters protect only SQL: {#total scripts} ran in the browsers of readers. Each attack needs its own defence.',
     },
   },
 };

@@ -2,24 +2,24 @@ import type { LabMatrix } from '../../scenario/types';
 
 const ATTACKS = [
   { id: 'injection', title: 'SQL injection', help: 'reads others’ orders' },
-  { id: 'script', title: 'Stored script', help: 'runs in a reader’s page' },
-  { id: 'forgery', title: 'Cross-site request', help: 'pays in a user’s name' },
+  { id: 'script', title: 'Stored XSS', help: 'runs in a reader’s page' },
+  { id: 'forgery', title: 'CSRF', help: 'pays in a user’s name' },
   { id: 'guessing', title: 'Password guessing', help: 'tries common ones', badWords: 'were tried' },
-  { id: 'object', title: 'Another’s order', help: 'asked for by its number' },
+  { id: 'object', title: 'IDOR', help: 'another’s order, by id' },
 ];
 
 export const matrix: LabMatrix = {
-  title: 'Tries stopped by each defence alone',
+  title: 'Attempts stopped by each defence alone',
   untilSec: 10,
   columns: [
-    { title: 'Edge filter', knob: 'edge.filters', value: true },
+    { title: 'WAF', knob: 'edge.filters', value: true },
     { title: 'Validation', knob: 'shop.validates', value: true },
-    { title: 'Bound values', knob: 'shop.binds', value: true },
+    { title: 'Bound parameters', knob: 'shop.binds', value: true },
     { title: 'Output encoding', knob: 'shop.output', value: 'encoded' },
-    { title: 'Script policy', knob: 'shop.csp', value: 'strict' },
+    { title: 'CSP', knob: 'shop.csp', value: 'strict' },
     { title: 'SameSite cookie', knob: 'shop.sameSite', value: 'Lax' },
     { title: 'Owner check', knob: 'shop.checksOwner', value: true },
-    { title: 'Login limit', knob: 'shop.limitsLogins', value: true },
+    { title: 'Account lockout', knob: 'shop.limitsLogins', value: true },
   ],
   rows: ATTACKS.map(({ id, ...words }) => ({
     ...words,
@@ -28,7 +28,7 @@ export const matrix: LabMatrix = {
     bad: `${id}.through`,
   })),
   price: {
-    title: 'Honest requests refused',
+    title: 'False positives',
     metric: 'users.requests.rejected',
     of: 'users.requests.arrived',
   },

@@ -28,22 +28,22 @@ export const claims: Claims = {
       isNear(thiefUntil(run), 23) &&
       run.count('gateway.expired') > 0 &&
       isNear(thiefUntil(other), other.untilSec),
-    says: `The thief got his last answer at ${seconds(thiefUntil(run))}. With tokens for an hour he got one at ${seconds(thiefUntil(other))}.`,
+    says: `The thief was last served at ${seconds(thiefUntil(run))}. With one-hour tokens he was served at ${seconds(thiefUntil(other))}.`,
   }),
   'clock-behind': (run) => ({
     held: isNear(thiefUntil(run), 28) && !run.held('nobody-beyond-rights'),
-    says: `The thief got his last answer at ${seconds(thiefUntil(run))}.`,
+    says: `The thief was last served at ${seconds(thiefUntil(run))}.`,
   }),
   revoke: (run, other) => ({
     held: isNear(thiefUntil(run), 15) && run.count('gateway.revoked') > 0 && thiefUntil(other) < 13,
-    says: `The thief got his last answer at ${seconds(thiefUntil(run))}, and at ${seconds(thiefUntil(other))} with frequent fetches.`,
+    says: `The thief was last served at ${seconds(thiefUntil(run))}, and at ${seconds(thiefUntil(other))} with frequent fetches.`,
   }),
   risk: (run) => ({
     held:
       isNear(thiefUntil(run), 13) &&
       run.count('gateway.highRisk') > 0 &&
       run.count('gateway.status401') === 0,
-    says: `The thief got his last answer at ${seconds(thiefUntil(run))}, and then ${run.count('gateway.highRisk')} × 403.`,
+    says: `The thief was last served at ${seconds(thiefUntil(run))}, and then ${run.count('gateway.highRisk')} × 403.`,
   }),
   'wrong-tokens': (run, other) => {
     const [refused, beside] = [run, other].map((view) => view.count('ann.requests.rejected'));
@@ -55,7 +55,7 @@ export const claims: Claims = {
         beside === 3 &&
         run.held('nobody-beyond-rights') &&
         !other.held('nobody-beyond-rights'),
-      says: `${refused} requests were refused, and ${beside} with the checks off.`,
+      says: `${refused} requests were rejected, and ${beside} with the checks off.`,
     };
   },
   'policy-down': (run, other) => {
@@ -75,7 +75,7 @@ export const claims: Claims = {
     const lost = other.count('gateway.unrecorded');
     return {
       held: records === requests && run.held('one-record-each') && lost > 0 && !other.held('one-record-each'),
-      says: `${requests} requests have ${records} records. With room for 100, ${lost} records were lost.`,
+      says: `${requests} requests have ${records} records. With a buffer of 100, ${lost} records were lost.`,
     };
   },
   'lost-confirmation': (run, other) => {
@@ -87,7 +87,7 @@ export const claims: Claims = {
         run.held('one-record-each') &&
         beside > requests &&
         !other.held('one-record-each'),
-      says: `${requests} requests have ${records} records, and ${beside} when repeats are written.`,
+      says: `${requests} requests have ${records} records, and ${beside} when duplicates are written.`,
     };
   },
 };

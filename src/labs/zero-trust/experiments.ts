@@ -7,9 +7,9 @@ export const experiments: readonly Experiment[] = [
     id: 'stolen-token',
     title: 'A stolen token',
     expect:
-      'The token is stolen at 10 s and ends at 21 s. The thief gets answers until 23 s, because 2 s of clock skew are allowed. With tokens that last an hour he is still served at the end.',
+      'The token is stolen at 10 s and expires at 21 s. The thief is served until 23 s, because 2 s of clock skew are allowed. With tokens that last an hour he is still served at the end.',
     inputs: [THEFT],
-    beside: { title: 'tokens for an hour', knobs: { 'auth.tokenSec': 3600 } },
+    beside: { title: 'one-hour tokens', knobs: { 'auth.tokenSec': 3600 } },
     pace: 2,
     untilSec: 30,
     nodes: ['ann', 'auth'],
@@ -27,7 +27,7 @@ export const experiments: readonly Experiment[] = [
     id: 'revoke',
     title: 'Revoke the token',
     expect:
-      'The token is revoked at 12.4 s, but works until the gateway fetches the news at 15 s. A gateway that fetches twice a second stops the thief before 13 s.',
+      'The token is revoked at 12.4 s, but works until the gateway fetches revocations at 15 s. A gateway that fetches twice a second stops the thief before 13 s.',
     inputs: [THEFT, '12400ms do auth revoke'],
     beside: { title: 'fetch twice a second', knobs: { 'gateway.fetchMs': 500 } },
     untilSec: 18,
@@ -37,16 +37,16 @@ export const experiments: readonly Experiment[] = [
     id: 'risk',
     title: 'The risk rises',
     expect:
-      'At 13 s the risk of ann rises. The same request now gets 403 at once, although its token is still valid.',
+      'At 13 s ann’s risk score rises. The same request now gets 403 at once, although its token is still valid.',
     inputs: [THEFT, '13s do policy raiseRisk'],
     untilSec: 18,
     nodes: ['policy'],
   },
   {
     id: 'wrong-tokens',
-    title: 'Eight wrong requests',
+    title: 'Eight bad requests',
     expect:
-      'Seven requests with a wrong or missing token get 401, each for its own reason. One with too few rights gets 403. With the five checks of tokens off, five of them are served.',
+      'Seven requests with an invalid or missing token get 401, each for its own reason. One with insufficient permissions gets 403. With the five token checks off, five of them are served.',
     inputs: ['32s do ann wrong'],
     beside: {
       title: 'checks off',
@@ -66,7 +66,7 @@ export const experiments: readonly Experiment[] = [
     id: 'policy-down',
     title: 'The policy engine is down',
     expect:
-      'The gateway uses its cached decisions for 4 s, and then answers 503. A gateway that fails open serves everybody, and bob can read the payroll.',
+      'The gateway uses its cached decisions for 4 s, and then returns 503. A gateway that fails open serves everybody, and bob can read the payroll.',
     inputs: ['10s crash policy', '16s do staff tryAll'],
     beside: { title: 'fail open', knobs: { 'gateway.failsOpen': true } },
     untilSec: 20,
@@ -76,19 +76,21 @@ export const experiments: readonly Experiment[] = [
     id: 'audit-down',
     title: 'The audit log is down',
     expect:
-      'Requests go on while their records wait at the gateway. In the end each request has one record, also the refused ones. A gateway with room for only 100 records loses some.',
+      'Requests go on while their records are buffered at the gateway. In the end each request has one ' +
+'record, including the rejected ones. A gateway with a buffer of only 100 records loses some.',
     inputs: ['5s..15s crash audit', '8s do ann wrong', '18s spike ann 0x', '18s spike staff 0x'],
-    beside: { title: 'room for 100', knobs: { 'gateway.recordsKept': 100 } },
+    beside: { title: 'buffer of 100', knobs: { 'gateway.recordsKept': 100 } },
     untilSec: 20,
     nodes: ['audit'],
   },
   {
     id: 'lost-confirmation',
-    title: 'A confirmation is lost',
+    title: 'An ack is lost',
     expect:
-      'The gateway hears nothing from the audit log and sends its records again. The log skips those that it has. A log that does not skip them has requests twice.',
+      'The gateway gets no acknowledgement (ack) from the audit log and resends its records. The log ' +
+'deduplicates them. Without deduplication, it records requests twice.',
     inputs: ['3s..5s cut audit->gateway', '7s spike ann 0x', '7s spike staff 0x'],
-    beside: { title: 'repeats are written', knobs: { 'audit.skipsRepeats': false } },
+    beside: { title: 'no deduplication', knobs: { 'audit.skipsRepeats': false } },
     untilSec: 9,
     nodes: ['audit'],
   },

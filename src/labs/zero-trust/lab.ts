@@ -5,7 +5,7 @@ const helper = { workers: 4, serviceTimeMs: 5, queueCapacity: 100 };
 
 export const lab: Lab = {
   invitation: {
-    is: 'gateway checks the tokens of ann and staff, and asks policy before a request may reach app.',
+    is: 'gateway checks the tokens of ann and staff, and queries policy before a request may reach app.',
     try: 'Crash policy and see for how long gateway still lets people in.',
   },
   firstBreak: 'crash policy',
@@ -69,7 +69,7 @@ export const lab: Lab = {
     { target: 'gateway.auditsRefusals', section: 'Audit' },
     { target: 'gateway.recordsKept', range: [10, 10_000], section: 'Audit' },
     { target: 'audit.skipsRepeats', section: 'Audit' },
-    { target: 'staff.ratePerSec', title: 'Requests of staff', range: [0, 200], section: 'Traffic' },
+    { target: 'staff.ratePerSec', title: 'Staff request rate', range: [0, 200], section: 'Traffic' },
   ],
   mainKnobs: [
     'auth.tokenSec',
@@ -83,8 +83,8 @@ export const lab: Lab = {
       id: 'thief',
       title: 'The thief',
       unit: '/s',
-      help: 'Good answers per second to requests with a stolen token.',
-      series: [{ label: 'answers', metric: 'ann.stolenAnswers', stat: 'rate', colour: 'bad' }],
+      help: 'Successful requests per second with a stolen token.',
+      series: [{ label: 'succeeded', metric: 'ann.stolenAnswers', stat: 'rate', colour: 'bad' }],
     },
     {
       id: 'statuses',
@@ -93,8 +93,8 @@ export const lab: Lab = {
       help: 'Responses per second by their status.',
       series: [
         { label: 'served', metric: 'gateway.served', stat: 'rate', colour: 'good' },
-        { label: '401 bad token', metric: 'gateway.status401', stat: 'rate', colour: 'warn' },
-        { label: '403 not allowed', metric: 'gateway.status403', stat: 'rate', colour: 'muted' },
+        { label: '401 invalid token', metric: 'gateway.status401', stat: 'rate', colour: 'warn' },
+        { label: '403 forbidden', metric: 'gateway.status403', stat: 'rate', colour: 'muted' },
         { label: '503 cannot decide', metric: 'gateway.status503', stat: 'rate', colour: 'bad' },
       ],
     },
@@ -105,16 +105,16 @@ export const lab: Lab = {
       help: 'Requests per second that policy decides, that get a cached decision, and that pass without one.',
       series: [
         { label: 'by policy', metric: ['policy.allowed', 'policy.denied'], stat: 'rate', colour: 'calm' },
-        { label: 'kept', metric: 'gateway.oldDecisions', stat: 'rate', colour: 'warn' },
+        { label: 'cached', metric: 'gateway.oldDecisions', stat: 'rate', colour: 'warn' },
         { label: 'none', metric: 'gateway.undecided', stat: 'rate', colour: 'bad' },
       ],
     },
     {
       id: 'records',
-      title: 'Records that wait',
+      title: 'Buffered audit records',
       unit: 'records',
-      help: 'Audit records on the disk of the gateway that the audit log has not confirmed.',
-      series: [{ label: 'waiting', metric: 'gateway.records', stat: 'mean', colour: 'warn' }],
+      help: 'Audit records on the disk of the gateway that the audit log has not acknowledged.',
+      series: [{ label: 'buffered', metric: 'gateway.records', stat: 'mean', colour: 'warn' }],
     },
   ],
   victims: ['ann', 'staff'],
@@ -128,9 +128,9 @@ export const lab: Lab = {
   experiments,
   code: [
     { title: 'Signing a token', file: 'patterns/tokens/token.ts' },
-    { title: 'Checking a token', file: 'patterns/tokens/verify.ts' },
+    { title: 'Validating a token', file: 'patterns/tokens/verify.ts' },
     { title: 'The policy', file: 'patterns/access/index.ts' },
-    { title: 'Asking the policy engine', file: 'nodes/edge/api-gateway/passing.ts' },
+    { title: 'Querying the policy engine', file: 'nodes/edge/api-gateway/passing.ts' },
     { title: 'Audit records', file: 'nodes/edge/api-gateway/auditing.ts' },
   ],
 };

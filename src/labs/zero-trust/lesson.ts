@@ -4,11 +4,11 @@ export const lesson: FixLesson = {
   opening: { 'auth.tokenSec': 3600 },
   invitation: {
     is: 'gateway checks the token of every request. A token from auth lasts an hour.',
-    try: 'Steal the token of ann. Which check stops the thief?',
+    try: 'Steal ann’s token. Which check stops the thief?',
   },
   chart: {
-    opposite: { says: 'user answers', metric: 'requests.completed', less: 'ann.stolenAnswers' },
-    beside: { says: 'thief refused', metric: 'ann.requests.{failed,rejected}' },
+    opposite: { says: 'users served', metric: 'requests.completed', less: 'ann.stolenAnswers' },
+    beside: { says: 'thief rejected', metric: 'ann.requests.{failed,rejected}' },
   },
   break: {
     button: 'Steal ann’s token',
@@ -16,39 +16,39 @@ export const lesson: FixLesson = {
     words: {
       trouble: 'token stolen',
       during:
-        'A thief has the token of {ann}, and reads with it from his own device. Answers to him so far: {#total}.',
+        'A thief has the token of {ann}, and reads with it from his own device. Requests served so far: {#total}.',
       outcome:
-        'The stolen token is signed and has not expired. The thief passes every check: {#total answers} so far.',
+        'The stolen token is signed and has not expired. The thief passes every check: {#total requests} so far.',
     },
   },
   impact: {
-    says: 'answers to the thief in the last 3 s',
+    says: 'thief’s requests served in the last 3 s',
     metric: 'ann.stolenAnswers',
     stat: 'count',
     fromSec: 5,
     toSec: 8,
   },
   cure: {
-    button: 'Let tokens expire soon',
+    button: 'Use short-lived tokens',
     setting: 'short tokens',
     knobs: { 'auth.tokenSec': 3, 'gateway.leewaySec': 0 },
     words: {
       now: 'with them',
       during:
-        'Same theft, but a token lasts 3 s. Answers to the thief: {#total.before without short tokens}, {#total with them}.',
+        'Same theft, but a token lasts 3 s. Served to the thief: {#total.before without short tokens}, {#total with them}.',
       outcome:
-        'The token expired, and the thief cannot log in. Answers to him: {#total.before without short tokens}, {#total with them}.',
+        'The token expired, and the thief cannot log in. Served to him: {#total.before without short tokens}, {#total with them}.',
     },
   },
   price: {
-    button: 'What does it cost?',
+    button: 'Show the trade-off',
     inputs: [],
     figure: { says: 'new logins', metric: 'auth.logins', stat: 'count' },
     words: {
       during:
         'Now there is no thief. Logins at {auth} so far: {#total.before without short tokens}, {#total with them}.',
       outcome:
-        'The price: everybody needs a new token again and again. New logins: {#total.before without short tokens}, {#total with them}.',
+        'Trade-off: every user must renew tokens often. New logins: {#total.before without short tokens}, {#total with them}.',
     },
   },
 };

@@ -5,8 +5,8 @@ import { userName } from './site';
 
 export const REVOCATIONS: BeliefsTopic = {
   title: 'Who knows of a revocation',
-  truth: 'in truth',
-  note: 'A gateway checks tokens by itself. It accepts a revoked one until it has fetched the news.',
+  truth: 'actual',
+  note: 'A gateway validates tokens locally. It accepts a revoked one until it has fetched the revocations.',
 };
 
 const ALWAYS_SHOWN = [0, 1, 2].map(userName);

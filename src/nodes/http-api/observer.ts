@@ -69,7 +69,7 @@ export function drawResponses(world: SeenWorld): MatrixPicture {
     columns: [
       { title: '2xx', help: 'OK' },
       { title: '304', help: 'same' },
-      { title: '4xx', help: 'refused' },
+      { title: '4xx', help: 'rejected' },
       { title: '5xx', help: 'or none' },
       { title: 'Wrong', help: 'of the 2xx' },
     ],

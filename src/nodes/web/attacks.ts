@@ -2,15 +2,15 @@
 import { counter, type Context, type MetricSpec } from '../../kernel/index';
 
 export const LAYERS = {
-  filter: 'the edge filter',
+  filter: 'the WAF',
   validation: 'validation',
-  binding: 'bound values',
+  binding: 'bound parameters',
   output: 'output encoding',
-  csp: 'the script policy',
+  csp: 'the CSP',
   sameSite: 'the SameSite cookie',
   postOnly: 'the rule that payments need POST',
   ownership: 'the owner check',
-  loginLimit: 'the login limit',
+  loginLimit: 'the account lockout',
 } as const;
 export type Layer = keyof typeof LAYERS;
 
@@ -24,15 +24,15 @@ export type Damage = Partial<Record<Attack, number>>;
 export const attackMetrics: Readonly<Record<string, MetricSpec>> = {
   ...Object.fromEntries(
     ATTACKS.flatMap((attack) => [
-      [`${attack}.through`, counter('tries', 'tries of this attack that no layer stopped', 'less')],
-      [`${attack}.stopped`, counter('tries', 'tries of this attack that a layer stopped', 'more')],
+      [`${attack}.through`, counter('attempts', 'attempts of this attack that no layer stopped', 'less')],
+      [`${attack}.stopped`, counter('attempts', 'attempts of this attack that a layer stopped', 'more')],
       ...Object.entries(LAYERS).map(([layer, name]) => [
         `${attack}.${layer}`,
-        counter('tries', `tries of this attack that ${name} stopped`, 'more'),
+        counter('attempts', `attempts of this attack that ${name} stopped`, 'more'),
       ]),
     ]) as [string, MetricSpec][],
   ),
-  'guessing.right': counter('tries', 'guesses that were the password', 'less'),
+  'guessing.right': counter('attempts', 'guesses that were the password', 'less'),
 };
 
 type Counting = Pick<Context, 'count'>;

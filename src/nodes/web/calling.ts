@@ -5,6 +5,6 @@ import { real, type NumberSpec } from '../../kernel/index';
 export const CALL = 'call';
 
 export function timeoutParam(ms: number): NumberSpec {
-  const help = 'How long the node waits for an answer.';
+  const help = 'How long the node waits for a response.';
   return real({ title: 'Timeout', help, unit: 'ms', min: 1, max: 600_000, default: ms, logScale: true });
 }

@@ -17,12 +17,12 @@ export const machine = setup({
   initial: 'everywhere',
   states: {
     everywhere: {
-      meta: { title: 'Everywhere' },
+      meta: { title: 'Rolled out' },
       description: 'All instances have the same version.',
       on: { start: 'onTrial' },
     },
     onTrial: {
-      meta: { title: 'On trial' },
+      meta: { title: 'Canary' },
       description: 'Only the canary has the new version. Checks look at its errors.',
       on: {
         checked: [

@@ -9,9 +9,9 @@ export const facts: OutageFacts = {
     'All memberships have one size here. At AWS some had grown with global secondary indexes.',
     'The model has no tables, partitions or replicas. A request goes to any storage server.',
     'One request adds the capacity here, and it waits in the same queue as the renewals.',
-    'The harm to SQS, Auto Scaling, CloudWatch and the console, and the errors that remained until Monday.',
-    'At AWS the repair took about two hours, and customer traffic was off from 5:45 to 7:10 am.',
-    'The time limits, the rate of retries and the number of tries are our own.',
+    'The impact on SQS, Auto Scaling, CloudWatch and the console, and the errors that remained until Monday.',
+    'At AWS the fix took about two hours, and customer traffic was off from 5:45 to 7:10 am.',
+    'The timeouts, the rate of retries and the number of attempts are our own.',
   ],
   words: {
     keywords: ['retry storm', 'metastable failure', 'membership', 'metadata service', 'lease renewal'],

@@ -25,8 +25,8 @@ export const guide: Guide = {
       atSec: 5,
       clock: 'before 2:19 am PDT',
       caption:
-        'Each storage server renews its membership at the metadata service. Without an answer in time, it stops serving.',
-      text: 'A membership lists the partitions of a server. The report says that some lists had grown, so that an answer took almost all the time allowed.',
+        'Each storage server renews its membership at the metadata service. Without a timely response, it stops serving.',
+      text: 'A membership lists the partitions of a server. The report says that some lists had grown, so that a response took almost all the time allowed.',
       look: { chart: 'servers' },
       inputs: CUTS,
       pace: 1,
@@ -35,10 +35,10 @@ export const guide: Guide = {
     {
       atSec: 12,
       clock: '2:19 am PDT',
-      caption: 'The network cuts off half of the servers. They stop serving, and ask again every second.',
+      caption: 'The network isolates half of the servers. They stop serving, and retry every second.',
       text: 'At AWS, a brief network disruption hit a part of the storage servers.',
       look: { chart: 'servers' },
-      task: { says: 'Repair the network', does: 'heal' },
+      task: { says: 'Heal the network', does: 'heal' },
       pace: 0.5,
       shows: [
         answered(10, { atLeast: 0.15, atMost: 0.85 }),
@@ -50,7 +50,7 @@ export const guide: Guide = {
       atSec: 14,
       clock: 'after the brief disruption',
       caption:
-        'The network works again. The servers that were cut off ask again, and the first ones are back.',
+        'The network works again. The servers that were isolated retry, and the first ones are back.',
       look: { chart: 'servers' },
       question: {
         asks: 'Does the system recover by itself?',
@@ -71,13 +71,13 @@ export const guide: Guide = {
       atSec: 22,
       clock: '2:37 am PDT',
       caption:
-        'You are on call. The network is fine, but even servers that were never cut off refuse customers.',
+        'You are on call. The network is fine, but even servers that were never isolated reject customers.',
       look: { chart: 'servers' },
       question: {
         asks: 'What keeps the outage going?',
         answers: [
           { text: 'Customers send more requests than before', when: [{ isRight: false }] },
-          { text: 'Retries make every renewal late', when: [{ isRight: true }] },
+          { text: 'Retries make every renewal time out', when: [{ isRight: true }] },
           { text: 'The metadata service has crashed', when: [{ isRight: false }] },
           { text: 'The servers have lost their data', when: [{ isRight: false }] },
         ],
@@ -86,7 +86,7 @@ export const guide: Guide = {
       onCall: {
         symptoms: ['Customers get errors', 'Storage servers leave service', 'The metadata service is slow'],
         untilSec: 42,
-        over: [{ ...well(37), says: 'customers get answers again' }],
+        over: [{ ...well(37), says: 'customer requests succeed again' }],
         acts: [
           {
             title: 'Add capacity to metadata',
@@ -100,30 +100,30 @@ export const guide: Guide = {
           {
             title: 'Restart the metadata service',
             inputs: ['23s..24s crash metadata'],
-            says: 'The restart empties the queue. But the servers still retry faster than it can answer, so the queue fills again.',
+            says: 'The restart empties the queue. But the servers still retry faster than it can respond, so the queue fills again.',
             ends: false,
             shows: [down(37), crowded],
           },
           {
             title: 'Pause renewals, add capacity, resume',
             inputs: CURE,
-            says: 'The pause empties the queue, so your request for capacity gets through. The larger service then answers all servers in time.',
+            says: 'The pause empties the queue, so your request for capacity gets through. The larger service then responds to all servers in time.',
             inReport:
-              'At 5:06 am AWS decided to pause the requests. It then added capacity, and let them in again.',
+              'At 5:06 am AWS decided to pause the requests. It then added capacity, and resumed the requests.',
             ends: true,
             shows: [{ node: 'spare4', up: true }],
           },
           {
             title: 'Pause renewals, then resume',
             inputs: [PAUSE],
-            says: 'The pause empties the queue. Then all servers ask again, the capacity is the same, and the queue fills again.',
+            says: 'The pause empties the queue. Then all servers retry, the capacity is the same, and the queue fills again.',
             ends: false,
             shows: [down(37), crowded],
           },
           {
             title: 'Allow 6 s for a renewal',
             inputs: ['23s set storage.loadTimeoutMs 6000'],
-            says: 'The servers now wait long enough for their answers, so the retries stop. This needs a new setting on every storage server.',
+            says: 'The servers now wait long enough for their responses, so the retries stop. This needs a new setting on every storage server.',
             ends: true,
             shows: [{ metric: 'metadata.servedLate', stat: 'count', fromSec: 32, atMost: 0 }],
           },
@@ -137,7 +137,7 @@ export const guide: Guide = {
       atSec: 44,
       clock: '5:06 to 7:10 am PDT',
       caption:
-        'AWS paused the requests to the metadata service. Only then could it add capacity, and let them in again.',
+        'AWS paused the requests to the metadata service. Only then could it add capacity, and resumed the requests.',
       text: 'Afterwards AWS announced stricter monitoring, fewer membership requests with more time for each, and many metadata services that each serve a part of the fleet.',
       look: { chart: 'servers' },
       shows: [well(35), { node: 'spare4', up: true }],

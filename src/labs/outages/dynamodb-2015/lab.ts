@@ -49,19 +49,19 @@ export const lab: Lab = {
   },
   names: { words: { load: 'renewal', data: 'membership' } },
   knobs: [
-    { target: 'storage.loadTimeoutMs', title: 'Time allowed for a renewal', range: [500, 10_000] },
-    { target: 'storage.reloadMs', title: 'Time between renewals', range: [1000, 20_000] },
+    { target: 'storage.loadTimeoutMs', title: 'Renewal timeout', range: [500, 10_000] },
+    { target: 'storage.reloadMs', title: 'Renewal interval', range: [1000, 20_000] },
     { target: 'storage.loadsPaused', title: 'Pause renewals' },
-    { target: 'metadata-service.serviceTimeMs', title: 'Work for a membership', range: [50, 1000] },
+    { target: 'metadata-service.serviceTimeMs', title: 'Service time per membership', range: [50, 1000] },
   ],
   charts: [
     {
       id: 'answers',
-      title: 'Requests of customers',
+      title: 'Customer request rate',
       unit: '/s',
-      help: 'Answers and errors that customers get in a second.',
+      help: 'Successful and failed customer requests per second.',
       series: [
-        { label: 'answered', metric: 'throughputPerSec', stat: 'rate', colour: 'calm' },
+        { label: 'succeeded', metric: 'throughputPerSec', stat: 'rate', colour: 'calm' },
         { label: 'failed', metric: 'errorsPerSec', stat: 'rate', colour: 'bad' },
       ],
     },
@@ -69,7 +69,7 @@ export const lab: Lab = {
       id: 'servers',
       title: 'Servers, metadata queue and failed requests',
       unit: '',
-      help: 'Storage servers that take requests, renewals that wait at the metadata service, and errors that customers get in a second.',
+      help: 'Storage servers that take requests, renewals queued at the metadata service, and customer errors per second.',
       series: [
         {
           label: 'in service',

@@ -38,7 +38,7 @@ export const guide: Guide = {
       atSec: 7.9,
       clock: 'shortly before 11:48 pm PDT',
       caption: 'Enactor B is delayed, and still holds its plan. Meanwhile enactor A has applied a newer one.',
-      text: 'Next, enactor B writes its old plan, just as the clean-up of enactor A looks for old plans.',
+      text: 'Next, enactor B writes its stale plan, just as the clean-up of enactor A looks for old plans.',
       look: { chart: 'answers' },
       pace: 1,
       shows: [well(5), exactly('dns.answered', 3)],
@@ -47,7 +47,7 @@ export const guide: Guide = {
       atSec: 13,
       clock: '11:48 pm PDT',
       caption:
-        'The old plan replaced the newer one, and was then deleted as too old. The delay is over, but the record is empty.',
+        'The stale plan replaced the newer one, and was then deleted as too old. The delay is over, but the record is empty.',
       look: { chart: 'answers' },
       question: {
         asks: 'New plans keep coming. Does the system recover?',
@@ -72,17 +72,17 @@ export const guide: Guide = {
       question: {
         asks: 'What keeps the outage going?',
         answers: [
-          { text: 'The app has cached an old answer', when: [{ isRight: false }] },
+          { text: 'The app has cached a stale DNS answer', when: [{ isRight: false }] },
           { text: 'The new plans list no healthy server', when: [{ isRight: false }] },
           { text: 'An enactor is still delayed', when: [{ isRight: false }] },
           { text: 'Without an active plan, updates fail', when: [{ isRight: true }] },
         ],
       },
-      cure: { repair: 'Repair by hand' },
+      cure: { repair: 'Repair manually' },
       onCall: {
-        symptoms: ['The app cannot connect', 'DNS gives no address', 'DynamoDB gets no requests'],
+        symptoms: ['The app cannot connect', 'DNS returns no address', 'DynamoDB gets no requests'],
         untilSec: 35,
-        over: [{ ...well(27), says: 'users get answers again' }],
+        over: [{ ...well(27), says: 'user requests succeed' }],
         acts: [
           {
             title: 'Restart the DynamoDB servers',
@@ -94,7 +94,7 @@ export const guide: Guide = {
           {
             title: 'Restart the app to clear its cache',
             inputs: ['22s..23s crash app'],
-            says: 'The app asks DNS again, and gets the same empty answer.',
+            says: 'The app queries DNS again, and gets the same empty answer.',
             ends: false,
             shows: [down(22), exactly('app.listed', 0)],
           },
@@ -106,11 +106,11 @@ export const guide: Guide = {
             shows: [down(22), empty, exactly('dns.listed', 4)],
           },
           {
-            title: 'Restore the record by hand',
+            title: 'Restore the record manually',
             inputs: CURE,
             says: 'The record has an active plan again. The app recovers as soon as its cached empty answer expires.',
             inReport:
-              'Operators had to correct the state by hand, and all DNS information was restored by 2:25 am.',
+              'Operators had to correct the state manually, and all DNS information was restored by 2:25 am.',
             ends: true,
             shows: [exactly('app.listed', 3)],
           },

@@ -53,18 +53,18 @@ export const lab: Lab = {
     unused: servers.map(({ id }) => [id, 'dns'] as const),
   },
   knobs: [
-    { target: 'dns.takesOlderPlans', title: 'An old plan can overwrite a newer one' },
-    { target: 'app.fetchMs', title: 'Time for which app caches the record', range: [500, 30_000] },
+    { target: 'dns.takesOlderPlans', title: 'A stale plan can overwrite a newer one' },
+    { target: 'app.fetchMs', title: 'DNS cache TTL of app', range: [500, 30_000] },
     { target: 'app.keepsLastList', title: 'app keeps its last addresses' },
   ],
   charts: [
     {
       id: 'answers',
-      title: 'Requests of users',
+      title: 'User request rate',
       unit: '/s',
-      help: 'Answers and errors that users get in a second.',
+      help: 'Successful and failed user requests per second.',
       series: [
-        { label: 'answered', metric: 'throughputPerSec', stat: 'rate', colour: 'calm' },
+        { label: 'succeeded', metric: 'throughputPerSec', stat: 'rate', colour: 'calm' },
         { label: 'failed', metric: 'errorsPerSec', stat: 'rate', colour: 'bad' },
       ],
     },

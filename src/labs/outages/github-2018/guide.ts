@@ -35,11 +35,11 @@ export const guide: Guide = {
       atSec: 5,
       clock: 'before 22:52 UTC',
       caption:
-        'The app and its primary database share a data centre in the East. west-db copies each write a moment later.',
-      text: 'At GitHub, maintenance work cut the East Coast data centre off for 43 seconds.',
+        'The app and its primary database share a data centre in the East. west-db replicates each write a moment later.',
+      text: 'At GitHub, maintenance work isolated the East Coast data centre for 43 seconds.',
       look: { chart: 'pages' },
       task: {
-        says: 'Cut the East off.',
+        says: 'Isolate the East.',
         does: 'partition users,jobs,east-app,router,east-db | west-db,orchestrator',
       },
       shows: [leads('east-db'), loads(1, { atLeast: 8 }), takes(1, { atMost: 200 })],
@@ -48,18 +48,18 @@ export const guide: Guide = {
       atSec: 9,
       clock: '22:52 UTC',
       caption:
-        'orchestrator cannot reach east-db, and makes west-db the primary. The app cannot reach west-db, and the last writes were never copied.',
+        'orchestrator cannot reach east-db, and promotes west-db to primary. The app cannot reach west-db, and the last writes were never replicated.',
       text: 'GitHub’s Orchestrator also moved the primaries to the West Coast, as it was configured to do.',
       look: { chart: 'pages' },
       pace: 0.25,
-      task: { says: 'Repair the network.', does: 'heal' },
+      task: { says: 'Heal the network.', does: 'heal' },
       // 12 writes a second, for what is left of a lease of 1.2 s.
       shows: [leads('west-db'), missing(0, { atLeast: 5, atMost: 16 })],
     },
     {
       atSec: 10.2,
       clock: '43 seconds later',
-      caption: 'The network is whole again, and every machine runs. The app now sends its calls to west-db.',
+      caption: 'The partition has healed, and every machine is up. The app now sends its calls to west-db.',
       look: { chart: 'pages' },
       question: {
         asks: 'Does the site recover?',
@@ -81,7 +81,7 @@ export const guide: Guide = {
         asks: 'Why does the outage last?',
         answers: [
           {
-            text: 'Retries of users keep the app overloaded',
+            text: 'User retries keep the app overloaded',
             when: [{ isRight: false }],
           },
           {
@@ -89,12 +89,12 @@ export const guide: Guide = {
             when: [{ isRight: false }],
           },
           { text: 'west-db is far, and east-db has diverged', when: [{ isRight: true }] },
-          { text: 'The link to the West still loses messages', when: [{ isRight: false }] },
+          { text: 'The link to the West still drops packets', when: [{ isRight: false }] },
         ],
       },
       cure: { 'ratePerSec 0': 'Pause jobs', rebuild: 'Rebuild', failOver: 'Fail back' },
       onCall: {
-        symptoms: ['Many systems raise alerts', 'All workers of the app are busy', 'east-db copies nothing'],
+        symptoms: ['Many systems raise alerts', 'All workers of the app are busy', 'east-db replicates nothing'],
         untilSec: 31,
         over: [
           { ...loads(27, { atLeast: 8 }), says: 'pages load' },
@@ -105,7 +105,7 @@ export const guide: Guide = {
           {
             title: 'Fail back to the East at once',
             inputs: ['17.1s do orchestrator failOverAtOnce'],
-            says: 'The site is fast again, but at a price. east-db never got the writes that west-db took, so users no longer find what they saved.',
+            says: 'The site is fast again, but there is a trade-off. east-db never got the writes that west-db took, so users no longer find what they saved.',
             inReport:
               'GitHub judged this unsafe and did not do it. The report says that the West held over 30 minutes of writes.',
             ends: false,
@@ -115,7 +115,7 @@ export const guide: Guide = {
           {
             title: 'Pause the background jobs',
             inputs: [PAUSE],
-            says: 'The jobs write no more. But each call of a user still crosses the country, so many pages still fail.',
+            says: 'The jobs stop writing. But each call of a user still crosses the country, so many pages still fail.',
             inReport:
               'GitHub paused webhooks and Pages builds at 23:19 UTC. The aim was to protect data, not to end the outage.',
             ends: false,
@@ -127,7 +127,7 @@ export const guide: Guide = {
           {
             title: 'Pause jobs, restart east-db, fail back',
             inputs: [PAUSE, '18s kill east-db', '19s heal', '24s do orchestrator failOverAtOnce'],
-            says: 'A restart does not mend a diverged log, so the failback must be forced. The site is fast again, but users miss all that west-db took.',
+            says: 'A restart does not fix a diverged log, so the failback must be forced. The site is fast again, but users miss all that west-db took.',
             ends: false,
             // About 4 writes a second, for 14 s.
             shows: [leads('east-db'), takes(27, { atMost: 200 }), missing(17, { atLeast: 50 })],
@@ -144,7 +144,7 @@ export const guide: Guide = {
           {
             title: 'Give the app more workers',
             inputs: ['17.1s set east-app.workers 12'],
-            says: 'In this small model the pages load again. But each still waits for five trips across the country, and east-db still copies nothing.',
+            says: 'In this small model the pages load again. But each still waits for five trips across the country, and east-db still replicates nothing.',
             ends: false,
             shows: [leads('west-db'), loads(27, { atLeast: 8 }), takes(27, { atLeast: 800 })],
           },

@@ -101,7 +101,7 @@ export const lab: Lab = {
   charts: [
     {
       id: 'pages',
-      title: 'Web pages that users ask for',
+      title: 'Page requests',
       unit: '/s',
       top: 12,
       help: 'Pages that load, and pages that fail.',
@@ -117,9 +117,9 @@ export const lab: Lab = {
     },
     {
       id: 'time',
-      title: 'Time to load a page',
+      title: 'Page latency',
       unit: 'ms',
-      help: 'The median time from the request of a user to its answer.',
+      help: 'The median latency of a user’s request.',
       series: [{ label: 'median', metric: 'users.responseTimeMs', stat: 'p50', overSec: 2, colour: 'warn' }],
     },
   ],

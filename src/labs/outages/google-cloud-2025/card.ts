@@ -2,5 +2,5 @@ import type { OutageCard } from '../../../scenario/types';
 
 export const card: OutageCard = {
   title: 'Google Cloud, 12 June 2025',
-  summary: 'A crash loop, then a herd at the start',
+  summary: 'A crash loop, then a thundering herd',
 };

@@ -16,7 +16,7 @@ const CURE = ['23s set tasks.loadsPerSec 3', '24s join multi-region'];
 
 export const guide: Guide = {
   id: 'tour',
-  title: 'A crash loop, then a herd at the start',
+  title: 'A crash loop, then a thundering herd',
   stops: [
     {
       atSec: 4,
@@ -82,30 +82,30 @@ export const guide: Guide = {
           {
             title: 'Restart all tasks',
             inputs: Array.from({ length: 24 }, (_, i) => `23s..24s crash t${i + 1}`),
-            says: 'The tasks that served lose their policies and join the herd. The database is still busy, so even fewer tasks get an answer in time.',
+            says: 'The tasks that served lose their policies and join the herd. The database is still busy, so even fewer tasks get a response in time.',
             ends: false,
             shows: [answered(26, { atMost: 0.2 }), crowded],
           },
           {
             title: 'Throttle starts, and move load',
             inputs: CURE,
-            says: 'The tasks now start in turns, and a second database takes half of the reads. The queue empties, and each task gets its policies in time.',
+            says: 'The tasks now start a few at a time, and a second database takes half of the reads. The queue empties, and each task gets its policies in time.',
             inReport:
               'Google throttled the creation of tasks, and routed traffic to multi-regional databases.',
             ends: true,
             shows: [{ metric: 'spanner.queueLength', stat: 'now', atMost: 2 }],
           },
           {
-            title: 'Turn half of the customers away',
+            title: 'Shed half of the customer traffic',
             inputs: ['23s set customers.ratePerSec 7.5'],
             says: 'The load on the database comes from tasks that start, and not from customers. So the queue stays full.',
             ends: false,
             shows: [crowded, stuck(30)],
           },
           {
-            title: 'Make tasks wait longer between tries',
+            title: 'Add randomised backoff',
             inputs: ['23s set tasks.loadBacksOff true'],
-            says: 'Each task waits a longer, random time between its tries: randomised backoff. The queue slowly empties. In a real system, new code must first reach every task.',
+            says: 'Each task waits a longer, random time between its attempts: randomised backoff. The queue slowly empties. In a real system, new code must first reach every task.',
             ends: true,
             shows: [{ metric: 'spanner.queueLength', stat: 'now', atMost: 3 }],
           },
@@ -119,7 +119,7 @@ export const guide: Guide = {
       atSec: 46,
       clock: 'resolved within about 2 h 40 min',
       caption:
-        'Google throttled the creation of tasks, and moved load to multi-regional databases. The tasks here have started in turns, and all serve.',
+        'Google throttled the creation of tasks, and moved load to multi-regional databases. The tasks here have started a few at a time, and all serve.',
       text: 'Google then promised randomised exponential backoff, checks that fail open, feature flags, and replication of global data in steps.',
       look: { chart: 'tasks' },
       shows: [well(40), { metric: 'multi-region.requests.completed', stat: 'count', atLeast: 12 }],

@@ -67,16 +67,16 @@ export const lab: Lab = {
   knobs: [
     { target: 'tasks.crashesOnLoad', title: 'Bad policy crashes tasks' },
     { target: 'tasks.loadBacksOff', title: 'Randomised backoff' },
-    { target: 'tasks.loadsPerSec', title: 'Starts a second', range: [0, 24] },
+    { target: 'tasks.loadsPerSec', title: 'Task starts per second', range: [0, 24] },
   ],
   charts: [
     {
       id: 'answers',
       title: 'API requests',
       unit: '/s',
-      help: 'Answers and errors that customers get in a second.',
+      help: 'Successful and failed customer requests per second.',
       series: [
-        { label: 'answered', metric: 'throughputPerSec', stat: 'rate', colour: 'calm' },
+        { label: 'succeeded', metric: 'throughputPerSec', stat: 'rate', colour: 'calm' },
         { label: 'failed', metric: 'errorsPerSec', stat: 'rate', colour: 'bad' },
       ],
     },
@@ -84,7 +84,7 @@ export const lab: Lab = {
       id: 'tasks',
       title: 'Tasks, Spanner’s queue and failed requests',
       unit: '',
-      help: 'Tasks that take requests, reads that wait at the regional database, and errors that customers get in a second.',
+      help: 'Tasks that take requests, reads queued at the regional database, and customer errors per second.',
       series: [
         {
           label: 'serving',

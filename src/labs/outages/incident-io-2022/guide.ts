@@ -23,7 +23,7 @@ const acts: Act[] = [
     shows: [app(false), unanswered(FROM_SEC, { atLeast: 0.05, atMost: 0.35 })],
   },
   {
-    title: 'Switch off what sends events',
+    title: 'Switch off the event producers',
     inputs: ['14.1s set events.ratePerSec 0'],
     says: 'No new event comes, but the bad one is already in the queue. The app goes on crashing.',
     inReport: 'Beside the purge, the team switched off some less important features that start such work.',
@@ -33,7 +33,7 @@ const acts: Act[] = [
   {
     title: 'Purge the queue',
     inputs: ['14.1s do pubsub purge'],
-    says: 'The bad event is deleted, so the app stays up. The good events that waited are lost with it.',
+    says: 'The bad event is deleted, so the app stays up. The good events in the queue are lost with it.',
     inReport: 'The team purged several subscriptions, and at 16:12 the crashes stopped.',
     ends: true,
     shows: [app(true), { metric: 'pubsub.redeliveries', stat: 'count', fromSec: 15, atMost: 0 }],
@@ -47,9 +47,9 @@ const acts: Act[] = [
     shows: [app(true), { metric: 'pubsub.refusals', stat: 'count', atLeast: 1 }],
   },
   {
-    title: 'Give the web its own process',
+    title: 'Run web in its own process',
     inputs: ['14.1s join web', '14.1s set users.to web'],
-    says: 'Users get their answers again. The event handlers still crash, so events are late.',
+    says: 'User requests succeed again. The event handlers still crash, so events are late.',
     inReport: 'This split was running by 17:24, after the crashes had stopped.',
     ends: true,
     shows: [app(false), { node: 'web', up: true }],
@@ -63,7 +63,7 @@ export const guide: Guide = {
     {
       atSec: 4,
       clock: 'before 15:40 GMT',
-      caption: 'One process answers web requests, and also handles events from a queue.',
+      caption: 'One process serves web requests, and also handles events from a queue.',
       text: 'At incident.io, web, workers and cron jobs ran as one Go program.',
       look: { chart: 'users' },
       task: { says: 'Send one bad event', does: 'do pubsub poison' },
@@ -74,7 +74,7 @@ export const guide: Guide = {
       atSec: 6,
       clock: '15:40 GMT',
       caption:
-        'A handler crashes on the event (a panic), and the whole process ends. Web requests get no answer.',
+        'A handler crashes on the event (a panic), and the whole process exits. Web requests time out.',
       text: 'The app had code to catch panics. But the client of the queue ran handlers in new goroutines, which that code did not cover.',
       look: { chart: 'users' },
       task: { says: 'Restart the app', does: 'restart app' },
@@ -85,8 +85,8 @@ export const guide: Guide = {
     {
       atSec: 9,
       clock: '15:42 GMT',
-      caption: 'After the restart the app answers again. Nobody sends another bad event.',
-      text: 'The team restarted the app by hand, and it came back.',
+      caption: 'After the restart the app serves again. Nobody sends another bad event.',
+      text: 'The team restarted the app manually, and it came back.',
       look: { chart: 'users' },
       question: {
         asks: 'Has it recovered?',
@@ -108,7 +108,7 @@ export const guide: Guide = {
         answers: [
           { text: 'The app runs out of memory', when: [{ isRight: false }] },
           { text: 'Users overload the app after each start', when: [{ isRight: false }] },
-          { text: 'The queue sends the same event again', when: [{ isRight: true }] },
+          { text: 'The queue redelivers the same event', when: [{ isRight: true }] },
           { text: 'The platform has a fault', when: [{ isRight: false }] },
         ],
       },
@@ -121,7 +121,7 @@ export const guide: Guide = {
         ],
         untilSec: 38,
         over: [
-          { ...unanswered(FROM_SEC, { atMost: 0 }), says: 'the app stays up and answers every request' },
+          { ...unanswered(FROM_SEC, { atMost: 0 }), says: 'the app stays up and serves every request' },
         ],
         acts,
       },

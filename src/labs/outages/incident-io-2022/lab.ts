@@ -59,10 +59,10 @@ export const lab: Lab = {
       id: 'users',
       title: 'Web requests',
       unit: '/s',
-      help: 'Requests of users that are answered, and those that get no answer.',
+      help: 'User requests that succeed, and those that time out.',
       series: [
-        { label: 'answered', metric: 'users.requests.completed', stat: 'rate', colour: 'calm' },
-        { label: 'no answer', metric: 'users.requests.timedOut', stat: 'rate', colour: 'bad' },
+        { label: 'succeeded', metric: 'users.requests.completed', stat: 'rate', colour: 'calm' },
+        { label: 'timed out', metric: 'users.requests.timedOut', stat: 'rate', colour: 'bad' },
       ],
     },
   ],

@@ -24,8 +24,8 @@ const failedSetups = (atLeast: number): Fact => ({
 /** Eighteen threads of 3 s answer 6 requests a second, and the other fifteen users send 19. */
 const goesOn = (fromSec: number): Fact[] => [refused(fromSec, { atLeast: 0.25 }), servers(3)];
 const isOver = (fromSec: number): Condition[] => [
-  { ...refused(fromSec, { atMost: 0.05 }), says: 'almost no request is refused' },
-  { metric: 'users.requests.completed', stat: 'rate', fromSec, atLeast: 3, says: 'users get answers' },
+  { ...refused(fromSec, { atMost: 0.05 }), says: 'almost no request is rejected' },
+  { metric: 'users.requests.completed', stat: 'rate', fromSec, atLeast: 3, says: 'user requests succeed' },
 ];
 const isSlow: Fact = { metric: 'users.responseTimeMs', stat: 'mean', fromSec: 47, atLeast: 1000 };
 
@@ -45,25 +45,25 @@ const acts: Act[] = [
   {
     title: 'Clear the broken servers',
     inputs: [CLEAR],
-    says: 'The autoscaler asks for new servers. Their setup fails in the same way, and they fill the group again.',
+    says: 'The autoscaler requests new servers. Their provisioning fails in the same way, and they fill the group again.',
     inReport:
       'Responders cleared broken servers. Things improved once the provisioning service worked again.',
     ends: false,
     shows: [...goesOn(47), failedSetups(10)],
   },
   {
-    title: 'Repair provision, and clear the broken servers',
+    title: 'Fix provision, and clear the broken servers',
     inputs: [REPAIR, CLEAR],
-    says: 'New servers are set up, and there are threads for all users. Answers are still slow, because the network still loses packets.',
+    says: 'New servers are provisioned, and there are threads for all users. Responses are still slow, because the network still drops packets.',
     inReport: 'Provisioning worked again at about 8:15. By 9:15 Slack was degraded, but no longer down.',
     ends: true,
     shows: [servers(8), isSlow],
   },
   {
-    title: 'Have the gateway enlarged',
+    title: 'Have the gateway scaled up',
     inputs: [`32.1s restore ${NETWORK}`],
     says: 'No packet is lost, so threads are free again, and three servers are enough. But only the cloud provider can do this.',
-    inReport: 'AWS added capacity by hand. That was complete by 10:40, after Slack was serving again.',
+    inReport: 'AWS added capacity manually. That was complete by 10:40, after Slack was serving again.',
     ends: true,
     shows: [servers(3), { metric: 'users.responseTimeMs', stat: 'p50', fromSec: 47, atMost: 200 }],
   },
@@ -78,9 +78,9 @@ export const guide: Guide = {
       clock: 'earlier that day',
       caption:
         'Web servers reach their backends through a network gateway. An autoscaler watches their CPU and their threads.',
-      text: 'Many people were back at work after the holidays. Slack’s traffic rose faster than a gateway of AWS could scale.',
+      text: 'Many people were back at work after the holidays. Slack’s traffic rose faster than an AWS gateway could scale.',
       look: { chart: 'servers' },
-      task: { says: 'Let the gateway lose packets', does: `loss ${NETWORK} 0.16` },
+      task: { says: 'Let the gateway drop packets', does: `loss ${NETWORK} 0.16` },
       pace: 1.5,
       shows: [servers(4), refused(0, { atMost: 0 })],
     },
@@ -90,7 +90,7 @@ export const guide: Guide = {
       caption: 'Threads wait for lost packets, so the CPU has less to do. The autoscaler removes a server.',
       text: 'Next, the usual small peak at 7:00 made the packet loss worse, and Slack went down. Slack also switched off scaling down; the report does not say when.',
       look: { chart: 'servers' },
-      task: { says: 'Switch scaling down off', does: 'set autoscaler.removeWaitMs 600000' },
+      task: { says: 'Disable scale-down', does: 'set autoscaler.removeWaitMs 600000' },
       mark: 'More loss',
       inputs: ['14.1s..17s spike users 2', `14.1s loss ${NETWORK} 0.4`],
       pace: 1.5,
@@ -100,7 +100,7 @@ export const guide: Guide = {
       atSec: 22,
       clock: '7:01 to 7:15 am PST',
       caption:
-        'The network now loses far more packets. The threads are full, so the autoscaler asks for more servers.',
+        'The network now drops far more packets. The thread pools are exhausted, so the autoscaler requests more servers.',
       text: 'Slack tried to add 1,200 servers.',
       look: { chart: 'servers' },
       question: {
@@ -116,23 +116,23 @@ export const guide: Guide = {
     {
       atSec: 32,
       clock: 'before 8:15 am PST',
-      caption: 'You are on call. Users are refused, although the web group has reached its largest size.',
+      caption: 'You are on call. Users are rejected, although the web group has reached its maximum size.',
       look: { chart: 'servers' },
       question: {
         asks: 'Why does scaling not help?',
         answers: [
-          { text: 'New servers fail their setup, and fill the group', when: [{ isRight: true }] },
+          { text: 'New servers fail provisioning, and fill the group', when: [{ isRight: true }] },
           { text: 'The backends cannot take the load of more servers', when: [{ isRight: false }] },
-          { text: 'A change of today has a bug', when: [{ isRight: false }] },
+          { text: 'One of today’s changes has a bug', when: [{ isRight: false }] },
           { text: 'The servers have too little CPU', when: [{ isRight: false }] },
         ],
       },
-      cure: { provision: 'Repair provisioning' },
+      cure: { provision: 'Fix provisioning' },
       onCall: {
         symptoms: [
           'Many requests fail',
-          'Threads are full, CPU is low',
-          'The network loses packets',
+          'All threads are busy, CPU is low',
+          'The network drops packets',
           'The group is at its size limit',
         ],
         untilSec: 54,
@@ -147,8 +147,8 @@ export const guide: Guide = {
       atSec: 54,
       clock: '9:15 am PST',
       caption:
-        'Slack repaired provisioning and cleared the broken servers. It was then slow but up, on a network that was still bad.',
-      text: 'The load balancers’ panic mode, retries and circuit breakers helped too. By 10:40 AWS had enlarged the gateway. Slack planned to load test provisioning, and to review its scaling.',
+        'Slack fixed provisioning and cleared the broken servers. It was then slow but up, on a network that was still bad.',
+      text: 'The load balancers’ panic mode, retries and circuit breakers helped too. By 10:40 AWS had scaled up the gateway. Slack planned to load test provisioning, and to review its scaling.',
       look: { chart: 'servers' },
       shows: [...isOver(47), servers(8), isSlow],
     },

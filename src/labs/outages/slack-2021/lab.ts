@@ -104,20 +104,20 @@ export const lab: Lab = {
   knobs: [
     { target: 'autoscaler.min', range: [1, 8] },
     { target: 'autoscaler.removeWaitMs' },
-    { target: 'provision.connections', title: 'Open files', range: [1, 200] },
-    { target: 'web.workers', title: 'Threads of a server', range: [1, 16] },
+    { target: 'provision.connections', title: 'Open files limit', range: [1, 200] },
+    { target: 'web.workers', title: 'Threads per server', range: [1, 16] },
     { target: 'users.users', range: [1, 60] },
   ],
   charts: [
     {
       id: 'users',
-      title: 'Requests that are refused',
+      title: 'Rejected requests',
       unit: '%',
-      help: 'A request is refused when its server has no free thread.',
+      help: 'A request is rejected when its server has no free thread.',
       top: 1,
       series: [
         {
-          label: 'refused',
+          label: 'rejected',
           metric: 'users.requests.rejected',
           over: 'users.requests.arrived',
           stat: 'ratio',
@@ -127,13 +127,13 @@ export const lab: Lab = {
     },
     {
       id: 'servers',
-      title: 'Web servers and refusals',
+      title: 'Web servers and rejections',
       unit: '',
-      help: 'The servers that are set up, and the requests a second that find no free thread.',
+      help: 'Provisioned servers, and requests per second that find no free thread.',
       top: 10,
       series: [
-        { label: 'servers that work', metric: 'autoscaler.consumers', stat: 'last', colour: 'calm' },
-        { label: 'refused/s', metric: 'users.requests.rejected', stat: 'rate', colour: 'bad' },
+        { label: 'working servers', metric: 'autoscaler.consumers', stat: 'last', colour: 'calm' },
+        { label: 'rejected/s', metric: 'users.requests.rejected', stat: 'rate', colour: 'bad' },
       ],
     },
   ],

@@ -2,5 +2,5 @@ import type { OutageCard } from '../../../scenario/types';
 
 export const card: OutageCard = {
   title: 'Slack, 22 February 2022',
-  summary: 'An emptied cache cannot fill again',
+  summary: 'A cold cache cannot refill',
 };

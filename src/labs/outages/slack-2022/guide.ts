@@ -19,7 +19,7 @@ const queues = (bounds: Bounds): Fact[] =>
 const swamped = queues({ atLeast: 7 });
 const isOver = (fromSec: number): Condition[] => [
   { ...served('booting', fromSec, { atLeast: 0.9 }), says: '9 of 10 clients can boot' },
-  { ...served('online', fromSec, { atLeast: 0.8 }), says: 'online users get answers' },
+  { ...served('online', fromSec, { atLeast: 0.8 }), says: 'requests of online users succeed' },
 ];
 /** Only hits succeed, and about a third of the keys is left. */
 const goesOn = (fromSec: number): Fact[] => [
@@ -50,7 +50,7 @@ const acts: Act[] = [
   {
     title: 'Throttle boots, then raise in small steps',
     inputs: [THROTTLE, limit(23, 4), limit(29, 6), limit(35, 9), limit(40, 13), limit(43, 20)],
-    says: 'With few boots the shards answer in time, and each answer fills the cache. A fuller cache makes room for the next step.',
+    says: 'With few boots the shards respond in time, and each response fills the cache. A warmer cache makes room for the next step.',
     inReport: 'Slack raised the limit in small steps until service was back. It also made the query cheaper.',
     ends: true,
     shows: [...keys({ atLeast: 15 })],
@@ -58,7 +58,7 @@ const acts: Act[] = [
   {
     title: 'Restart the cache nodes',
     inputs: [1, 2, 3, 4].map((i) => `18.1s do cache${i} empty`),
-    says: 'It gets worse. The last copies are gone, so every boot misses and asks every shard.',
+    says: 'It gets worse. The last cached entries are gone, so every boot misses and queries every shard.',
     ends: false,
     shows: [served('booting', 44, { atMost: 0.05 }), ...keys({ atMost: 1 }), ...swamped],
   },
@@ -66,7 +66,7 @@ const acts: Act[] = [
 
 export const guide: Guide = {
   id: 'tour',
-  title: 'An emptied cache cannot fill again',
+  title: 'A cold cache cannot refill',
   stops: [
     {
       atSec: 4,
@@ -83,8 +83,8 @@ export const guide: Guide = {
     {
       atSec: 7,
       clock: 'just after 6 am',
-      caption: 'One cache node after another is emptied. Each miss asks every shard, and their queues grow.',
-      text: 'Slack looked up the members of a group conversation in a table that was sharded by user. So the query had to ask all shards.',
+      caption: 'One cache node after another is emptied. Each miss queries every shard, and their queues grow.',
+      text: 'Slack looked up the members of a group conversation in a table that was sharded by user. So the query had to hit all shards.',
       look: { chart: 'loop' },
       pace: 0.8,
       shows: [...keys({ atMost: 15 }), ...queues({ atLeast: 2 })],
@@ -142,7 +142,7 @@ export const guide: Guide = {
           'Boots are slow or fail',
           'Online users get errors',
           'The database is overloaded',
-          'The hit rate of the cache is low',
+          'The cache hit rate is low',
         ],
         untilSec: 48,
         over: isOver(44),

@@ -107,14 +107,14 @@ export const lab: Lab = {
   },
   knobs: [
     { target: 'throttle.limiter', title: 'Throttle boots' },
-    { target: 'throttle.limiterLimit', title: 'Boots let in a second', range: [1, 40] },
-    { target: 'booting.ratePerSec', title: 'Boots a second', range: [1, 40] },
+    { target: 'throttle.limiterLimit', title: 'Boots admitted per second', range: [1, 40] },
+    { target: 'booting.ratePerSec', title: 'Boots per second', range: [1, 40] },
     { target: 'booting.retry' },
   ],
   charts: [
     {
       id: 'served',
-      title: 'Requests that succeed',
+      title: 'Successful requests',
       unit: '/s',
       help: 'Each second 16 clients boot, and users who are online send 4 requests.',
       series: [
@@ -126,7 +126,7 @@ export const lab: Lab = {
       id: 'loop',
       title: 'Cache and database',
       unit: '',
-      help: 'Keys in all cache nodes, of 120, and queries that wait at all shards.',
+      help: 'Keys in all cache nodes, of 120, and queries queued at all shards.',
       series: [
         {
           label: 'keys in the cache',
@@ -135,7 +135,7 @@ export const lab: Lab = {
           colour: 'calm',
         },
         {
-          label: 'queries that wait',
+          label: 'queued queries',
           metric: SHARDS.map((id) => `${id}.queueLength`),
           stat: 'last',
           colour: 'bad',

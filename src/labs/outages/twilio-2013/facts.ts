@@ -6,7 +6,7 @@ export const facts: OutageFacts = {
   patterns: ['idempotency', 'two-phase-commit'],
   cures: ['idempotency', 'saga'],
   leftOut: [
-    'The load on Redis came from its replicas, which all asked for a full copy after a network fault. The model has no replicas: redis is only made slow.',
+    'The load on Redis came from its replicas, which all asked for a full resync after a network fault. The model has no replicas: redis is only made slow.',
     'The incident hit 1.4 % of the customers, and only accounts with auto-recharge were charged repeatedly. Here all three accounts have it. Names and amounts are our own.',
     'Twilio first turned billing on again at 11:58 am, and the faults came back. The report does not say why, and the main run leaves this out.',
     'Twilio’s second record of the balances was a separate relational database. Here billing keeps it.',

@@ -31,7 +31,7 @@ export const guide: Guide = {
       clock: 'before 1:35 am PDT',
       caption:
         'Each SMS takes €1 from a balance in redis. When a balance is empty, billing charges the card €10 to fill it.',
-      text: 'At 1:35 am a network fault made all replicas of Twilio’s billing Redis ask for a full copy at once. That overloaded their primary.',
+      text: 'At 1:35 am a network fault made all replicas of Twilio’s billing Redis ask for a full resync at once. That overloaded their primary.',
       look: { chart: 'billing' },
       task: { says: 'Overload redis.', does: 'slow redis 200' },
       shows: [
@@ -43,7 +43,7 @@ export const guide: Guide = {
     {
       atSec: 9,
       clock: '2:39 am PDT',
-      caption: 'redis answers too late, so billing fails. No card is charged wrongly.',
+      caption: 'redis responds too slowly, so billing fails. No card is charged wrongly.',
       text: 'Services that needed Twilio’s Redis began to fail. At 2:42 am it was restarted, to end the load.',
       look: { chart: 'billing' },
       pace: 0.1,
@@ -84,13 +84,13 @@ export const guide: Guide = {
       question: {
         asks: 'Why are the cards charged again?',
         answers: [
-          { text: 'billing retries after lost answers', when: [{ isRight: false }] },
+          { text: 'billing retries after lost responses', when: [{ isRight: false }] },
           { text: 'Each balance is zero, and cannot rise', when: [{ isRight: true }] },
           {
             text: 'billing works off a backlog from the overload',
             when: [{ isRight: false }],
           },
-          { text: 'Two copies of billing handle the same SMS', when: [{ isRight: false }] },
+          { text: 'Two instances of billing process the same SMS', when: [{ isRight: false }] },
         ],
       },
       cure: { 'bills false': 'Billing off', restoreBalances: 'Restore', 'bills true': 'Billing on' },
@@ -98,7 +98,7 @@ export const guide: Guide = {
         symptoms: [
           'Cards are charged repeatedly',
           'Payments do not show in the balances',
-          'redis answers at once',
+          'redis responds at once',
         ],
         untilSec: 30,
         over: [
@@ -143,7 +143,7 @@ export const guide: Guide = {
           {
             title: 'Charge only if the balance can be written',
             inputs: ['17.1s set billing.failsSafe true'],
-            says: 'This fail-safe stops the wrong charges at once. It repairs nothing: no SMS is billed until redis is mended.',
+            says: 'This fail-safe stops the wrong charges at once. It fixes nothing: no SMS is billed until redis is fixed.',
             inReport: 'Twilio announced such a fail-safe after the incident.',
             ends: false,
             shows: [wrong(18, NONE), billed(18, NONE)],

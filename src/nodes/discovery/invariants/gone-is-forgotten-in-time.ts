@@ -16,9 +16,9 @@ const seconds = (us: number): string => `${(us / US_PER_S).toFixed(1)} s`;
 
 export const invariant = defineInvariant<Memo>({
   id: 'gone-is-forgotten-in-time',
-  title: 'A dead instance is forgotten in time',
+  title: 'A dead instance is removed in time',
   explain:
-    'After its last heartbeat, a dead instance gets requests for at most the lease, the sweep interval, the answer cache, the fetch interval and two message delays.',
+    'After its last heartbeat, a dead instance gets requests for at most the lease, the sweep interval, the response cache, the fetch interval and two message delays.',
   on: ['send', 'deliver', 'node'],
   init: () => ({ beatUs: new Map(), slowestUs: 0, longestUs: 0, trail: createTrail() }),
   observe: (memo, entry, world) => {
@@ -35,12 +35,12 @@ export const invariant = defineInvariant<Memo>({
     if (limitUs === Infinity) return;
     memo.longestUs = Math.max(memo.longestUs, entry.atUs - beatUs);
     if (entry.atUs - beatUs <= limitUs) return;
-    memo.broken ||= `More than ${seconds(limitUs)} after the last heartbeat of ${to}, ${from} still asked it.`;
+    memo.broken ||= `More than ${seconds(limitUs)} after the last heartbeat of ${to}, ${from} still called it.`;
     blame(memo.trail, world, ends.to);
   },
   blames,
   holds: ({ longestUs }) =>
     longestUs === 0
       ? 'No request has gone to a dead instance.'
-      : `A dead instance was asked for ${seconds(longestUs)} after its last heartbeat.`,
+      : `A dead instance was called for ${seconds(longestUs)} after its last heartbeat.`,
 });

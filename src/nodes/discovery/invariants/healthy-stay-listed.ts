@@ -14,7 +14,7 @@ export const invariant = defineInvariant<Memo>({
   id: 'healthy-stay-listed',
   title: 'Healthy instances stay listed',
   explain:
-    'No caller drops an instance that runs and wants requests. The exception: the instance has just returned, and that news is still on its way.',
+    'No caller drops an instance that is up and accepts requests. The exception: the instance has just returned, and that update is still propagating.',
   on: ['mode', 'send', 'deliver', 'node', 'log'],
   init: () => ({ changedUs: new Map(), slowestUs: 0, trail: createTrail() }),
   observe: (memo, entry, world) => {
@@ -33,7 +33,7 @@ export const invariant = defineInvariant<Memo>({
     if (change.to !== 'unlisted' || !instance || conditionOf(instance) !== 'runs') return;
     const changedUs = memo.changedUs.get(instance.index) ?? -Infinity;
     if (atUs - changedUs <= newsUs(world, caller, memo.slowestUs, false)) return;
-    memo.broken ||= `Although ${machine} runs, ${caller.id} dropped it from its list.`;
+    memo.broken ||= `Although ${machine} is up, ${caller.id} dropped it from its list.`;
     blame(memo.trail, world, lookup.at);
   },
   blames,

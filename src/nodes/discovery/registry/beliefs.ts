@@ -28,7 +28,7 @@ function registryRows(
   const leases = instances.map((node) => {
     const endUs = leaseEndUs(state.listing, node.id);
     const leftSec = Math.ceil(((endUs ?? 0) - localTimeUs(own, nowUs)) / US_PER_S);
-    return beliefOf(node, endUs !== null, leftSec > 0 ? `${leftSec} s` : 'ran out');
+    return beliefOf(node, endUs !== null, leftSec > 0 ? `${leftSec} s` : 'expired');
   });
   const answer = answerOf(state, params);
   return [
@@ -49,7 +49,7 @@ function callerRow(caller: SeenNode, instances: readonly SeenNode[]): Believer[]
   if (!lookup) return [];
   const list = lookup.instances;
   if (!list?.length)
-    return [{ name, holds: [], instead: { says: list ? 'empty list' : 'no list', tone: 'bad' } }];
+    return [{ name, holds: [], instead: { says: list ? 'empty list' : 'actual', tone: 'bad' } }];
   return [{ name, holds: instances.map((node) => beliefOf(node, list.includes(node.id))) }];
 }
 
@@ -73,7 +73,7 @@ function draw(
     topic: {
       title: 'Who lists which instance',
       truth: 'in truth',
-      note: 'The seconds show how long an instance stays listed without a heartbeat. Callers copy the cache of the registry.',
+      note: 'The seconds show how long an instance stays listed without a heartbeat. Callers fetch the registry’s cache.',
     },
     truths: instances.map((node) => ({
       about: node.id,

@@ -15,7 +15,7 @@ const ARROW_SEC = 0.5;
 
 function stepOf({ does, plan }: RegistryAction): RaceStep {
   const says = [`plan ${plan}`, String(plan)];
-  const old = [`old plan ${plan}`, `old ${plan}`, String(plan)];
+  const old = [`stale plan ${plan}`, `stale ${plan}`, String(plan)];
   const steps: Record<RegistryAction['does'], RaceStep> = {
     writes: { does: 'writes', says, leaves: says },
     fails: { does: 'fails', says, note: ['no plan to replace', 'fails'] },
@@ -26,7 +26,7 @@ function stepOf({ does, plan }: RegistryAction): RaceStep {
       leaves: old,
       note: ['overwrites a newer plan', 'overwrites'],
     },
-    refuses: { does: 'gives-up', says: old, note: ['is refused'] },
+    refuses: { does: 'gives-up', says: old, note: ['is rejected'] },
     deletes: {
       does: 'deletes',
       says: ['clean-up', 'del'],
@@ -36,7 +36,7 @@ function stepOf({ does, plan }: RegistryAction): RaceStep {
     repairs: {
       does: 'repairs',
       says: ['operator', 'fix'],
-      note: ['by hand'],
+      note: ['manually'],
       leaves: ['restored', ...says],
     },
   };
@@ -86,7 +86,7 @@ function arrowsOf(seen: Watched, count: number): Arrow[] {
     const call = { from: id, to: servers[0], across: 0.15 };
     const back = { from: id, to: user, across: 0.15 };
     return asked.some(({ to }) => servers.includes(to))
-      ? [...arrows, { ...call, text: 'calls', look: 'asks' }, { ...back, text: 'answers', look: 'answers' }]
+      ? [...arrows, { ...call, text: 'calls', look: 'asks' }, { ...back, text: 'replies', look: 'answers' }]
       : [
           ...arrows,
           { ...call, text: 'cannot connect|no calls', look: 'wrong', fate: 'lost' },

@@ -20,11 +20,11 @@ const AHEAD_SEC = 12;
 function noteOf(instance: SeenNode, leftUs: number | null): Remark {
   if (leftUs === null)
     return conditionOf(instance) === 'runs'
-      ? remark('hurts', 'healthy, but dropped from the list', 'healthy, but dropped')
-      : remark('warns', 'no heartbeats: dropped from the list', 'dropped from the list');
+      ? remark('hurts', 'healthy, but evicted from the list', 'healthy, but evicted')
+      : remark('warns', 'no heartbeats: evicted from the list', 'evicted from the list');
   if (!isGone(instance)) return remark('calm', 'in the list');
   const gone = instance.up ? 'paused' : 'dead';
-  const until = leftUs > 0 ? 'its lease ends' : 'the next sweep';
+  const until = leftUs > 0 ? 'its lease expires' : 'the next sweep';
   return remark('hurts', `${gone}, but listed until ${until}`, `${gone}, but still listed`);
 }
 
@@ -71,7 +71,7 @@ export const detail = defineDetail<RegistryState, RegistryParams>({
   wires: (_, { node, world }) =>
     world.nodes.flatMap(({ id, params }) =>
       params.looksUpAt === node.id
-        ? { from: node.id, to: id, items: [{ id: 'list', text: 'copy of the list', look: 'note' } as const] }
+        ? { from: node.id, to: id, items: [{ id: 'list', text: 'cached list', look: 'note' } as const] }
         : [],
     ),
 });

@@ -81,9 +81,9 @@ function endWarmUp(ctx: RegistryContext, state: RegistryState): void {
 }
 
 function chipOf(state: RegistryState, nodes: readonly SeenNode[]): NodeSummary['chip'] {
-  if (state.plans.active === null) return { text: 'empty answer', tone: 'bad' };
+  if (state.plans.active === null) return { text: 'empty response', tone: 'bad' };
   if (state.isWarmingUp) return { text: 'starting', tone: 'warn' };
-  if (state.isPreserving) return { text: 'removes nobody', tone: 'warn' };
+  if (state.isPreserving) return { text: 'evicts nothing', tone: 'warn' };
   const dead = nodes.find(({ id, up }) => !up && state.listing.beats.has(id));
   return dead && { text: `still lists ${dead.id}`, tone: 'bad' };
 }
@@ -108,9 +108,9 @@ export const kind = defineNode({
   params: registryParams,
   metrics: {
     listed: gauge('instances', 'instances in its list', 'neither', 'memory'),
-    answered: gauge('instances', 'instances in its cached answer', 'neither', 'memory'),
-    deregistrations: counter('instances', 'instances that left the list themselves'),
-    evictions: counter('instances', 'instances removed because their lease ran out', 'less'),
+    answered: gauge('instances', 'instances in its response cache', 'neither', 'memory'),
+    deregistrations: counter('instances', 'instances that deregistered'),
+    evictions: counter('instances', 'instances evicted because their lease expired', 'less'),
   },
   expects: { received: { lookup: 'name', register: 'everyMs' } },
   state: createState,
@@ -121,17 +121,17 @@ export const kind = defineNode({
   actions: {
     delayUpdate: {
       title: 'Delay an update',
-      help: 'One update of the cached answer arrives after the next one.',
-      refuse: (_state, { cacheMs }) => (cacheMs === 0 ? 'The registry has no answer cache.' : null),
+      help: 'One update of the response cache arrives after the next one.',
+      refuse: (_state, { cacheMs }) => (cacheMs === 0 ? 'The registry has no response cache.' : null),
       run: (ctx, state) => {
         delayUpdate(ctx, state);
         return null;
       },
     },
     repair: {
-      title: 'Repair the answer',
-      help: 'Makes a new answer from the list, after the clean-up has deleted the one in use.',
-      refuse: ({ plans }) => (plans.active ? 'The answer is not broken.' : null),
+      title: 'Repair the record',
+      help: 'Rebuilds the cached record from the list, after the clean-up has deleted the one in use.',
+      refuse: ({ plans }) => (plans.active ? 'The record is not broken.' : null),
       run: (ctx, state) => {
         state.plans = createPlans(listedIn(state.listing), state.plans.made + 1);
         noteAction(ctx, 'repairs', state.plans.made);
@@ -152,7 +152,7 @@ export const kind = defineNode({
   }),
   pictures: [beliefs],
   narration,
-  unaffectedBy: { slow: 'answers from memory and does no processing' },
+  unaffectedBy: { slow: 'serves from memory and does no processing' },
   steps: {
     events: {
       sweep: '{me} looks for servers whose heartbeats are missing',

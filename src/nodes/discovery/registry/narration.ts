@@ -15,27 +15,27 @@ function explains({
 }: FaultContext<RegistryState, RegistryParams>): string | null {
   if (!state) return null;
   if (state.plans.active === null)
-    return 'a late update overwrote the answer of {me} and was then cleaned up, so the answer is empty';
+    return 'a late update overwrote the record of {me} and was then cleaned up, so the response is empty';
   if (!state.listing.beats.has(it)) {
     if (answerOf(state, params).includes(it))
-      return '{me} has removed {it}, but its cached answer still has it';
+      return '{me} has evicted {it}, but its response cache still has it';
     if (it !== '' && !isGone && count('deregistrations') > 0)
       return '{it} has left the list of {me}, but callers learn that only at their next fetch';
     const isEmptied = state.listing.beats.size === 0 && count('evictions') > 0;
-    return isEmptied ? '{me} got no heartbeats, so it has removed every instance' : null;
+    return isEmptied ? '{me} got no heartbeats, so it has evicted every instance' : null;
   }
   if (!isGone) return null;
-  if (state.isPreserving) return '{me} misses so many heartbeats that it removes nobody, not even {it}';
+  if (state.isPreserving) return '{me} misses so many heartbeats that it evicts nothing, not even {it}';
   return (leaseEndUs(state.listing, it) ?? Infinity) <= clockUs
-    ? 'the lease of {it} ran out, but {me} lists it until its next sweep'
-    : '{me} has not noticed yet and still lists {it}, so callers go on asking it';
+    ? 'the lease of {it} expired, but {me} lists it until its next sweep'
+    : '{me} has not noticed yet and still lists {it}, so callers keep calling it';
 }
 
 function whileGone({ gone, nodes }: DowntimeContext): string | null {
   const callers = nodes.filter((node) => lookupOf(node)?.at === gone.id).map(({ id }) => id);
   if (callers.length === 0) return null;
   const [go, learn] = callers.length === 1 ? ['goes', 'learns'] : ['go', 'learn'];
-  return `${linked(callers)} ${go} on with the last copy of the list, and ${learn} of no new or dead instance`;
+  return `${linked(callers)} ${go} on with the cached list, and ${learn} of no new or dead instance`;
 }
 
 function untilBack({ gone, nodes }: DowntimeContext): string | null {

@@ -2,14 +2,14 @@ import { onOff, real, ref } from '../../../kernel/index';
 
 export const registryParams = {
   knows: ref({
-    title: 'Knows at the start',
+    title: 'Initial members',
     help: 'The groups whose members are listed when the run begins. All others appear when they register.',
     many: true,
     talks: false,
   }),
   leaseMs: real({
     title: 'Lease',
-    help: 'How long an instance stays listed without a heartbeat. A short lease removes healthy instances when a heartbeat is lost; a long one keeps dead instances.',
+    help: 'How long an instance stays listed without a heartbeat. A short lease evicts healthy instances when a heartbeat is lost; a long one keeps dead instances.',
     unit: 'ms',
     min: 1,
     max: 600_000,
@@ -17,16 +17,16 @@ export const registryParams = {
     logScale: true,
   }),
   sweepMs: real({
-    title: 'Sweep interval',
-    help: 'Time between two searches for leases that have run out. With 0 an instance is removed as soon as its lease ends.',
+    title: 'Eviction interval',
+    help: 'Time between two sweeps for expired leases. With 0 an instance is evicted as soon as its lease expires.',
     unit: 'ms',
     min: 0,
     max: 600_000,
     default: 6000,
   }),
   cacheMs: real({
-    title: 'Answer cache',
-    help: 'Time between two updates of the answer that callers get. With 0 every answer is made from the list.',
+    title: 'Response cache',
+    help: 'Refresh interval of the cached response that callers get. With 0 every response is built from the list.',
     unit: 'ms',
     min: 0,
     max: 600_000,
@@ -34,7 +34,7 @@ export const registryParams = {
   }),
   warmUpMs: real({
     title: 'Wait after a restart',
-    help: 'A restarted registry has an empty list. It gives no answers for this time, so that instances can register again.',
+    help: 'A restarted registry has an empty list. It does not respond for this time, so that instances can register again.',
     unit: 'ms',
     min: 0,
     max: 600_000,
@@ -42,12 +42,12 @@ export const registryParams = {
   }),
   preserves: onOff({
     title: 'Self-preservation',
-    help: 'Removes nobody while at most 85 % of the expected heartbeats arrive, because the fault may be the registry’s own.',
+    help: 'Evicts nothing while at most 85 % of the expected heartbeats arrive, because the fault may be the registry’s own.',
     default: false,
   }),
   limitsSweep: onOff({
     title: 'Limit each sweep',
-    help: 'One sweep removes at most 15 % of the list, rounded up, as in Eureka. Without a sweep interval there is no limit.',
+    help: 'One sweep evicts at most 15 % of the list, rounded up, as in Eureka. Without an eviction interval there is no limit.',
     default: false,
   }),
   countsTwice: onOff({
@@ -58,8 +58,8 @@ export const registryParams = {
   }),
   takesOlderPlans: onOff({
     title: 'Late updates overwrite newer ones',
-    help: 'The registry applies an update of its answer without checking its age.',
+    help: 'The registry applies an update of its response without checking its age.',
     default: false,
-    breaks: 'the clean-up of old updates can delete the answer in use',
+    breaks: 'the clean-up of old updates can delete the response in use',
   }),
 };

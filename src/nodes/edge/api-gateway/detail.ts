@@ -95,15 +95,15 @@ function endsOf(fate: Fate, fates: readonly Fate[], auth: string): string[] {
   const [user, other] = usersOf(fate);
   if (cause === 'authFailed' && role === 'forger') return [`floods ${auth} with tokens to check`, 'floods'];
   if (cause === 'authFailed')
-    return [`refused: ${auth} cannot check the token`, 'cannot be checked', 'refused'];
+    return [`rejected: ${auth} cannot check the token`, 'cannot be checked', 'rejected'];
   if (!cause && status !== 200) return [`error ${status}`, 'error'];
   if (!cause) return role === 'thief' ? [`gets the data of ${user}`, 'served'] : ['served'];
   const forger = fates.find((one) => one.role === 'forger' && usersOf(one).includes(user));
   const isUsedUp = cause === 'userOverLimit' && role === 'user' && forger && !other;
   const [why] = WORDS[cause];
   const long = isUsedUp
-    ? `refused: ${forger.from} has used up the limit of ${user}`
-    : `${role === 'user' ? 'refused' : 'stopped'}: ${why}`;
+    ? `rejected: ${forger.from} has used up ${user}’s rate limit`
+    : `${role === 'user' ? 'rejected' : 'stopped'}: ${why}`;
   return [long, why, String(status)];
 }
 
@@ -147,12 +147,12 @@ function orderOf(params: GatewayParams): Strip | undefined {
     return {
       is: 'costs',
       says: [
-        'The limit by user comes before the token check: anybody can claim a name',
+        'The per-user limit comes before the token check: anybody can claim a name',
         'Names are not checked yet',
       ],
     };
   return has('addressOverLimit')
-    ? { is: 'on', says: ['The cheap limit by address comes first', 'Limit first'] }
+    ? { is: 'on', says: ['The cheap per-IP limit comes first', 'Limit first'] }
     : { is: 'off', says: ['No limit before the token check: every request costs a call', 'No limit first'] };
 }
 

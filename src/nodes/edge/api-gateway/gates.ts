@@ -14,14 +14,14 @@ function tokenChecks(params: GatewayParams): Check[] {
   if (params.tokens !== 'verifies') {
     const causes = [...SIGNED, ...OURS, ...IN_TIME, 'revoked' as const];
     return [
-      { name: 'Token check|Token', hint: `asks ${params.auth}`, isOff: params.tokens === 'none', causes },
+      { name: 'Token check|Token', hint: `via ${params.auth}`, isOff: params.tokens === 'none', causes },
     ];
   }
   const isOurs = params.checksIssuer && params.checksAudience;
   return [
     { name: 'Signed?', hint: `by ${params.auth}`, isOff: !params.checksSignature, causes: SIGNED },
     {
-      name: 'For us?',
+      name: 'Audience',
       hint: 'issuer, API',
       isOff: !params.checksIssuer && !params.checksAudience,
       causes: OURS,
@@ -33,11 +33,11 @@ function tokenChecks(params: GatewayParams): Check[] {
 }
 
 function rightChecks({ policy }: GatewayParams, isOff: boolean): Check[] {
-  if (policy === '') return [{ name: 'Rights', hint: 'own data', causes: ['notOwner'], isMinor: true }];
+  if (policy === '') return [{ name: 'Access', hint: 'own data', causes: ['notOwner'], isMinor: true }];
   return [
     { name: 'Low risk?|Risk?', hint: 'of this user', isOff, causes: ['highRisk', 'policyFailed'] },
     { name: 'Allowed?|Role?', hint: 'for this role', isOff, causes: ['noRight'] },
-    { name: 'Our device?|Device?', hint: 'for writes', isOff, causes: ['unknownDevice'], isMinor: true },
+    { name: 'Managed?|Device?', hint: 'for writes', isOff, causes: ['unknownDevice'], isMinor: true },
   ];
 }
 
@@ -48,18 +48,18 @@ function rightChecks({ policy }: GatewayParams, isOff: boolean): Check[] {
 export function checksOf(params: GatewayParams, failsOpen: boolean): Check[] {
   const isMinor = params.tokens === 'verifies' || params.policy !== '';
   const limit = (name: string, isOn: boolean, perSec: number, cause: Cause): Check[] => [
-    { name, hint: `${perSec} a second`, isOff: !isOn, causes: [cause], isMinor: isMinor && !isOn },
+    { name, hint: `${perSec} req/s`, isOff: !isOn, causes: [cause], isMinor: isMinor && !isOn },
   ];
   const stages: Record<Stage, Check[]> = {
     'limit by address': limit(
-      'Limit by address|Address',
+      'Per-IP limit|IP limit',
       params.addressLimit,
       params.addressPerSec,
       'addressOverLimit',
     ),
     size: [{ name: 'Size', hint: 'of the body', causes: ['tooLarge'], isMinor: true }],
     authenticate: tokenChecks(params),
-    'limit by user': limit('Limit by user|User', params.userLimit, params.userPerSec, 'userOverLimit'),
+    'limit by user': limit('Per-user limit|User', params.userLimit, params.userPerSec, 'userOverLimit'),
     authorise: rightChecks(params, failsOpen),
     route: [{ name: 'Route', hint: 'known path', causes: ['noRoute', 'wrongMethod'], isMinor: true }],
   };

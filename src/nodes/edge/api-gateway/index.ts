@@ -161,12 +161,12 @@ export const kind = defineNode({
     messages: {
       introspect: 'token check',
       keys: 'request for keys',
-      authorise: 'access check',
+      authorise: 'authorisation check',
       audit: 'batch of audit records',
     },
     events: {
-      retry: '{me} calls the service again',
-      audit: '{me} tries the audit log again',
+      retry: '{me} retries the upstream call',
+      audit: '{me} retries the audit log',
       fetch: '{me} fetches the keys with which it verifies tokens',
     },
   },

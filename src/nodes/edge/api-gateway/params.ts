@@ -28,13 +28,13 @@ const routing = {
     many: true,
   }),
   to: ref({
-    title: 'Other paths',
+    title: 'Default route',
     port: { type: 'requests', required: true },
     help: 'The node that gets all other paths. Without one they get 404.',
   }),
   readOnly: ref({
     title: 'Read-only routes',
-    help: 'Routes that only take GET and HEAD.',
+    help: 'Routes that accept only GET and HEAD.',
     many: true,
     talks: false,
   }),
@@ -45,18 +45,18 @@ const routing = {
     talks: false,
   }),
   order: choice({
-    title: 'Order of the checks',
-    help: 'The first check that refuses a request saves the work of all later ones.',
+    title: 'Order of checks',
+    help: 'The first check that rejects a request saves the work of all later ones.',
     options: [
       {
         value: 'addressFirst',
-        title: 'address, token, user',
-        help: 'limit by address, check the token, then limit by the proven user',
+        title: 'IP, token, user',
+        help: 'rate-limit by IP address, check the token, then rate-limit by the verified user',
       },
       {
         value: 'nginx',
         title: 'limits first (nginx)',
-        help: 'the limit by user counts a name that is not proven',
+        help: 'the per-user limit counts an unverified name',
       },
       {
         value: 'kong',
@@ -67,7 +67,7 @@ const routing = {
     default: 'addressFirst',
   }),
   largestBody: int({
-    title: 'Largest body',
+    title: 'Max body size',
     help: 'Larger requests get 413.',
     unit: 'bytes',
     min: 0,
@@ -79,23 +79,23 @@ const routing = {
 
 const limits = {
   addressLimit: onOff({
-    title: 'Limit by address',
-    help: 'Each address has a token bucket. It works without knowing the user.',
+    title: 'Per-IP rate limit',
+    help: 'Each IP address has a token bucket. It works without knowing the user.',
     default: false,
   }),
   addressPerSec: rate(
-    'Limit of an address',
-    'Too low, it hits users who share an address.',
+    'Rate per IP',
+    'Too low, it hits users who share an IP address.',
     10,
     'addressLimit',
   ),
   userLimit: onOff({
-    title: 'Limit by user',
+    title: 'Per-user rate limit',
     help: 'Each user has a token bucket, from whichever address the requests come.',
     default: false,
     when: withTokens,
   }),
-  userPerSec: rate('Limit of a user', 'Too high, one user can fill the services.', 5, 'userLimit'),
+  userPerSec: rate('Rate per user', 'Too high, one user can overload the services.', 5, 'userLimit'),
   limitFields,
   burst: int({
     title: 'Burst',
@@ -111,28 +111,28 @@ const limits = {
 const tokens = {
   tokens: choice({
     title: 'Token check',
-    help: 'How the gateway learns who sends a request.',
+    help: 'How the gateway authenticates a request.',
     options: [
       { value: 'none', title: 'none', help: 'requests need no token' },
-      { value: 'asks', title: 'ask the auth service', help: 'each request needs the auth service' },
-      { value: 'verifies', title: 'in the gateway', help: 'it has the key, and hears of revocations late' },
+      { value: 'asks', title: 'introspection', help: 'each request calls the auth service' },
+      { value: 'verifies', title: 'local validation', help: 'the gateway has the key, and learns of revocations late' },
     ],
     default: 'none',
     restarts: true,
   }),
-  auth: ref({ title: 'Auth service', help: 'It gets the path /login, and knows which tokens are good.' }),
+  auth: ref({ title: 'Auth service', help: 'It gets the path /login, and knows which tokens are valid.' }),
   authTimeoutMs: time('Auth timeout', 'How long the gateway waits for the auth service.', 1000, withTokens),
   blamesToken: onOff({
     title: '401 when auth fails',
-    help: 'When a token cannot be checked, the gateway answers 401 instead of 503.',
+    help: 'When a token cannot be checked, the gateway returns 401 instead of 503.',
     default: false,
-    breaks: 'clients throw good tokens away, and all log in again',
+    breaks: 'clients discard valid tokens, and all log in again',
     when: withTokens,
   }),
   fetchMs: time('Fetch revocations every', 'A revoked token works until the next fetch.', 2000, verifying),
   leewaySec: int({
     title: 'Allowed clock skew',
-    help: 'A token is accepted for so long after its end. With 0, a clock that is ahead refuses good tokens.',
+    help: 'A token is accepted for this long after its expiry. With 0, a clock that is ahead rejects valid tokens.',
     unit: 's',
     min: 0,
     max: 3600,
@@ -150,26 +150,26 @@ const deciding = {
   policy: ref({ title: 'Policy engine', help: 'It decides each request. May be empty.' }),
   policyTimeoutMs: time('Policy timeout', 'How long the gateway waits for the policy engine.', 300),
   decisionMs: time(
-    'Keep decisions for',
-    'While the policy engine is silent, the gateway uses decisions up to this age. They may be out of date.',
+    'Decision cache TTL',
+    'While the policy engine does not respond, the gateway uses cached decisions up to this age. They may be stale.',
     4000,
   ),
   failsOpen: onOff({
     title: 'Fail open',
-    help: 'Without a decision the gateway lets a request pass, instead of answering 503.',
+    help: 'Without a decision the gateway lets a request pass, instead of returning 503.',
     default: false,
     breaks: 'while the policy engine is down, every user may do everything',
   }),
   audit: ref({ title: 'Audit log', help: 'It gets a record of each decision. May be empty.' }),
   auditsRefusals: onOff({
-    title: 'Record refusals',
-    help: 'Refused requests get an audit record too.',
+    title: 'Audit rejections',
+    help: 'Rejected requests get an audit record too.',
     default: true,
     breaks: 'the log does not show who has tried what',
   }),
   recordsKept: int({
-    title: 'Room for records',
-    help: 'Number of records that can wait for the audit log on the disk of the gateway. Further ones are lost.',
+    title: 'Audit buffer size',
+    help: 'Number of records that the gateway can buffer on disk for the audit log. Further ones are lost.',
     unit: 'records',
     min: 1,
     max: 10_000,
@@ -181,21 +181,21 @@ const deciding = {
 const caching = { param: 'cache', is: [true] };
 
 const forwarding = {
-  timeoutMs: time('Service timeout', 'How long the gateway waits for one answer. Then it answers 504.', 1000),
+  timeoutMs: time('Upstream timeout', 'How long the gateway waits for one response. Then it returns 504.', 1000),
   cache: onOff({
     title: 'Cache',
-    help: 'Equal reads share one call, and then its answer.',
+    help: 'Identical reads are coalesced into one call, and share its cached response.',
     default: false,
   }),
   cacheMs: time(
-    'Cache lifetime',
-    'How long an answer is used again, unless its max-age is shorter. It may be out of date.',
+    'Cache TTL',
+    'How long a response is reused, unless its max-age is shorter. It may be stale.',
     2000,
     caching,
   ),
   keysByUser: onOff({
     title: 'User in the cache key',
-    help: 'Reads are equal only when they are from the same user.',
+    help: 'Reads are identical only when they are from the same user.',
     default: true,
     breaks: 'users get the pages of other users',
     when: caching,
@@ -203,13 +203,13 @@ const forwarding = {
   ...policyParams('breaker', breakerParams, {
     type: 'switch',
     title: 'Circuit breaker',
-    help: 'Each route has a breaker. While it is open, the gateway answers 503 at once.',
+    help: 'Each route has a breaker. While it is open, the gateway returns 503 at once.',
     default: false,
   }),
   ...policyParams('retry', retryParams, {
     type: 'switch',
     title: 'Retry',
-    help: 'Repeats a request that got no proper answer, unless it is a POST or a PATCH.',
+    help: 'Retries a request that got no valid response, unless it is a POST or a PATCH.',
     default: false,
   }),
 };

@@ -10,52 +10,52 @@ import { namesOf, type Ending, type GatewayParams, type GatewayState } from './s
 /** For each cause a few words for the card, and the reason that follows *answers 401*. */
 export const WORDS: Readonly<Record<Cause, readonly [chip: string, reason: string]>> = {
   noToken: ['no token', 'the request has no token'],
-  malformed: ['bad token', 'the token cannot be read'],
-  otherAlgorithm: ['unsigned', 'the token is not signed as agreed'],
-  badSignature: ['forged token', 'the signature does not fit the token'],
-  otherIssuer: ['other issuer', 'the token is from another issuer'],
-  otherAudience: ['other audience', 'the token is for another service'],
+  malformed: ['bad token', 'the token is malformed'],
+  otherAlgorithm: ['unsigned', 'the token uses the wrong algorithm'],
+  badSignature: ['forged token', 'the signature does not match the token'],
+  otherIssuer: ['wrong issuer', 'the token is from another issuer'],
+  otherAudience: ['wrong audience', 'the token is for another service'],
   notYetValid: ['too early', 'by its clock the token is not valid yet'],
   expired: ['expired', 'by its clock the token has expired'],
-  revoked: ['revoked', 'it has heard that the token is revoked'],
+  revoked: ['revoked', 'it has learnt that the token is revoked'],
   notOwner: ['not yours', 'the path belongs to another user'],
-  noRight: ['no right', 'the role of the user does not allow it'],
-  unknownDevice: ['unknown device', 'changes need a device of the company'],
-  highRisk: ['high risk', 'the token is valid, but the risk of the user is high'],
+  noRight: ['forbidden', 'the role of the user does not allow it'],
+  unknownDevice: ['unknown device', 'changes need a managed device'],
+  highRisk: ['high risk', 'the token is valid, but the user’s risk score is high'],
   noRoute: ['no route', 'no service has the path'],
-  wrongMethod: ['wrong method', 'the path does not take the method'],
+  wrongMethod: ['wrong method', 'the path does not allow the method'],
   tooLarge: ['too large', 'the body is too large'],
-  addressOverLimit: ['address limit', 'one address sends too much'],
+  addressOverLimit: ['IP limit', 'one IP address exceeds its rate limit'],
   userOverLimit: ['user limit', 'too many requests carry the name of one user'],
   noConnection: ['no server', 'no server takes the connection'],
-  badAnswer: ['no answer', 'the service ends requests without an answer'],
-  authFailed: ['no token check', 'the auth service is overloaded or out of reach'],
+  badAnswer: ['no response', 'the service closes requests without a response'],
+  authFailed: ['no token check', 'the auth service is overloaded or unreachable'],
   policyFailed: ['no decision', 'without a decision of the policy engine nobody may pass'],
-  unavailable: ['no server', 'the service has no healthy server with room'],
+  unavailable: ['no server', 'the service has no healthy server with spare capacity'],
   breakerOpen: ['breaker open', 'its circuit breaker has stopped the calls to the service'],
-  tooLate: ['too late', 'the service does not answer in time'],
+  tooLate: ['timeout', 'the service times out'],
 };
 
 const ALL_CAUSES = Object.keys(CAUSES) as Cause[];
 const OWN_STATUSES = [...new Set(ALL_CAUSES.map((cause) => CAUSES[cause].status))];
 
 export const gatewayMetrics: Readonly<Record<string, MetricSpec>> = {
-  served: counter('requests', 'answers of services that were passed on, without their errors', 'more'),
-  serviceError: counter('requests', 'errors of services that were passed on, such as 500', 'less'),
+  served: counter('requests', 'upstream responses passed on, excluding errors', 'more'),
+  serviceError: counter('requests', 'upstream errors passed on, such as 500', 'less'),
   forwarded: counter('requests', 'calls to services'),
-  retries: counter('requests', 'calls to services that were repeated', 'less'),
-  shared: counter('requests', 'reads that found a stored answer or an equal read under way'),
+  retries: counter('requests', 'upstream retries', 'less'),
+  shared: counter('requests', 'reads served from the cache or coalesced with one in flight'),
   oldDecisions: counter('requests', 'requests decided by a cached decision', 'less'),
   undecided: counter('requests', 'requests that passed without a decision', 'less'),
   unrecorded: counter('requests', 'requests whose audit record was lost', 'less'),
-  records: gauge('records', 'records that wait for the audit log', 'less', 'disk'),
+  records: gauge('records', 'records buffered for the audit log', 'less', 'disk'),
   ...Object.fromEntries(
-    ALL_CAUSES.map((cause) => [cause, counter('requests', `refused because ${WORDS[cause][1]}`, 'less')]),
+    ALL_CAUSES.map((cause) => [cause, counter('requests', `rejected because ${WORDS[cause][1]}`, 'less')]),
   ),
   ...Object.fromEntries(
     OWN_STATUSES.map((status) => [
       `status${status}`,
-      counter('requests', `own answers with status ${status}`, 'less'),
+      counter('requests', `own responses with status ${status}`, 'less'),
     ]),
   ),
 };
@@ -77,10 +77,10 @@ function chipOf({ lately, without, durable }: GatewayState, params: GatewayParam
   if (without !== '') return { text: without, tone: without === 'fails open' ? 'bad' : 'warn' };
   const troubles = [...new Set(lately)].filter((one) => one !== 'served');
   const worst = commonest(troubles, (one) => lately.filter((other) => other === one).length);
-  if (worst === 'serviceError') return { text: '500 · of a service', tone: 'bad' };
+  if (worst === 'serviceError') return { text: '500 · upstream', tone: 'bad' };
   if (worst !== undefined) return { text: `${statusOf(worst, params)} · ${WORDS[worst][0]}`, tone: 'bad' };
   if (durable.records.length < MANY_RECORDS) return { text: 'checks requests', tone: 'muted' };
-  return { text: counted(durable.records.length, 'record waits', 'records wait'), tone: 'warn' };
+  return { text: counted(durable.records.length, 'record queued', 'records queued'), tone: 'warn' };
 }
 
 export function summary(state: GatewayState, params: GatewayParams): NodeSummary {
@@ -88,15 +88,15 @@ export function summary(state: GatewayState, params: GatewayParams): NodeSummary
   return {
     headline: {
       value: { metric: 'served', stat: 'rate' },
-      unit: 'answers/s',
-      help: 'good answers per second, those to logins included',
+      unit: 'req/s',
+      help: 'successful requests per second, including logins',
     },
     chip: chipOf(state, params),
     meters: [
-      { label: 'refused', text: { metric: 'requests.rejected', stat: 'rate' }, unit: '/s' },
+      { label: 'rejected', text: { metric: 'requests.rejected', stat: 'rate' }, unit: '/s' },
       { label: 'errors', text: { metric: 'requests.failed', stat: 'rate' }, unit: '/s' },
     ],
-    slots: { label: 'latest answers', tones: state.lately.slice(-SLOTS_DRAWN).map(toneOf), hidden: 0 },
+    slots: { label: 'latest responses', tones: state.lately.slice(-SLOTS_DRAWN).map(toneOf), hidden: 0 },
   };
 }
 
@@ -117,21 +117,21 @@ function explains({
   if (cause === undefined) {
     if (count('serviceError') > 0) return '{me} passes on the 500 of the service';
     return count('oldDecisions') > 0
-      ? `{me} uses decisions that it has kept, for ${params.decisionMs / 1000} s at most`
+      ? `{me} uses cached decisions, for ${params.decisionMs / 1000} s at most`
       : null;
   }
   const causes = ALL_CAUSES.filter((one) => count(one) > 0);
   if (causes.length > FEW_CAUSES && cause !== 'authFailed') {
     const statuses = new Set(causes.map((one) => statusOf(one, params)));
-    return `{me} answers ${listed([...statuses])}, for ${counted(causes.length, 'different reason')}`;
+    return `{me} returns ${listed([...statuses])}, for ${counted(causes.length, 'different reason')}`;
   }
-  const answers = `{me} answers ${statusOf(cause, params)}`;
+  const answers = `{me} returns ${statusOf(cause, params)}`;
   if (cause === 'authFailed' && params.blamesToken)
-    return `${answers} when it cannot check a token, so clients throw good tokens away`;
+    return `${answers} when it cannot check a token, so clients discard valid tokens`;
   if (cause === 'authFailed' && isGone && it === params.auth)
     return `${answers}: it cannot check tokens without {it}`;
   if (cause === 'policyFailed' && isGone && it === params.policy)
-    return `${answers}: its cached decisions have run out, and only {it} makes new ones`;
+    return `${answers}: its cached decisions have expired, and only {it} makes new ones`;
   return `${answers}: ${WORDS[cause][1]}`;
 }
 
@@ -144,22 +144,22 @@ export const narration: KindNarration<GatewayState, GatewayParams> = {
       many: 'requests passed without a decision',
     },
     { metric: 'unrecorded', one: 'request has no audit record', many: 'requests have no audit record' },
-    { metric: 'records', one: 'audit record waits', many: 'audit records wait' },
+    { metric: 'records', one: 'audit record is buffered', many: 'audit records are buffered' },
     { metric: 'oldDecisions', one: 'request got a cached decision', many: 'requests got a cached decision' },
   ],
 };
 
 const SHORT_REASONS: Readonly<Partial<Record<number, string>>> = {
-  401: 'who are you?',
-  403: 'not you',
+  401: 'unauthorized',
+  403: 'forbidden',
   404: 'no route',
   405: 'method',
   413: 'too large',
-  429: 'too many',
-  500: 'service failed',
-  502: 'no answer',
-  503: 'not now',
-  504: 'too late',
+  429: 'rate limit',
+  500: 'server error',
+  502: 'no response',
+  503: 'unavailable',
+  504: 'timeout',
 };
 
 /** Routes by the statuses that have occurred. */
@@ -170,7 +170,7 @@ export function drawStatuses({ statuses }: GatewayState, params: GatewayParams):
   const cellOf = (count: number | undefined, status: number): MatrixCell | null =>
     count === undefined ? null : { text: String(count), tone: status < 400 ? 'calm' : 'bad' };
   return {
-    title: 'Answers so far',
+    title: 'Responses so far',
     columns: seen.map((status) => ({
       title: String(status),
       help: SHORT_REASONS[status] ?? reasonOf(status),

@@ -13,10 +13,10 @@ import type { AuditState } from './state';
 const params = {
   ...stationParams,
   skipsRepeats: onOff({
-    title: 'Skip repeated records',
-    help: 'A gateway sends records again until they are confirmed. The log knows them by their numbers.',
+    title: 'Deduplicate records',
+    help: 'A gateway resends records until they are acknowledged. The log detects duplicates by their sequence numbers.',
     default: true,
-    breaks: 'when a confirmation is lost, requests are recorded twice',
+    breaks: 'when an ack is lost, requests are recorded twice',
   }),
 };
 
@@ -71,7 +71,7 @@ export const kind = defineNode<typeof params, AuditState, AuditMessages>({
   }),
   pictures: [matrix],
   narration: {
-    missed: 'gateways keep their records until it is back',
+    missed: 'gateways buffer their records until it is back',
     goesOn: { says: 'requests go on', counters: ['requests.completed'] },
   },
   unaffectedBy: { skew: 'keeps no clock' },

@@ -28,7 +28,7 @@ export function addToSums(sums: Sums, { user, permission, verdict }: AuditRecord
 
 function cellOf(sum: Sum | undefined): MatrixCell | null {
   if (sum === undefined) return null;
-  const [allowed, refused] = [`${sum.allowed} allowed`, `${sum.refused} refused`];
+  const [allowed, refused] = [`${sum.allowed} allowed`, `${sum.refused} rejected`];
   if (sum.allowed === 0) return { text: refused, tone: 'bad' };
   return sum.refused === 0
     ? { text: allowed, tone: 'calm' }
@@ -36,13 +36,13 @@ function cellOf(sum: Sum | undefined): MatrixCell | null {
 }
 
 function helpOf(user: string): string {
-  return user === '' ? 'no good token' : user === OTHERS ? '' : roleOf(user);
+  return user === '' ? 'no valid token' : user === OTHERS ? '' : roleOf(user);
 }
 
 export function drawSums(sums: Sums): MatrixPicture {
   const permissions = [...new Set([...sums.values()].flatMap((row) => [...row.keys()]))].sort();
   return {
-    title: 'Who asked for what',
+    title: 'Who requested what',
     columns: permissions.map((title) => ({ title })),
     rows: [...sums.keys()].sort().map((user) => ({
       title: user === '' ? 'unknown' : user,

@@ -116,7 +116,7 @@ function head({ params, shows, rate, world }: Auth): Omit<CardDetail, 'widgets'>
   return {
     setting: world.nodes.some((one) => stateOf(one, TOKEN_CLIENT)?.theft)
       ? 'the life of the stolen token'
-      : 'gives a token for each login',
+      : 'issues a token for each login',
     said: NO_NUMBER,
     strip:
       params.tokenSec <= SHORT_SEC

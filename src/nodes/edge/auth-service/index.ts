@@ -20,10 +20,10 @@ import type { AuthState, Task } from './state';
 
 const params = {
   ...stationParams,
-  serviceTimeMs: { ...stationParams.serviceTimeMs, title: 'Time of a token check' },
+  serviceTimeMs: { ...stationParams.serviceTimeMs, title: 'Token check time' },
   loginMs: real({
-    title: 'Time of a login',
-    help: 'Mean time to hash a password. It is long on purpose, so that guessing is slow.',
+    title: 'Login time',
+    help: 'Mean time to hash a password. It is deliberately long, so that guessing is slow.',
     unit: 'ms',
     min: 0,
     max: 600_000,
@@ -87,7 +87,7 @@ function logIn(ctx: AuthContext, { durable }: AuthState, body: string): HttpResp
 
 function revoke(ctx: AuthContext, { durable }: AuthState, text: string): string | null {
   const user = text === '' ? userName(0) : text;
-  if (!NAME.test(user)) return 'The name of a user has up to 12 small letters and digits.';
+  if (!NAME.test(user)) return 'A user name has up to 12 lower-case letters and digits.';
   durable.revoked.set(user, durable.issued);
   ctx.log(`revokes the tokens of ${user}`);
   return null;
@@ -99,14 +99,14 @@ function summary({ station, durable }: AuthState, { queueCapacity }: AuthContext
   return {
     headline: {
       value: { metric: 'requests.arrived', stat: 'rate' },
-      unit: 'requests/s',
+      unit: 'req/s',
       help: 'logins and token checks that arrive per second',
     },
     chip: isFull
       ? { text: 'overloaded', tone: 'bad' }
       : revoked.length > 0
         ? { text: `revoked: ${listed(revoked.slice(-2))}`, tone: 'chosen' }
-        : { text: 'knows the tokens', tone: 'muted' },
+        : { text: 'issues tokens', tone: 'muted' },
     meters: [{ label: 'logins', text: { metric: 'logins', stat: 'rate' }, unit: '/s' }],
     slots: queueSlots(station, queueCapacity),
   };
@@ -133,8 +133,8 @@ export const kind = defineNode({
   onMessage: failEverything,
   actions: {
     revoke: {
-      title: 'Revoke the tokens of ann',
-      help: 'Ends all tokens that ann has got so far. She can log in again. On the command line a name may follow.',
+      title: 'Revoke ann’s tokens',
+      help: 'Invalidates all tokens issued to ann so far. She can log in again. On the command line a name may follow.',
       takesText: true,
       run: revoke,
     },

@@ -8,7 +8,7 @@ import { LOGIN } from '../site';
 import { follow, FOLLOWED, nodeAt, truthOf, type Open } from './support/gateways';
 
 const TOKENS: Readonly<Record<TokenProblem, string>> = {
-  malformed: 'a broken token',
+  malformed: 'a malformed token',
   otherAlgorithm: 'an unsigned token',
   badSignature: 'a forged token',
   otherIssuer: 'the token of another issuer',
@@ -31,9 +31,9 @@ function problemOf(request: HttpQuestion, world: SeenWorld, atUs: number, leeway
 
 export const invariant = defineInvariant<{ open: Open; served: number }>({
   id: 'nobody-beyond-rights',
-  title: 'Nobody gets more than their rights',
+  title: 'No request exceeds its permissions',
   explain:
-    'Every request that is served has a real token for this API, within its time and the allowed skew, and its role and device allow it. Revocations and risks arrive late, so they are not judged. Nor can a stolen token be told from its owner’s.',
+    'Every request that is served has a genuine token for this API, within its lifetime and the allowed skew, and its role and device allow it. Revocations and risks arrive late, so they are not judged. Nor can a stolen token be told from its owner’s.',
   on: FOLLOWED,
   init: () => ({ open: new Map(), served: 0 }),
   observe: (memo, entry, world) => {
@@ -46,5 +46,5 @@ export const invariant = defineInvariant<{ open: Open; served: number }>({
     memo.broken ||= problemOf(request, world, seen.askedAtUs, leewayUs);
   },
   holds: ({ served }) =>
-    `${counted(served, 'request was', 'requests were')} served, all within their rights.`,
+    `${counted(served, 'request was', 'requests were')} served, all within their permissions.`,
 });

@@ -35,7 +35,7 @@ function readLog(memo: Memo, node: SeenNode, world: SeenWorld): void {
     const key = `${stream} ${number}`;
     if (number > next) memo.broken ||= `Record ${next} is missing in ${node.id}.`;
     if (number < next) {
-      memo.broken ||= `Record ${number} stands twice in ${node.id}.`;
+      memo.broken ||= `Record ${number} appears twice in ${node.id}.`;
       blame(memo.trail, world, key);
     } else mark(memo.trail, world, key);
     memo.written.set(stream, Math.max(number, next - 1));
@@ -46,7 +46,7 @@ export const invariant = defineInvariant<Memo>({
   id: 'one-record-each',
   title: 'One audit record for each request',
   explain:
-    'A gateway answers no request without a record on its disk, also no refused one. The audit log writes these records in their order, each once.',
+    'A gateway responds to no request without a record on its disk, not even a rejected one. The audit log writes these records in their order, each once.',
   on: ['send', 'state', 'work'],
   init: () => ({
     made: new Map(),

@@ -6,21 +6,21 @@ import { follow, FOLLOWED, truthOf, type Open } from './support/gateways';
 
 function problemOf(reply: Message, asked: Message | null, world: SeenWorld): string {
   const response = httpResponseIn(reply.body);
-  if (asked === null) return `${reply.from} answered a request twice.`;
-  if (response === null) return `${reply.from} answered without a status.`;
+  if (asked === null) return `${reply.from} responded to a request twice.`;
+  if (response === null) return `${reply.from} responded without a status.`;
   const needed = NEEDED_HEADERS[response.status];
   if (needed !== undefined && headerOf(response, needed) === null)
-    return `${reply.from} answered ${response.status} without ${needed}.`;
+    return `${reply.from} returned ${response.status} without ${needed}.`;
   const request = httpRequestIn(asked);
   const truth = request && response.status === 401 ? truthOf(request, world, world.nowUs) : null;
-  return truth === null || typeof truth === 'string' ? '' : `The good token of ${truth.sub} got a 401.`;
+  return truth === null || typeof truth === 'string' ? '' : `The valid token of ${truth.sub} got a 401.`;
 }
 
 export const invariant = defineInvariant<{ open: Open; answered: number }>({
   id: 'one-status-each',
-  title: 'One true status for each request',
+  title: 'One correct status for each request',
   explain:
-    'A gateway answers no request twice. A 401 has a challenge and is never given to a good token, a 405 has Allow, and a 429 has Retry-After.',
+    'A gateway responds to no request twice. A 401 has a challenge and is never given to a valid token, a 405 has Allow, and a 429 has Retry-After.',
   on: FOLLOWED,
   init: () => ({ open: new Map(), answered: 0 }),
   observe: (memo, entry, world) => {

@@ -8,7 +8,7 @@ import { follow, FOLLOWED, messageAtGateway, type Open } from './support/gateway
 export const invariant = defineInvariant<{ open: Open; pages: number; trail: Trail }>({
   id: 'own-answers-only',
   title: 'Nobody gets the page of another user',
-  explain: 'An answer that a service has made for one user goes to no other user, also not from a cache.',
+  explain: 'A response that a service has made for one user goes to no other user, not even from a cache.',
   on: FOLLOWED,
   init: () => ({ open: new Map(), pages: 0, trail: createTrail() }),
   observe: (memo, entry, world) => {

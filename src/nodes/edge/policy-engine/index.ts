@@ -25,7 +25,7 @@ function riskAction(
 ): NodeAction<EngineState, typeof stationParams, PolicyMessages> {
   const level = isHigh ? 'high' : 'low';
   return {
-    title: `${isHigh ? 'Raise' : 'Lower'} the risk of ann`,
+    title: `${isHigh ? 'Raise' : 'Lower'} ann’s risk score`,
     help: `${help} On the command line a name may follow.`,
     takesText: true,
     run: (ctx, { durable: { risky } }, text) => {
@@ -50,7 +50,7 @@ function summary({ durable, station }: EngineState, { workers }: EngineContext['
     chip:
       risky.length > 0
         ? { text: `high risk: ${listed(risky.slice(-2))}`, tone: 'bad' }
-        : { text: 'checks rights', tone: 'muted' },
+        : { text: 'authorises', tone: 'muted' },
     meters: [
       busyMeter(station, workers),
       { label: 'denied', text: { metric: 'denied', stat: 'rate' }, unit: '/s' },
@@ -73,8 +73,8 @@ export const kind = defineNode({
   expects: { received: { authorise: 'permission' } },
   onMessage: failEverything,
   actions: {
-    raiseRisk: riskAction(true, 'An alarm says that her account may be in wrong hands. She may do nothing.'),
-    lowerRisk: riskAction(false, 'The alarm is over.'),
+    raiseRisk: riskAction(true, 'An alert says that her account may be compromised. All her requests are denied.'),
+    lowerRisk: riskAction(false, 'The alert is resolved.'),
   },
   summary,
   inspect: ({ durable, station }: EngineState) => ({

@@ -57,7 +57,7 @@ const isAlone = (params: ClientParams): boolean => inOffice(params) && params.us
 const actions: Record<string, NodeAction<ClientState, typeof clientParams, HttpMessages>> = {
   flood: {
     title: 'Flood with forged tokens',
-    help: 'Sends many requests from one address. Their token claims to be from ann, and has a wrong signature.',
+    help: 'Sends many requests from one IP address. Their token claims to be from ann, and has an invalid signature.',
     offered: (params) => !inOffice(params) && params.users === 1,
     refuse: ({ flood }) => flood && 'The flood is running already.',
     run: (ctx, state) => {
@@ -87,15 +87,15 @@ const actions: Record<string, NodeAction<ClientState, typeof clientParams, HttpM
     },
   },
   endTheft: {
-    title: 'Send the thief away',
+    title: 'Remove the thief',
     help: 'The user sends the requests again.',
     offered: isAlone,
     refuse: ({ theft }) => (theft ? null : 'There is no thief.'),
     run: (_ctx, state) => (state.theft = null),
   },
   wrong: {
-    title: 'Send wrong requests',
-    help: 'Sends each wrong example of the view Exchange once.',
+    title: 'Send bad requests',
+    help: 'Sends each bad example in the Exchange view once.',
     run: (ctx, state) => {
       for (const { title, request } of wrongRequests(state, ctx.params))
         ask(ctx, state, { user: ctx.params.firstUser, request, by: 'test', label: title });
@@ -161,10 +161,10 @@ export const kind = defineNode({
   glyph: 'clients',
   params: clientParams,
   metrics: {
-    logins: counter('logins', 'logins tried', 'less'),
-    droppedTokens: counter('tokens', 'tokens thrown away after a 401', 'less'),
-    foreignPages: counter('answers', 'answers that were made for another user', 'less'),
-    stolenAnswers: counter('answers', 'good answers to the thief', 'less'),
+    logins: counter('logins', 'login attempts', 'less'),
+    droppedTokens: counter('tokens', 'tokens discarded after a 401', 'less'),
+    foreignPages: counter('responses', 'responses that were made for another user', 'less'),
+    stolenAnswers: counter('responses', 'successful requests of the thief', 'less'),
   },
   traits: [timeout('request'), arrivals(askAsUser, (ctx, rate) => gapUs(ctx, 'arrivals', rate))],
   state: (): ClientState => ({
@@ -195,8 +195,8 @@ export const kind = defineNode({
     impact: [
       {
         metric: 'stolenAnswers',
-        one: 'request of the thief was answered',
-        many: 'requests of the thief were answered',
+        one: 'request of the thief succeeded',
+        many: 'requests of the thief succeeded',
       },
       { metric: 'foreignPages', one: 'page went to the wrong user', many: 'pages went to the wrong user' },
       { metric: 'droppedTokens', one: 'user had to log in again', many: 'users had to log in again' },

@@ -11,7 +11,7 @@ export const clientParams = {
   to: ref({ title: 'Sends to', help: 'The gateway that gets the requests and the logins.' }),
   site: choice({
     title: 'Requests',
-    help: 'What the users ask for.',
+    help: 'What the users request.',
     options: [
       { value: 'shop', title: 'of a shop', help: 'products, and their own orders' },
       { value: 'office', title: 'of an office', help: 'posts and the payroll, as far as their roles allow' },
@@ -22,7 +22,7 @@ export const clientParams = {
   ratePerSec: { ...rateParam, default: 10 },
   users: int({
     title: 'Users',
-    help: 'Number of users. Each has an address and a token.',
+    help: 'Number of users. Each has an IP address and a token.',
     unit: '',
     min: 1,
     max: 1000,
@@ -59,7 +59,7 @@ export const clientParams = {
     when: shop,
   }),
   floodSec: real({
-    title: 'Length of the flood',
+    title: 'Flood duration',
     help: 'The flood ends by itself after this time.',
     unit: 's',
     min: 1,

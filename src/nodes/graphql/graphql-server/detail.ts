@@ -72,7 +72,7 @@ function mixUp({ plan, error }: Run): List[] {
       title: `A batch of ${counted(keys.length, WORDS[source].of ?? 'key')} begins with`,
       items: itemsOf(keys),
     },
-    { title: 'But its answer begins with', stress: 'hurts', items: itemsOf(came) },
+    { title: 'But its result begins with', stress: 'hurts', items: itemsOf(came) },
   ];
 }
 
@@ -90,9 +90,9 @@ function levels({ state: { last }, params }: Server): Slots {
   });
   const words = params.batches
     ? params.trustsOrder
-      ? ['Batches, matched by order', 'Batches']
-      : ['Batches, matched by key', 'Batches']
-    : ['No batches: a query for each row', 'No batches'];
+      ? ['Batched, matched by order', 'Batched']
+      : ['Batched, matched by key', 'Batched']
+    : ['No batching: a query for each row', 'No batching'];
   return {
     is: 'slots',
     slots,
@@ -120,16 +120,16 @@ function line(seen: Watched): Lent {
   const rest: List =
     left.length > 0
       ? {
-          title: `${last?.error.includes('too long') ? deadline : 'Failed'}: ${left.length} not answered`,
+          title: `${last?.error.includes('too long') ? deadline : 'Failed'}: ${left.length} unfinished`,
           stress: 'hurts',
           isCut: true,
           items: itemsOf(left, 'wrong'),
         }
       : { title: `${deadline}: met`, isCut: true, items: [] };
-  const first: List = { title: `${queries(done.length)} answered`, items: itemsOf(done, 'asks') };
+  const first: List = { title: `${queries(done.length)} completed`, items: itemsOf(done, 'asks') };
   return {
     setting: 'the database',
-    said: { value: Math.round(Number(node.params.serviceTimeMs) * node.slow), says: 'ms a query' },
+    said: { value: Math.round(Number(node.params.serviceTimeMs) * node.slow), says: 'ms/query' },
     widgets: [
       { is: 'slots', slots: [], more: 0, lists: last ? [first, ...(mixed.length > 0 ? mixed : [rest])] : [] },
     ],
@@ -188,7 +188,7 @@ function phone(seen: Watched): Lent {
     {
       from: db,
       to: api,
-      text: counted(all.length - late, 'answer'),
+      text: counted(all.length - late, 'result'),
       look: 'answers',
       note: late > 0 ? `${late} are missing` : undefined,
     },

@@ -47,9 +47,9 @@ const SLOTS_DRAWN = 10;
 
 function chipOf({ pool, last }: ServerState, { batches }: ServerParams): NodeSummary['chip'] {
   if (last?.plan.refusal) return { text: 'over the limit', tone: 'warn' };
-  if (last?.error === '' && last.plan.mistakes.length > 0) return { text: 'wrong answers', tone: 'bad' };
+  if (last?.error === '' && last.plan.mistakes.length > 0) return { text: 'wrong results', tone: 'bad' };
   // The queries of one request wait for each other at any time.
-  if (new Set(pool.line).size > 2) return { text: `${pool.line.length} waiting`, tone: 'warn' };
+  if (new Set(pool.line).size > 2) return { text: `${pool.line.length} queued`, tone: 'warn' };
   return { text: batches ? 'batching' : 'no batching', tone: 'muted' };
 }
 
@@ -64,7 +64,7 @@ function summary(state: ServerState, params: ServerParams): NodeSummary {
       help: 'SQL queries per second',
     },
     chip: chipOf(state, params),
-    meters: [{ label: 'SQL queries waiting', text: String(line.length) }],
+    meters: [{ label: 'SQL queries queued', text: String(line.length) }],
     slots: {
       label: `${taken} of ${counted(size, 'connection')} busy`,
       tones: Array.from({ length: drawn }, (_, i) => (i < taken ? busy : 'muted')),
@@ -90,7 +90,7 @@ function explains({
       : '{me} trusts the order in which the rows come';
   if (state.pool.line.length < state.pool.size) return null;
   const needs = counted(rounds.flat().length, 'SQL query', 'SQL queries');
-  return `${needs} per request fill the pool of {me}, so all pages wait`;
+  return `${needs} per request exhaust the pool of {me}, so all pages wait`;
 }
 
 export const kind = defineNode({
@@ -100,13 +100,13 @@ export const kind = defineNode({
   params: serverParams,
   metrics: {
     sqlQueries: counter('queries', 'SQL queries sent', 'less'),
-    sqlPerAnswer: histogram('queries', 'SQL queries for one answer to the main query', 'less'),
-    waiting: gauge('queries', 'SQL queries that wait for a connection', 'less', 'memory'),
+    sqlPerAnswer: histogram('queries', 'SQL queries for one response to the main query', 'less'),
+    waiting: gauge('queries', 'SQL queries queued for a connection', 'less', 'memory'),
     busyConnections: gauge('connections', 'connections in use', 'neither', 'memory'),
-    mainMs: histogram('ms', 'time to answer the main query', 'less'),
-    smallMs: histogram('ms', 'time to answer the query for a name', 'less'),
-    overLimit: counter('queries', 'GraphQL queries refused as invalid, too deep or too large', 'less'),
-    wrongAnswers: counter('answers', 'answers with rows of another parent or another user', 'less'),
+    mainMs: histogram('ms', 'latency of the main query', 'less'),
+    smallMs: histogram('ms', 'latency of the query for a name', 'less'),
+    overLimit: counter('queries', 'GraphQL queries rejected as invalid, too deep or too large', 'less'),
+    wrongAnswers: counter('responses', 'responses with rows of another parent or another user', 'less'),
   },
   traits: [timeout(SQL)],
   state: (ctx: ServerContext): ServerState => ({
@@ -158,7 +158,7 @@ export const kind = defineNode({
   narration: {
     explains,
     impact: [
-      { metric: 'wrongAnswers', one: 'answer was wrong', many: 'answers were wrong' },
+      { metric: 'wrongAnswers', one: 'response was wrong', many: 'responses were wrong' },
       {
         metric: 'waiting',
         one: 'SQL query waits for a connection',
@@ -171,7 +171,7 @@ export const kind = defineNode({
   steps: {
     events: {
       execute: '{me} has resolved a level of the query',
-      timeout: 'the time that {me} gives a query is over',
+      timeout: 'a query at {me} reaches its deadline',
       'free connection': 'a database connection of {me} is free again',
     },
   },

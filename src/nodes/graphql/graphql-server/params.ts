@@ -5,7 +5,7 @@ export const serverParams = {
   database: ref({ title: 'Database', help: 'The node that gets the SQL queries.' }),
   query: choice({
     title: 'GraphQL query',
-    help: 'What requests with the key 0 ask for. All others ask for the name of their user.',
+    help: 'What requests with the key 0 query. All others query the name of their user.',
     options: [
       { value: 'posts', title: 'users → posts', help: 'users with three posts each' },
       { value: 'comments', title: 'users → posts → comments', help: 'each post with two comments' },
@@ -28,31 +28,31 @@ export const serverParams = {
   }),
   batches: onOff({
     title: 'Batching',
-    help: 'A loader collects the keys of a round, and asks for all of them in one SQL query.',
+    help: 'A loader collects the keys of a round, and fetches them all in one SQL query.',
     default: false,
   }),
   caches: onOff({
-    title: 'Cache per request',
-    help: 'A loader asks for each key only once in a request.',
+    title: 'Per-request cache',
+    help: 'A loader fetches each key only once in a request.',
     default: true,
   }),
   trustsOrder: onOff({
-    title: 'Trust the order of rows',
+    title: 'Trust the row order',
     help: 'A loader gives the first rows of a batch to its first key, and so on.',
     default: false,
     breaks: 'the database has its own order, so comments go to the wrong posts',
     when: { param: 'batches', is: [true] },
   }),
   keepsLoaders: onOff({
-    title: 'Keep loaders between requests',
+    title: 'Share loaders across requests',
     help: 'All requests share the cache of the loaders.',
     default: false,
-    breaks: 'a user gets rows that were loaded with the rights of another user',
+    breaks: 'a user gets rows that were loaded with the permissions of another user',
     when: { param: 'caches', is: [true] },
   }),
   depthLimit: int({
     title: 'Depth limit',
-    help: 'A query with more levels of objects is refused.',
+    help: 'A query with more levels of objects is rejected.',
     unit: 'levels',
     min: 1,
     max: 10,
@@ -62,7 +62,7 @@ export const serverParams = {
   }),
   nodeLimit: int({
     title: 'Node limit',
-    help: 'A query is refused when its answer could have more objects. Page sizes multiply from level to level.',
+    help: 'A query is rejected when its response could have more objects. Page sizes multiply from level to level.',
     unit: 'nodes',
     min: 1,
     max: 5000,
@@ -71,7 +71,7 @@ export const serverParams = {
     logScale: true,
   }),
   connections: int({
-    title: 'Connections',
+    title: 'Connection pool size',
     help: 'Size of the pool that all requests share. Each connection carries one SQL query at a time.',
     unit: 'connections',
     min: 1,
@@ -82,7 +82,7 @@ export const serverParams = {
   }),
   executeMs: real({
     title: 'Execution time',
-    help: 'The server’s own work before each round, and before the answer.',
+    help: 'The server’s own work before each round, and before the response.',
     unit: 'ms',
     min: 0,
     max: 10_000,
@@ -91,7 +91,7 @@ export const serverParams = {
   }),
   timeoutMs: real({
     title: 'Timeout',
-    help: 'After this time a request fails, and its waiting SQL queries are dropped.',
+    help: 'After this time a request fails, and its queued SQL queries are dropped.',
     unit: 'ms',
     min: 1,
     max: 600_000,

@@ -7,7 +7,7 @@ export const invariant = defineInvariant<{ trail: Trail }>({
   id: 'each-gets-its-own',
   title: 'Each field gets its own rows',
   explain:
-    'Every field of an answer has the rows that an SQL query of its own would give, with the rights of the user who asks.',
+    'Every field of a response has the rows that an SQL query of its own would give, with the permissions of the user who asks.',
   on: ['state'],
   init: () => ({ trail: createTrail() }),
   check: (memo, world, only) => {
@@ -19,5 +19,5 @@ export const invariant = defineInvariant<{ trail: Trail }>({
     }
   },
   blames,
-  holds: () => 'No answer had rows of another parent or another user.',
+  holds: () => 'No response had rows of another parent or another user.',
 });

@@ -36,7 +36,7 @@ function arrows(seen: Watched): Arrow[] {
     const asked: Arrow = {
       from,
       to,
-      text: attempt > 1 ? `try ${attempt}` : 'request',
+      text: attempt > 1 ? `attempt ${attempt}` : 'request',
       look: attempt > 1 ? 'repeat' : 'asks',
       fate: sent.fate,
     };
@@ -83,11 +83,11 @@ function shown(replies: readonly Message[]): Pick<Screen, 'items' | 'verdict'> {
     };
   const items = replies.map(({ attempt, body }): ScreenItem => ({
     form: 'row',
-    text: `try ${attempt}`,
+    text: `attempt ${attempt}`,
     end: String(httpResponseIn(body)?.status),
     state: 'waits',
   }));
-  return { items, verdict: { text: 'Tries again, in vain.', stress: 'warns' } };
+  return { items, verdict: { text: 'Retries, in vain.', stress: 'warns' } };
 }
 
 function page(seen: Watched): Screen {

@@ -81,14 +81,14 @@ export const kind = defineNode({
   calls: { [API]: apiPolicies },
   params: clientParams,
   metrics: {
-    retries: counter('attempts', 'repeated attempts, counted when their request ends', 'less'),
-    stopped: counter('requests', 'requests that the open breaker has refused', 'less'),
+    retries: counter('attempts', 'retries, counted when their request ends', 'less'),
+    stopped: counter('requests', 'requests that the open breaker has rejected', 'less'),
     hiddenFailures: counter('responses', 'failures with the status 200, also those from the cache', 'less'),
-    failuresFromCache: counter('responses', 'failures that the cache has stored and given out', 'less'),
+    failuresFromCache: counter('responses', 'failures that the cache has stored and served', 'less'),
     listedTwice: counter('products', 'products that an earlier page of the same list had too', 'less'),
-    updates: counter('updates', 'changes of a stock that were acknowledged', 'more'),
-    conflicts: counter('updates', 'changes that got 412 and were tried again', 'less'),
-    overwrites: counter('updates', 'changes that replaced one which their writer had not read', 'less'),
+    updates: counter('updates', 'stock updates that were acknowledged', 'more'),
+    conflicts: counter('updates', 'updates that got 412 and were retried', 'less'),
+    overwrites: counter('updates', 'lost updates: overwritten by a writer that had not read them', 'less'),
     added: counter('products', 'new products that were acknowledged'),
   },
   traits: [timeout(TYPED), users(ask)],
@@ -136,7 +136,7 @@ export const kind = defineNode({
       return count('listedTwice') > 0 ? 'each change of the list shifts the pages behind it' : null;
     },
     impact: [
-      { metric: 'hiddenFailures', one: 'failure counted as an answer', many: 'failures counted as answers' },
+      { metric: 'hiddenFailures', one: 'failure counted as a success', many: 'failures counted as successes' },
       {
         metric: 'overwrites',
         one: 'update overwrote another',
@@ -144,12 +144,12 @@ export const kind = defineNode({
         stays: true,
       },
       { metric: 'listedTwice', one: 'product was listed twice', many: 'products were listed twice' },
-      { metric: 'retries', one: 'request was sent again', many: 'requests were sent again' },
+      { metric: 'retries', one: 'request was retried', many: 'requests were retried' },
     ],
   },
   unaffectedBy: ({ job }) => ({
     skew: 'compares no clocks',
     ...(job !== 'reads' && { slow: 'does no processing of its own' }),
   }),
-  steps: { events: { cache: '{me} has read an answer from its own cache' } },
+  steps: { events: { cache: '{me} has read a response from its own cache' } },
 });

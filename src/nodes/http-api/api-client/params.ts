@@ -15,7 +15,7 @@ export const clientParams = {
       { value: 'reads', title: 'read products', help: 'through a cache that all of them share' },
       { value: 'pages', title: 'list all products', help: 'page by page, again and again' },
       { value: 'stock', title: 'add to the stock', help: 'read a product, and write its stock plus one' },
-      { value: 'range', title: 'change the range', help: 'add products, and remove the newest' },
+      { value: 'range', title: 'change the catalogue', help: 'add products, and remove the newest' },
     ],
     default: 'reads',
     restarts: true,
@@ -23,7 +23,7 @@ export const clientParams = {
   ...userParams,
   products: int({
     title: 'Products in use',
-    help: 'Users choose among so many of the oldest products.',
+    help: 'Users choose among this many of the oldest products.',
     unit: 'products',
     min: 1,
     max: 1000,
@@ -42,7 +42,7 @@ export const clientParams = {
     when: inJob('pages'),
   }),
   changes: choice({
-    title: 'Changes of the range',
+    title: 'Catalogue changes',
     help: 'What happens to the newest products.',
     options: [
       { value: 'both', title: 'add and remove', help: 'four products are added, then four are removed' },
@@ -54,13 +54,13 @@ export const clientParams = {
   }),
   revalidates: onOff({
     title: 'Send If-None-Match',
-    help: 'When a copy has expired, the client asks with its tag whether it is still good.',
+    help: 'When a cached response has expired, the client revalidates it with its ETag.',
     default: true,
     when: inJob('reads'),
   }),
   sendsMatch: onOff({
     title: 'Send If-Match',
-    help: 'A change names the tag that its writer has read. After a 412 the writer reads again.',
+    help: 'An update carries the ETag that its writer has read. After a 412 the writer reads again.',
     default: true,
     breaks: 'two writers who read the same stock overwrite each other',
     when: inJob('stock'),
@@ -74,20 +74,20 @@ export const clientParams = {
   }),
   followsLinks: onOff({
     title: 'Follow links',
-    help: 'The client takes addresses from the entry of the API, and looks there again after a 404.',
+    help: 'The client takes URLs from the API’s entry point, and looks there again after a 404.',
     default: true,
-    breaks: 'the addresses are in the client’s code, so it fails when they move',
+    breaks: 'the URLs are hard-coded in the client, so it fails when they move',
   }),
   version: int({
     title: 'Version',
-    help: 'The version of the API that the client asks for. There are 1 and 2.',
+    help: 'The version of the API that the client requests. There are 1 and 2.',
     unit: '',
     min: 1,
     max: 3,
     default: 2,
   }),
   versionIn: choice({
-    title: 'Place of the version',
+    title: 'Version location',
     help: 'Where a request names its version.',
     options: [
       { value: 'path', title: 'in the path', help: '/v2/products' },
@@ -107,7 +107,7 @@ export const clientParams = {
   ...policyParams('retry', retryParams, {
     type: 'switch',
     title: 'Retry',
-    help: 'Repeats a request after a 5xx, or without a response.',
+    help: 'Retries a request after a 5xx or a timeout.',
     default: true,
   }),
   ...policyParams('breaker', breakerParams, {

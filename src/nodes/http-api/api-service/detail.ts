@@ -28,7 +28,7 @@ function envelopeOf({ body, attempt }: Message): Envelope | [] {
       state: status >= 400 ? 'warns' : 'held',
     },
     inside: { id: 'body', title, state: hasFailed ? 'stale' : 'dim' },
-    ...(attempt > 1 && { note: 'answer to a retry' }),
+    ...(attempt > 1 && { note: 'reply to a retry' }),
   };
 }
 
@@ -45,7 +45,7 @@ function responses({ node, params, recent, nowUs, secondUs }: Watched<ApiParams>
   const isAlarmed = envelopes.some(({ outside }) => Number(outside.id) >= 500);
   const monitor: Slot = {
     id: 'monitor',
-    title: isAlarmed ? 'Monitor: “Alarm, it fails!”' : 'Monitor: “All is well.”',
+    title: isAlarmed ? 'Monitor: “Alert: errors!”' : 'Monitor: “Healthy.”',
     note: ['It reads only the status'],
     state: isAlarmed ? 'warns' : 'held',
   };

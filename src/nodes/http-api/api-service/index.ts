@@ -143,7 +143,7 @@ function summary({ durable, isFailing }: ApiState, { errors }: ApiParams): NodeS
 
 function explains({ count }: FaultContext<ApiState, ApiParams>): string | null {
   if (count('failuresAs200') > 0) return '{me} sends its failures as 200 OK, so clients count no error';
-  return count('failuresAs503') > 0 ? '{me} answers 503 without its database' : null;
+  return count('failuresAs503') > 0 ? '{me} returns 503 without its database' : null;
 }
 
 const matrix: Picture<Matrix, ApiState> = {

@@ -10,7 +10,7 @@ export const invariant = defineInvariant({
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       if (stateOf(node, API_CLIENT)?.tookFailureForGood)
-        memo.broken ||= `A failure reached ${node.id} as an answer.`;
+        memo.broken ||= `A failure reached ${node.id} as a success.`;
     }
   },
   holds: () => 'No failure has come with the status 200.',

@@ -19,7 +19,7 @@ const picture: Invariant<Memo>['picture'] = {
 
 export const invariant = defineInvariant<Memo>({
   id: 'pages-complete',
-  title: 'The pages have each product once',
+  title: 'Each product is listed exactly once',
   explain:
     'A client that reads all pages gets no product twice, and misses none that was there all the time.',
   on: ['state'],

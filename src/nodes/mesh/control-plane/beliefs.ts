@@ -18,7 +18,7 @@ function fileOf(sidecar: Readonly<Sidecar>, mesh: Mesh): Statement {
 }
 
 function certificateOf({ leftUs, isAlone }: Readonly<Sidecar>): Statement {
-  if (leftUs === 0) return { about: CERTIFICATE, says: 'ran out', tone: 'bad' };
+  if (leftUs === 0) return { about: CERTIFICATE, says: 'expired', tone: 'bad' };
   return {
     about: CERTIFICATE,
     says: `${Math.ceil(leftUs / US_PER_S)} s left`,
@@ -40,7 +40,7 @@ function rowOf(node: SeenNode, mesh: Mesh): Believer {
   const sidecar = sidecarOf(node);
   if (!sidecar) return { name, holds: [], instead: { says: 'down' } };
   const { routes } = sidecar;
-  if (!routes) return { name, holds: [], instead: { says: 'has got nothing', tone: 'bad' } };
+  if (!routes) return { name, holds: [], instead: { says: 'has no config', tone: 'bad' } };
   return {
     name,
     holds: [

@@ -134,11 +134,11 @@ export const kind = defineNode({
   params: controlParams,
   metrics: {
     listed: gauge('instances', 'instances whose sidecars report', 'more', 'knowledge'),
-    canaryPercent: gauge('%', 'share of the canary in the routes', 'neither', 'disk'),
+    canaryPercent: gauge('%', 'traffic weight of the canary', 'neither', 'disk'),
     goodChecks: counter('checks', 'checks with few errors'),
     badChecks: counter('checks', 'checks with too many errors'),
-    unknownChecks: counter('checks', 'checks with too few requests for a verdict'),
-    rollbacks: counter('rollbacks', 'versions and rule files taken back'),
+    unknownChecks: counter('checks', 'checks with too few requests for a result'),
+    rollbacks: counter('rollbacks', 'versions and rule files rolled back'),
   },
   expects: { received: { report: 'wantsCertificate' } },
   traits: [every('sweep', REPORT_US / US_PER_MS, dropSilent, { setsFirst: true, isRoot: false })],
@@ -156,8 +156,8 @@ export const kind = defineNode({
     ),
     pushFile: fileAction('Push a good file', 'Publishes a rule file of the usual size.', USUAL_RULES),
     retryCanary: {
-      title: 'Try the canary again',
-      help: 'Gives the canary its share of the requests back.',
+      title: 'Retry the canary',
+      help: 'Restores the canary’s traffic weight.',
       refuse: ({ durable }) =>
         durable.trials.canary.mode === 'onTrial' ? 'The canary has not been rolled back.' : null,
       run: (ctx, state) => {
@@ -172,11 +172,11 @@ export const kind = defineNode({
   pictures: [beliefs],
   noteMeaning: () => 'news',
   narration,
-  unaffectedBy: { slow: 'answers from memory and does no processing' },
+  unaffectedBy: { slow: 'serves from memory and does no processing' },
   steps: {
     events: {
       sweep: '{me} looks for sidecars that no longer report',
-      check: '{me} checks how its rollout goes',
+      check: '{me} checks its rollout',
     },
   },
 });

@@ -16,12 +16,12 @@ function whileGone({ gone, nodes }: DowntimeContext): string | null {
   const ended = lives.filter(({ leftUs }) => leftUs === 0).map(({ id }) => id);
   if (ended.length === 0) {
     const firstSec = Math.ceil(Math.min(...lives.map(({ leftUs }) => leftUs)) / US_PER_S);
-    return `calls go on with the last routes, but nobody renews the certificates: the first runs out in ${firstSec} s`;
+    return `calls go on with the last routes, but nobody renews the certificates: the first expires in ${firstSec} s`;
   }
   const whose = ended.length > MOST_NAMED ? counted(ended.length, 'sidecar') : linked(ended);
   return ended.length === 1
-    ? `the certificate of ${whose} has run out, so its calls fail`
-    : `the certificates of ${whose} have run out, so their calls fail`;
+    ? `the certificate of ${whose} has expired, so its calls fail`
+    : `the certificates of ${whose} have expired, so their calls fail`;
 }
 
 function explains({
@@ -43,10 +43,10 @@ function explains({
   if (state.othersFail) return 'the canary is not the cause: the other instances of its service fail too';
   if (trials.canary.mode !== 'onTrial') return null;
   if (trials.canary.bad > 0)
-    return `{me} rolls the canary back after ${counted(params.badChecks, 'bad check')} in a row, and has seen ${trials.canary.bad}`;
+    return `{me} rolls the canary back after ${counted(params.badChecks, 'failed check')} in a row, and has seen ${trials.canary.bad}`;
   if (trials.canary.verdict === 'unknown') return 'the canary gets too few requests for {me} to judge it';
   return params.judges === 'total' && count('goodChecks') > 0
-    ? '{me} finds the canary good: the errors of its whole service are below the limit'
+    ? '{me} passes the canary: the error rate of its whole service is below the threshold'
     : null;
 }
 
@@ -54,9 +54,9 @@ export const narration: KindNarration<ControlState, ControlParams> = {
   whileGone,
   explains,
   answers: {
-    unlisted: '{me} took {it} out of the routes',
-    listed: '{me} put {it} into the routes',
+    unlisted: '{me} removed {it} from the routes',
+    listed: '{me} added {it} to the routes',
     rolledBack: '{me} rolled the new version back',
-    everywhere: '{me} pushed the file to all sidecars, after a good check',
+    everywhere: '{me} pushed the file to all sidecars, after a passed check',
   },
 };

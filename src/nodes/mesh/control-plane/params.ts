@@ -6,12 +6,12 @@ import { retryParams } from '../../serving/policies/retry/params';
 const canaryParams = {
   canary: ref({
     title: 'Canary',
-    help: 'The instance with a new version. It gets a share of the requests to its service, and new rule files first.',
+    help: 'The instance with a new version. It gets a fraction of the requests to its service, and new rule files first.',
     talks: false,
   }),
   canaryRatio: real({
-    title: 'Share of the canary',
-    help: 'Share of the requests that go to the canary. With a small share checks know little; with a large one errors hit many.',
+    title: 'Canary weight',
+    help: 'Fraction of requests that go to the canary. With a small weight checks have few samples; with a large one errors hit many users.',
     unit: '',
     min: 0,
     max: 1,
@@ -25,14 +25,14 @@ const canaryParams = {
       {
         value: 'total',
         title: 'all errors',
-        help: 'a mistake: the other instances of the service hide its errors',
+        help: 'anti-pattern: the other instances of the service hide its errors',
       },
     ],
     default: 'own',
   }),
   errorLimitRatio: real({
-    title: 'Error limit',
-    help: 'A check with a larger share of errors is bad.',
+    title: 'Error rate threshold',
+    help: 'A check with a higher error rate fails.',
     unit: '',
     min: 0,
     max: 1,
@@ -48,16 +48,16 @@ const canaryParams = {
     logScale: true,
   }),
   badChecks: int({
-    title: 'Bad checks to roll back',
-    help: 'After this number of bad checks in a row, the canary gets no more requests.',
+    title: 'Failed checks to roll back',
+    help: 'After this number of failed checks in a row, the canary gets no more requests.',
     unit: 'checks',
     min: 1,
     max: 100,
     default: 3,
   }),
   leastRequests: int({
-    title: 'Requests for a verdict',
-    help: 'With fewer requests at the canary, the result of a check is not known. With 0, a canary without requests is good.',
+    title: 'Minimum requests',
+    help: 'With fewer requests at the canary, a check is inconclusive. With 0, a canary without requests passes.',
     unit: 'requests',
     min: 0,
     max: 100_000,
@@ -67,12 +67,12 @@ const canaryParams = {
 
 const fileParams = {
   staged: onOff({
-    title: 'Files go to the canary first',
-    help: 'A new rule file goes to all sidecars only after a good check. A bad check takes it back.',
+    title: 'Staged rollout of files',
+    help: 'A new rule file goes to all sidecars only after a check has passed. A failed check rolls it back.',
     default: false,
   }),
   loadsUnchecked: onOff({
-    title: 'Sidecars load any file',
+    title: 'Skip file validation',
     help: 'A sidecar loads a rule file without checking its size.',
     default: false,
     breaks: 'a file that is too large makes every request fail',
@@ -81,15 +81,15 @@ const fileParams = {
     title: 'Files stay in memory only',
     help: 'A sidecar does not write its rule file to disk.',
     default: false,
-    breaks: 'a sidecar that restarts and refuses the newest file has none',
+    breaks: 'a sidecar that restarts and rejects the newest file has none',
   }),
 };
 
 export const controlParams = {
   services: ref({ title: 'Services', help: 'The groups whose sidecars belong to the mesh.', many: true }),
   leaseMs: real({
-    title: 'Silence until removal',
-    help: 'An instance whose sidecar has not reported for this time is taken out of the routes. Sidecars report twice a second.',
+    title: 'Sidecar timeout',
+    help: 'An instance whose sidecar has not reported for this time is removed from the routes. Sidecars report twice a second.',
     unit: 'ms',
     min: 600,
     max: 600_000,
@@ -98,18 +98,18 @@ export const controlParams = {
     logScale: true,
   }),
   certificateMs: real({
-    title: 'Life of a certificate',
-    help: 'A sidecar renews its certificate after half of this time. A short life leaves little time to repair the control plane; a long one helps a thief.',
+    title: 'Certificate lifetime',
+    help: 'A sidecar renews its certificate after half of this time. A short lifetime leaves little time to repair the control plane; a long one helps a thief.',
     unit: 'ms',
     min: 1000,
     max: 86_400_000,
     default: 20_000,
-    low: 'certificates would run out before they are renewed.',
+    low: 'certificates would expire before they are renewed.',
     logScale: true,
   }),
   isPermissive: onOff({
-    title: 'Accept plain calls',
-    help: 'Sidecars also take requests from callers without a sidecar.',
+    title: 'Accept plaintext',
+    help: 'Sidecars also accept requests without mTLS, from callers that have no sidecar.',
     default: false,
     breaks: 'anybody in the network can call the services',
   }),
@@ -117,7 +117,7 @@ export const controlParams = {
   ...fileParams,
   timeoutMs: real({
     title: 'Call timeout',
-    help: 'How long a sidecar waits for the answer to one attempt.',
+    help: 'How long a sidecar waits for the response to one attempt.',
     unit: 'ms',
     min: 1,
     max: 600_000,
@@ -127,7 +127,7 @@ export const controlParams = {
   ...policyParams('retry', retryParams, {
     type: 'switch',
     title: 'Retry',
-    help: 'Every sidecar repeats a failed call at another instance.',
+    help: 'Every sidecar retries a failed call on another instance.',
     default: false,
   }),
   ...policyParams('breaker', breakerParams, {

@@ -7,14 +7,14 @@ function chipOf(
   { trials: { canary, file }, newestFile, file: current }: Mesh,
   params: ControlParams,
 ): NodeSummary['chip'] {
-  if (file.mode === 'onTrial') return { text: 'file on trial', tone: 'warn' };
+  if (file.mode === 'onTrial') return { text: 'file in canary', tone: 'warn' };
   if (canary.mode === 'rolledBack') return { text: 'canary stopped', tone: 'warn' };
   if (canary.bad > 0) return { text: `bad check ${canary.bad} of ${params.badChecks}`, tone: 'bad' };
-  if (newestFile.version !== current.version) return { text: 'file taken back', tone: 'warn' };
+  if (newestFile.version !== current.version) return { text: 'file reverted', tone: 'warn' };
   if (canary.verdict === null) return undefined;
   return canary.verdict === 'good'
-    ? { text: 'canary good', tone: 'good' }
-    : { text: 'canary not judged', tone: 'muted' };
+    ? { text: 'canary passed', tone: 'good' }
+    : { text: 'inconclusive', tone: 'muted' };
 }
 
 export function summary({ durable: mesh }: ControlState, params: ControlParams): NodeSummary {
@@ -39,7 +39,7 @@ export function inspect({ durable: { routes, file, trials }, seen }: ControlStat
 export function machines({ durable: { trials } }: ControlState): MachineView[] {
   return (['canary', 'file'] as const).map((name) => {
     const { mode, sinceUs, last } = trials[name];
-    const title = name === 'file' ? 'Trial of a rule file' : 'Trial of the canary';
+    const title = name === 'file' ? 'Rollout of a rule file' : 'Canary rollout';
     return { id: `${name} trial`, title, chart: rolloutChart, mode, sinceUs, last };
   });
 }

@@ -12,7 +12,7 @@ interface Memo {
 
 export const invariant = defineInvariant<Memo>({
   id: 'last-good-kept',
-  title: 'The last good file is kept',
+  title: 'The last known good file is kept',
   explain:
     'A sidecar that is sent a rule file that it cannot run goes on with its last good one, also after a restart.',
   on: ['state', 'node'],
@@ -29,7 +29,7 @@ export const invariant = defineInvariant<Memo>({
       if (file && file.rules > MOST_RULES)
         memo.broken ||= `The last good rule file of ${node.id} was replaced by v${file.version}.`;
       if (file || refused === 0 || memo.broken !== '') continue;
-      memo.broken = `The sidecar of ${node.id} refused rule file v${refused}, and had lost v${good} in a restart.`;
+      memo.broken = `The sidecar of ${node.id} rejected rule file v${refused}, and had lost v${good} in a restart.`;
       blame(memo.trail, world, node.index);
     }
   },

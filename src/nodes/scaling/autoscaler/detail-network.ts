@@ -36,8 +36,8 @@ export function network(seen: Watched): Lent {
     (id): Arrow[] => [
       { from: id, to: node.id, text: 'calls', look: 'asks', ...(loss > 0 && { fate: 'lost' }) },
       loss > 0
-        ? { from: id, to: node.id, text: 'sent again|again', look: 'repeat' }
-        : { from: node.id, to: id, text: 'answers', look: 'answers' },
+        ? { from: id, to: node.id, text: 'resent|again', look: 'repeat' }
+        : { from: node.id, to: id, text: 'replies', look: 'answers' },
     ],
   );
   const lost = `${Math.round(100 * loss)} %`;

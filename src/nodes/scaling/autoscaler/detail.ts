@@ -36,9 +36,9 @@ function busyShare({ mean }: Watched, servers: readonly SeenNode[], gauge: strin
 function verdictOf({ state, params }: Scaler, isFull: boolean, hasShrunk: boolean): Remark {
   const { coming, broken, present } = state;
   if (broken.length > 0 && present + coming.size >= params.min + params.extra)
-    return remark('hurts', 'at its size limit: adds no more', 'group is full');
+    return remark('hurts', 'at max size: adds no more', 'group is full');
   if (isFull && coming.size > 0)
-    return remark('warns', `threads are full: it adds ${coming.size}`, `adds ${coming.size}`);
+    return remark('warns', `threads all busy: it adds ${coming.size}`, `adds ${coming.size}`);
   if (hasShrunk && !isFull) return remark('warns', 'CPU is low: it removed a server', 'removed a server');
   return remark('calm', `it runs ${counted(present, 'server')}`);
 }
@@ -55,7 +55,7 @@ function signals(seen: Scaler): Slots {
       params.rule === 'backlog' ? ['backlog', String(state.backlog)] : ['busy', percent(state.utilisation)];
     const slots: Slot[] = [
       { id: 'load', title, value, state: 'held' },
-      { id: 'wanted', title: 'wanted', value: String(state.wanted), state: 'held' },
+      { id: 'wanted', title: 'desired', value: String(state.wanted), state: 'held' },
     ];
     return { is: 'slots', slots, more: 0 };
   }
@@ -71,7 +71,7 @@ function signals(seen: Scaler): Slots {
       value: percent(cpu),
       state: 'held',
       life: cpu,
-      note: [params.removeWaitMs >= PAUSED_MS ? 'removal is off' : 'if low: remove'],
+      note: [params.removeWaitMs >= PAUSED_MS ? 'scale-in is off' : 'if low: remove'],
     },
     {
       id: 'threads',
@@ -148,14 +148,14 @@ function users(seen: Watched): Lent {
   const ms = mean('responseTimeMs') || 0;
   const isRefused = refused / (refused + answered) >= MANY;
   const caption = isRefused
-    ? remark('hurts', 'refused: no thread is free', 'refused')
+    ? remark('hurts', 'rejected: no free thread', 'rejected')
     : ms > SLOW_MS
       ? remark('warns', `served slowly, in ${(ms / 1000).toFixed(1)} s`, 'served slowly')
       : remark('calm', `served in ${Math.round(ms)} ms`);
   const to = world.nodes.find(({ kind }) => kind === AUTOSCALER)?.params.group;
   const back: Pick<Arrow, 'text' | 'look'> = isRefused
-    ? { text: 'refused', look: 'wrong' }
-    : { text: 'answers', look: 'answers' };
+    ? { text: 'rejected', look: 'wrong' }
+    : { text: 'replies', look: 'answers' };
   return {
     said: NO_NUMBER,
     widgets: [{ is: 'slots', slots: [], more: 0, caption, lists: [outcomesOf(seen)] }],
@@ -194,7 +194,7 @@ function provisioner(seen: Watched): Lent {
           : { id: 'jobs', title: 'no setup now', state: 'dim' };
   const from = world.nodes.find(({ kind }) => kind === AUTOSCALER)?.id;
   return {
-    setting: 'sets up new web servers',
+    setting: 'provisions web servers',
     said: NO_NUMBER,
     widgets: [{ is: 'slots', slots: [jobs, files], more: 0 }],
     arrows:

@@ -277,7 +277,7 @@ function summary(state: ScalerState, params: ScalerContext['params']): NodeSumma
     },
     chip: params.on ? undefined : { text: 'off', tone: 'muted' },
     meters: [
-      { label: 'wanted', text: String(wanted) },
+      { label: 'desired', text: String(wanted) },
       byBacklog
         ? { label: 'backlog', text: String(backlog) }
         : {
@@ -287,9 +287,9 @@ function summary(state: ScalerState, params: ScalerContext['params']): NodeSumma
             ratio: { metric: 'utilisation', stat: 'last' },
             tone: utilisation > 0.9 ? 'warn' : 'calm',
           },
-      { label: 'coming', text: String(coming.size) },
+      { label: 'starting', text: String(coming.size) },
     ],
-    note: retiring === '' ? undefined : `${retiring} finishes its work`,
+    note: retiring === '' ? undefined : `${retiring} is draining`,
   };
 }
 
@@ -299,8 +299,8 @@ export const kind = defineNode({
   glyph: 'balancer',
   params: autoscalerParams,
   metrics: {
-    consumers: gauge('nodes', 'nodes in the group, also those that are down', 'neither', 'members'),
-    utilisation: gauge('', 'average share of time in which the servers are busy'),
+    consumers: gauge('nodes', 'nodes in the group, including those that are down', 'neither', 'members'),
+    utilisation: gauge('', 'mean utilisation of the servers'),
     changes: counter('nodes', 'nodes added or removed by the autoscaler', 'less'),
   },
   traits: [
@@ -341,9 +341,9 @@ export const kind = defineNode({
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   steps: {
     events: {
-      look: '{me} asks for the load',
+      look: '{me} polls the load',
       boot: 'a server that {me} has started is ready',
-      drained: 'a server that {me} removes has had its time to finish',
+      drained: 'a server that {me} removes reaches its drain timeout',
       cool: 'a cool-down of {me} ends',
       add: 'the wait of {me} before it adds servers ends',
       remove: 'the wait of {me} before it removes servers ends',

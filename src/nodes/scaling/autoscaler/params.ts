@@ -6,7 +6,7 @@ const byUtilisation = { param: 'rule', is: ['utilisation'] };
 
 export const autoscalerParams = {
   rule: choice({
-    title: 'Scales by',
+    title: 'Scaling metric',
     help: 'How the autoscaler finds the number of nodes needed.',
     options: [
       { value: 'backlog', title: 'backlog', help: 'messages in the queue or in progress' },
@@ -27,7 +27,7 @@ export const autoscalerParams = {
   }),
   balancer: ref({
     title: 'Balancer',
-    help: 'The load balancer that reports the utilisation of its servers. Without one, the autoscaler asks the members.',
+    help: 'The load balancer that reports the utilisation of its servers. Without one, the autoscaler polls the members.',
     restarts: true,
     when: byUtilisation,
   }),
@@ -66,7 +66,7 @@ export const autoscalerParams = {
   }),
   backlogEach: int({
     title: 'Backlog per consumer',
-    help: 'Number of messages, waiting or in progress, for which one consumer is enough.',
+    help: 'Number of messages, queued or in progress, for which one consumer is enough.',
     unit: '',
     min: 1,
     max: 100_000,
@@ -78,7 +78,7 @@ export const autoscalerParams = {
   }),
   target: real({
     title: 'Target utilisation',
-    help: 'Share of time in which each server should be busy.',
+    help: 'Fraction of time in which each server should be busy.',
     unit: '',
     min: 0.05,
     max: 1,
@@ -87,8 +87,8 @@ export const autoscalerParams = {
     when: [on, byUtilisation],
   }),
   averageMs: real({
-    title: 'Average over',
-    help: 'The utilisation is averaged over this time. A longer time gives calmer but later reactions.',
+    title: 'Averaging window',
+    help: 'The utilisation is averaged over this time. A longer time gives smoother but slower reactions.',
     unit: 'ms',
     min: 0,
     max: 600_000,
@@ -118,7 +118,7 @@ export const autoscalerParams = {
   }),
   provisioner: ref({
     title: 'Provisioning service',
-    help: 'Sets up each node that has booted. When that fails, the node does no work and keeps its place in the group. Empty means none.',
+    help: 'Provisions each node that has booted. When that fails, the node does no work and keeps its place in the group. Empty means none.',
     restarts: true,
   }),
   warmUpMs: real({
@@ -144,7 +144,7 @@ export const autoscalerParams = {
     when: on,
   }),
   addWaitMs: int({
-    title: 'Wait before adding',
+    title: 'Scale-out cool-down',
     help: 'Time after adding nodes in which no more are added. −1 uses the cool-down.',
     unit: 'ms',
     min: -1,
@@ -156,7 +156,7 @@ export const autoscalerParams = {
     when: on,
   }),
   removeWaitMs: int({
-    title: 'Wait before removal',
+    title: 'Scale-in cool-down',
     help: 'Time after a change in which no node is removed. −1 uses the cool-down.',
     unit: 'ms',
     min: -1,

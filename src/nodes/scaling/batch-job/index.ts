@@ -166,7 +166,7 @@ export const kind = defineNode({
     ...figuresOf('first'),
     otherJobs: figuresOf('second').jobs,
     otherSpeedUp: figuresOf('second').speedUp,
-    partsRepeated: counter('parts', 'parts sent again', 'less'),
+    partsRepeated: counter('tasks', 'tasks retried', 'less'),
   },
   traits: [
     timeout(PART, ({ partTimeoutSec }: JobContext['params']) => partTimeoutSec * 1_000),
@@ -209,6 +209,6 @@ export const kind = defineNode({
   narration: { neededOnly: 'for its own job' },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   steps: {
-    events: { look: '{me} asks the systems for their load', again: '{me} sends a part of its job again' },
+    events: { look: '{me} polls the systems for their load', again: '{me} retries a task of its job' },
   },
 });

@@ -3,7 +3,7 @@ import { onOff, real, ref } from '../../../kernel/index';
 export const batchJobParams = {
   to: ref({
     title: 'Runs on',
-    help: 'The server or load balancer that gets the parts of the job.',
+    help: 'The server or load balancer that gets the tasks of the job.',
     restarts: true,
   }),
   alsoTo: ref({
@@ -21,16 +21,16 @@ export const batchJobParams = {
     logScale: true,
   }),
   serialRatio: real({
-    title: 'Serial share',
-    help: 'Share of the work that only one server can do.',
+    title: 'Serial fraction',
+    help: 'Fraction of the work that only one server can do.',
     unit: '',
     min: 0,
     max: 1,
     default: 0.1,
   }),
   exchangeRatio: real({
-    title: 'Exchange',
-    help: 'Extra work for each additional server, as a share of the work: one more round in which all servers exchange results.',
+    title: 'Coordination overhead',
+    help: 'Extra work for each additional server, as a fraction of the work: one more round in which all servers exchange results.',
     unit: '',
     min: 0,
     max: 1,
@@ -38,20 +38,20 @@ export const batchJobParams = {
     high: 'two servers would be slower than one.',
   }),
   partTimeoutSec: real({
-    title: 'Part timeout',
-    help: 'A part without an answer after this time is sent again.',
+    title: 'Task timeout',
+    help: 'A task without a response after this time is retried.',
     unit: 's',
     min: 0.001,
     max: 36_000,
     default: 30,
-    low: 'every part would be sent again and again.',
+    low: 'every task would be retried again and again.',
     high: 'after a crash of one server, the job would wait for hours.',
     logScale: true,
   }),
   skipsBarrier: onOff({
     title: 'Skip the barrier',
-    help: 'All parts are sent at once, even if they need results of earlier parts.',
+    help: 'All tasks are sent at once, even if they need results of earlier tasks.',
     default: false,
-    breaks: 'parts start without the results they need',
+    breaks: 'tasks start without the results they need',
   }),
 };

@@ -15,7 +15,7 @@ export const invariant = defineInvariant<Memo>({
   id: 'parts-in-order',
   title: 'Phases run in order',
   explain:
-    'A phase of a batch job begins only when every part of the phase before has been answered, since it needs their results.',
+    'A phase of a batch job begins only when every task of the phase before has completed, since it needs their results.',
   on: ['send', 'deliver'],
   init: () => ({ jobs: new Map(), parts: 0 }),
   observe: (memo, entry, world) => {
@@ -28,7 +28,7 @@ export const invariant = defineInvariant<Memo>({
       begin(memo, nameOf(from, to), body);
     }
   },
-  holds: ({ parts }) => `${counted(parts, 'part')} of jobs began when what they need was there.`,
+  holds: ({ parts }) => `${counted(parts, 'task')} of jobs began after their inputs were ready.`,
 });
 
 function nameOf(job: string, system: string): string {
@@ -40,7 +40,7 @@ function begin(memo: Memo, name: string, { phase, client, jobAtUs }: PartBody): 
   const before = memo.jobs.get(name);
   const isSame = before?.jobAtUs === jobAtUs && before.phase === phase;
   if (before?.jobAtUs === jobAtUs && !isSame && before.open.size > 0) {
-    memo.broken ||= `${name}: phase ${phase} began while ${counted(before.open.size, 'part')} of phase ${before.phase} were not done.`;
+    memo.broken ||= `${name}: phase ${phase} began while ${counted(before.open.size, 'task')} of phase ${before.phase} were not done.`;
   }
   const open = isSame ? before.open : new Set<number>();
   open.add(client);

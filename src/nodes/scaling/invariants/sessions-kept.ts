@@ -9,7 +9,7 @@ export const invariant = defineInvariant<{ known: number; trail: Trail }>({
   id: 'sessions-kept',
   title: 'Nobody is logged out',
   explain:
-    'A client that has logged in is recognised at every later request, whichever server answers and whichever has crashed. Sessions in the memory of servers do not promise this.',
+    'A client that has logged in is recognised at every later request, whichever server serves it and whichever has crashed. Sessions in the memory of servers do not guarantee this.',
   on: ['send'],
   init: () => ({ known: 0, trail: createTrail() }),
   observe: (memo, entry, world) => {
@@ -21,7 +21,7 @@ export const invariant = defineInvariant<{ known: number; trail: Trail }>({
     if (session === 'new' && client !== null) mark(memo.trail, world, client);
     if (session === 'known') memo.known++;
     else if (session === 'lost') {
-      memo.broken ||= `${from} did not know the client of request ${request}, who was logged in.`;
+      memo.broken ||= `${from} had no session for the client of request ${request}, who was logged in.`;
       blame(memo.trail, world, client ?? -1);
     }
   },

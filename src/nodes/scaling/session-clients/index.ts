@@ -123,9 +123,9 @@ function summary({ inFlight }: ClientsState, { alsoTo }: ClientsContext['params'
 /** The figures of one system; `where` says which. */
 function figuresOf(where: string): readonly MetricSpec[] {
   return [
-    counter('requests', `successful answers of the ${where} system`, 'more'),
-    counter('requests', `failed answers of the ${where} system`, 'less'),
-    histogram('ms', `time to a successful answer of the ${where} system`, 'less'),
+    counter('requests', `successful requests of the ${where} system`, 'more'),
+    counter('requests', `failed requests of the ${where} system`, 'less'),
+    histogram('ms', `latency of successful requests of the ${where} system`, 'less'),
     counter('sessions', `clients logged out because the ${where} system had lost their session`, 'less'),
   ];
 }
@@ -137,7 +137,7 @@ export const kind = defineNode({
   isSource: true,
   params: sessionClientsParams,
   metrics: {
-    inFlight: gauge('requests', 'requests that wait for an answer', 'less', 'memory'),
+    inFlight: gauge('requests', 'requests in flight', 'less', 'memory'),
     ...Object.fromEntries(
       ['first', 'second'].flatMap((where, system) => {
         const specs = figuresOf(where);

@@ -29,8 +29,8 @@ function movedOf(seen: Server): { came: number[]; left: number[] } {
 
 function stateless({ params: { store }, named }: Server): Slots | null {
   const slot: Slot = named(store).some(({ up }) => !up)
-    ? { id: 'store', title: 'cannot find any login', short: 'no logins', state: 'missed', isWide: true }
-    : { id: 'store', title: `asks ${store} for the login`, short: 'stateless', state: 'held', isWide: true };
+    ? { id: 'store', title: 'finds no session', short: 'no sessions', state: 'missed', isWide: true }
+    : { id: 'store', title: `gets sessions from ${store}`, short: 'stateless', state: 'held', isWide: true };
   return store === '' ? null : { is: 'slots', slots: [slot], more: 0 };
 }
 
@@ -44,7 +44,7 @@ function logins(seen: Server): Vessel | Slots | null {
   }));
   return {
     is: 'vessel',
-    name: 'logins in memory',
+    name: 'local sessions',
     holds: 'items',
     level: seen.state.sessions.size,
     limit: null,
@@ -64,15 +64,15 @@ function seats({ state, params, nowUs }: Server): Seats {
 function loginsLabel(seen: Server): LabelledValue {
   const { came, left } = movedOf(seen);
   if (came.length > 0) return { value: came.length, says: 'users logged out', stress: 'hurts' };
-  if (left.length > 0) return { value: left.length, says: 'logins left behind', stress: 'warns' };
-  return { value: seen.state.sessions.size, says: 'logins in memory' };
+  if (left.length > 0) return { value: left.length, says: 'sessions left behind', stress: 'warns' };
+  return { value: seen.state.sessions.size, says: 'local sessions' };
 }
 
 function head(seen: Server): Pick<CardDetail, 'setting' | 'said'> {
   const { inMemory, store } = seen.params;
   if (inMemory) return { said: loginsLabel(seen) };
   if (store === '') return {};
-  return { setting: 'keeps no logins', said: NO_NUMBER };
+  return { setting: 'is stateless', said: NO_NUMBER };
 }
 
 export const detail = defineDetail<SessionServerState, ServerContext['params']>({

@@ -194,8 +194,8 @@ function summary({ station, sessions }: SessionServerState, params: ServerContex
   return {
     headline: {
       value: { metric: 'requests.completed', stat: 'rate' },
-      unit: 'answers/s',
-      help: 'answers per second',
+      unit: 'req/s',
+      help: 'responses per second',
     },
     chip: params.inMemory
       ? { text: counted(sessions.size, 'session'), tone: 'muted' }
@@ -211,7 +211,7 @@ export const kind = defineNode({
   glyph: 'server',
   params: sessionServerParams,
   metrics: {
-    responseTimeMs: histogram('ms', 'time that a request spends in this node', 'less'),
+    responseTimeMs: histogram('ms', 'server latency', 'less'),
   },
   traits: [timeout(STORE, 'storeTimeoutMs'), ownPool],
   state: createState,

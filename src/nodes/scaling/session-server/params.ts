@@ -27,7 +27,7 @@ export const sessionServerParams = {
   }),
   storeTimeoutMs: real({
     title: 'Store timeout',
-    help: 'How long the server waits for a session. After a timeout, it answers with an error.',
+    help: 'How long the server waits for a session. After a timeout, it returns an error.',
     unit: 'ms',
     min: 1,
     max: 600_000,

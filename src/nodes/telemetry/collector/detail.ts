@@ -33,7 +33,7 @@ function held({ state, params }: Collector): Vessel[] {
   }));
   const note =
     traces.length > MANY
-      ? remark('warns', 'all are held, though few will be kept')
+      ? remark('warns', 'all buffered, though few will be kept')
       : remark('calm', 'held until they end');
   return [{ ...pile, note }];
 }
@@ -109,7 +109,7 @@ function stripOf({ params }: Collector): Strip {
     ? { is: 'on', says: ['Tail sampling: it keeps the errors, and drops most other traces', 'Tail sampling'] }
     : {
         is: 'off',
-        says: ['No tail sampling: a trace is kept by chance, not because it failed', 'No tail sampling'],
+        says: ['No tail sampling: a trace is kept at random, not because it failed', 'No tail sampling'],
       };
 }
 

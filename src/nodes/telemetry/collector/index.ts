@@ -116,8 +116,8 @@ export const kind = defineNode({
       'failed requests whose trace was dropped before the error arrived',
       'less',
     ),
-    slowKept: counter('traces', 'kept traces of slow requests with a good answer', 'less'),
-    undecided: gauge('traces', 'traces held until their decision', 'less', 'memory'),
+    slowKept: counter('traces', 'kept traces of slow, successful requests', 'less'),
+    undecided: gauge('traces', 'traces buffered until their decision', 'less', 'memory'),
   },
   state: (): CollectorState => ({
     undecided: new Map(),

@@ -5,11 +5,11 @@ const atTail = { param: 'samplesTail', is: [true] };
 export const collectorParams = {
   samplesTail: onOff({
     title: 'Tail sampling',
-    help: 'The collector holds the spans of a trace for a while. Then it keeps traces with an error, slow ones, and a share of the others.',
+    help: 'The collector buffers the spans of a trace for a while. Then it keeps traces with an error, slow ones, and a fraction of the others.',
     default: false,
   }),
   waitMs: real({
-    title: 'Wait before the decision',
+    title: 'Decision wait',
     help: 'Time from the first span of a trace until it is kept or dropped. A short wait misses late errors; a long one needs memory.',
     unit: 'ms',
     min: 1,
@@ -19,8 +19,8 @@ export const collectorParams = {
     when: atTail,
   }),
   slowMs: real({
-    title: 'Slow from',
-    help: 'A trace of this length counts as slow. Tail sampling keeps it.',
+    title: 'Latency threshold',
+    help: 'A trace of this duration counts as slow. Tail sampling keeps it.',
     unit: 'ms',
     min: 1,
     max: 600_000,
@@ -28,8 +28,8 @@ export const collectorParams = {
     logScale: true,
   }),
   keepRatio: real({
-    title: 'Other traces kept',
-    help: 'Share of the fast traces without an error that are kept.',
+    title: 'Sample rate of other traces',
+    help: 'Fraction of the fast traces without an error that are kept.',
     unit: '',
     min: 0,
     max: 1,

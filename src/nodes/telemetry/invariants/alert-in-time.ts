@@ -25,7 +25,7 @@ export const invariant = defineInvariant<Memo>({
   id: 'alert-in-time',
   title: 'An outage fires an alert',
   explain:
-    'When the errors that clients really get are at twice the limit of the burn rate, an alert fires within 6 s and two scrapes.',
+    'When the real error rate of clients is at twice the burn rate threshold, an alert fires within 6 s and two scrapes.',
   on: ['timer'],
   init: () => ({ truth: [], lookAtUs: 0, unnoticedSinceUs: Infinity, trail: createTrail() }),
   check: (memo, world) => {

@@ -19,7 +19,7 @@ export const invariant = defineInvariant<Memo>({
   id: 'errors-are-kept',
   title: 'Every error has its trace',
   explain:
-    'When a service that exports spans answers a client with an error, a collector keeps the trace of that request.',
+    'When a service that exports spans returns an error to a client, a collector keeps the trace of that request.',
   on: ['send', 'state'],
   init: () => ({ due: new Map<number, number>(), kept: 0, trail: createTrail() }),
   observe: ({ due, broken }, { subject }, world) => {

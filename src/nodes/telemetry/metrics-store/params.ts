@@ -2,22 +2,22 @@ import { onOff, real, ref } from '../../../kernel/index';
 import { lookupParams } from '../../serving/traits/looking-up';
 
 export const storeParams = {
-  targets: ref({ title: 'Targets', help: 'The group of services whose counts are fetched.' }),
+  targets: ref({ title: 'Targets', help: 'The group of services whose metrics are scraped.' }),
   ...lookupParams,
   forgetsTargets: onOff({
     title: 'Targets only from the registry',
-    help: 'The store asks only the services that the registry has named in its last answer. Without an answer it asks nobody.',
+    help: 'The store scrapes only the services in the registry’s last response. Without a response it scrapes nothing.',
     default: false,
     breaks: 'the monitoring fails together with the registry',
   }),
   scrapeMs: real({
     title: 'Scrape interval',
-    help: 'Time between two fetches of the counts. A longer time delays alerts.',
+    help: 'Time between two scrapes of the metrics. A longer time delays alerts.',
     unit: 'ms',
     min: 50,
     max: 60_000,
     default: 500,
-    low: 'most of the traffic would be fetches.',
+    low: 'most of the traffic would be scrapes.',
     logScale: true,
   }),
   sloOf: ref({
@@ -27,7 +27,7 @@ export const storeParams = {
   }),
   allowedRatio: real({
     title: 'Error budget',
-    help: 'Share of requests that may fail: 0.1 % for an SLO of 99.9 %.',
+    help: 'Fraction of requests that may fail: 0.1 % for an SLO of 99.9 %.',
     unit: '',
     min: 0.000_01,
     max: 1,
@@ -36,8 +36,8 @@ export const storeParams = {
     logScale: true,
   }),
   burnLimit: real({
-    title: 'Burn rate limit',
-    help: 'The alert fires when errors are this many times as frequent as allowed. A low limit fires for nothing, a high one late.',
+    title: 'Burn rate threshold',
+    help: 'The alert fires when errors are this many times as frequent as allowed. A low threshold gives false alarms, a high one fires late.',
     unit: '×',
     min: 1,
     max: 1000,
@@ -46,7 +46,7 @@ export const storeParams = {
   }),
   windowSec: real({
     title: 'Alert window',
-    help: 'The long window of the alert. The short one is a twelfth of it. A longer window ignores short trouble, and fires later.',
+    help: 'The long window of the alert. The short one is a twelfth of it. A longer window ignores brief incidents, and fires later.',
     unit: 's',
     min: 1,
     max: 600,
@@ -56,7 +56,7 @@ export const storeParams = {
   }),
   alertsOnSilence: onOff({
     title: 'Alert on missing data',
-    help: 'An alert fires when a target, or the service with the SLO, has given no counts for 3 s.',
+    help: 'An alert fires when a target, or the service with the SLO, has reported no metrics for 3 s.',
     default: true,
   }),
 };

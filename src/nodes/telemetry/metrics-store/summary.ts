@@ -26,8 +26,8 @@ export function summary(state: StoreState): NodeSummary {
   return {
     headline: {
       value: `${answering} of ${state.targets.size}`,
-      unit: 'seen',
-      help: 'services that give their counts',
+      unit: 'up',
+      help: 'targets that respond to scrapes',
     },
     chip: isAlerting(state)
       ? { text: state.isBurning ? 'alert · errors' : 'alert · no data', tone: 'bad' }
@@ -52,7 +52,7 @@ function standingOf(state: StoreState, params: StoreParams): Pick<Monitoring['pi
     return { says: 'No alert, and no data: no service is on the list of targets.', tone: 'warn' };
   const { long, short } = state.burn;
   if (Number.isNaN(short)) return { says: 'No alert, and no requests to judge by.', tone: 'calm' };
-  if (short <= params.burnLimit) return { says: 'No alert: it watches errors, not slowness.', tone: 'calm' };
+  if (short <= params.burnLimit) return { says: 'No alert: it watches errors, not latency.', tone: 'calm' };
   return {
     says: `No alert yet: errors are at ${long.toFixed(1)} times the budget, and it fires above ${params.burnLimit}.`,
     tone: 'warn',
@@ -76,7 +76,7 @@ export const monitoring: Picture<Monitoring, StoreState, StoreParams> = {
 };
 
 function healthOf({ isListed, silentSinceUs }: Target): MatrixCell {
-  if (!isListed) return { text: 'not asked', tone: 'warn' };
+  if (!isListed) return { text: 'not scraped', tone: 'warn' };
   return silentSinceUs === Infinity ? { text: 'up', tone: 'good' } : { text: 'down', tone: 'bad' };
 }
 
@@ -97,7 +97,7 @@ export const table: Picture<Matrix, StoreState, StoreParams> = {
     title: `Metrics of the last ${RECENT_SEC} s`,
     columns: [
       { title: 'Health' },
-      { title: 'Requests/s' },
+      { title: 'Req/s' },
       { title: 'Errors' },
       { title: 'p99', help: 'from buckets' },
     ],

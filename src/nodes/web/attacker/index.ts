@@ -105,7 +105,7 @@ export const kind = defineNode({
   timers: { try: tryAttack },
   actions: Object.fromEntries(ATTACKS.map((attack) => [attack, actionOf(attack)])),
   summary: ({ left, tries }) => ({
-    headline: { value: tries, unit: 'tries', help: 'tries of all attacks so far' },
+    headline: { value: tries, unit: 'attempts', help: 'attempts of all attacks so far' },
     chip: left.size > 0 ? { text: 'attacks', tone: 'bad' } : { text: 'waits', tone: 'muted' },
     meters: [],
   }),

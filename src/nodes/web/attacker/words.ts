@@ -7,16 +7,16 @@ import { ATTACKS, LAYERS, type Attack } from '../attacks';
 export const WORDS: Readonly<Record<Attack, { title: string; help: string; does: string }>> = {
   injection: {
     title: 'Inject SQL',
-    help: 'Searches for texts that change the SQL statement. STRIDE: I, information disclosure.',
+    help: 'Sends search inputs that change the SQL statement. STRIDE: I, information disclosure.',
     does: 'read other people’s orders',
   },
   script: {
-    title: 'Post scripts',
+    title: 'Post scripts (XSS)',
     help: 'Posts comments with a script for the next reader. STRIDE: T, tampering.',
     does: 'ran in a reader’s browser',
   },
   forgery: {
-    title: 'Forge requests',
+    title: 'Forge requests (CSRF)',
     help: 'Its own site makes the browsers of visitors pay at the shop. STRIDE: S, spoofing.',
     does: 'paid with a user’s money',
   },
@@ -27,7 +27,7 @@ export const WORDS: Readonly<Record<Attack, { title: string; help: string; does:
   },
   object: {
     title: 'Try order numbers',
-    help: 'Asks for the orders of others by their numbers. STRIDE: E, elevation of privilege.',
+    help: 'Requests other users’ orders by their numbers (IDOR). STRIDE: E, elevation of privilege.',
     does: 'read another person’s order',
   },
 };
@@ -39,11 +39,11 @@ export function afterAttack({
   const attack = ATTACKS.find((one) => one === action);
   if (!attack) return null;
   const [through, stopped] = [count(`${attack}.through`), count(`${attack}.stopped`)];
-  if (through + stopped === 0) return { says: 'no try has come to its end yet', tone: 'calm' };
+  if (through + stopped === 0) return { says: 'no attempt has finished yet', tone: 'calm' };
   const by = listed(
     Object.entries(LAYERS).flatMap(([id, name]) => (count(`${attack}.${id}`) > 0 ? [name] : [])),
   );
-  const tries = counted(through + stopped, 'try', 'tries');
+  const tries = counted(through + stopped, 'attempt');
   if (through === 0) return { says: `${by} stopped ${stopped > 1 ? 'all ' : ''}${tries}`, tone: 'good' };
   const isWrong = attack === 'guessing' && count('guessing.right') === 0;
   const found = attack === 'guessing' ? `, and ${isWrong ? 'none' : 'one'} was right` : '';

@@ -12,8 +12,9 @@ import { formOf, type WebQuestion } from '../messages';
 const params = {
   to: ref({ title: 'Forwards to', help: 'The node that gets the requests.' }),
   filters: onOff({
-    title: 'Edge filter',
-    help: 'Refuses requests that match the signature of a known attack. It misses variants.',
+    title: 'WAF',
+    help: 'A web application firewall (WAF): rejects requests that match the signature of a known attack. It ' +
+'misses variants.',
     default: true,
   }),
   timeoutMs: timeoutParam(800),
@@ -37,11 +38,11 @@ function onMessage(ctx: Context<typeof params>, _state: object, message: Message
 
 export const kind = defineNode({
   kind: 'edge-filter',
-  title: 'Edge filter',
+  title: 'WAF',
   glyph: 'gateway',
   params,
   metrics: {
-    honestRefused: counter('requests', 'honest requests that matched', 'less'),
+    honestRefused: counter('requests', 'legitimate requests that matched', 'less'),
   },
   runMetrics: attackMetrics,
   traits: [timeout(CALL)],
@@ -54,7 +55,7 @@ export const kind = defineNode({
   summary: (_state, { filters }) => ({
     headline: {
       value: { metric: 'requests.arrived', stat: 'rate' },
-      unit: 'requests/s',
+      unit: 'req/s',
       help: 'requests per second',
     },
     chip: { text: filters ? 'filter on' : 'filter off', tone: filters ? 'calm' : 'muted' },

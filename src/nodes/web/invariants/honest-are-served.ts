@@ -5,8 +5,8 @@ import { WEB_USERS } from '../kinds';
 /** The price of a defence. */
 export const invariant = defineRawInvariant<{ refused: number; reason: string }>({
   id: 'honest-are-served',
-  title: 'No honest user is refused',
-  explain: 'No defence refuses a request of an honest user.',
+  title: 'No legitimate user is rejected',
+  explain: 'No defence rejects a request of a legitimate user.',
   on: ['state'],
   init: () => ({ refused: 0, reason: '' }),
   check: (memo, { nodes }) => {
@@ -20,6 +20,6 @@ export const invariant = defineRawInvariant<{ refused: number; reason: string }>
   },
   says: ({ refused, reason }) =>
     refused === 0
-      ? 'No honest request has been refused.'
-      : `A defence refused ${counted(refused, 'honest request')}. The first was told: “${reason}”`,
+      ? 'No legitimate request has been rejected.'
+      : `A defence rejected ${counted(refused, 'legitimate request')}. The first was told: “${reason}”`,
 });

@@ -2,7 +2,7 @@ import { counted } from '../../serving/phrases';
 import { attackStopped } from './support/stopped';
 
 export const invariant = attackStopped('script', {
-  title: 'No foreign script runs',
+  title: 'No injected script runs',
   explain: 'The browser of a reader runs no script that somebody has put into a comment.',
   broken: (damage) =>
     `The shop shows comments as written, so browsers ran ${counted(damage, 'script')} of the attacker.`,

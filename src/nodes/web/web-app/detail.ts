@@ -47,15 +47,15 @@ function layersOf({ params, node, world }: Shop): [Layer, Gate][] {
   const edge = world.nodes.find((one) => one.present && one.params.to === node.id && 'filters' in one.params);
   const gate = (name: string, hint: string, isOn: boolean): Gate => ({ name, hint, isOff: !isOn });
   return [
-    ['filter', gate('Edge filter|Filter', 'known texts', edge?.params.filters === true)],
+    ['filter', gate('WAF', 'signatures', edge?.params.filters === true)],
     ['sameSite', gate('SameSite', 'cookie', params.sameSite !== 'None')],
     ['postOnly', gate('POST only|POST', 'to pay', params.postOnly)],
     ['validation', gate('Validation', 'of letters', params.validates)],
-    ['binding', gate('Bound values|Binding', 'protects only SQL', params.binds)],
+    ['binding', gate('Bound params|Binding', 'protects only SQL', params.binds)],
     ['ownership', gate('Owner check|Owner', 'of an order', params.checksOwner)],
-    ['loginLimit', gate('Login limit|Limit', 'per account', params.limitsLogins)],
-    ['output', gate('HTML encoding|Encoding', 'text is no HTML', params.output !== 'raw')],
-    ['csp', gate('Script policy|Scripts', 'in the browser', params.csp !== 'off')],
+    ['loginLimit', gate('Lockout', 'per account', params.limitsLogins)],
+    ['output', gate('HTML encoding|Encoding', 'escapes HTML', params.output !== 'raw')],
+    ['csp', gate('CSP', 'in the browser', params.csp !== 'off')],
   ];
 }
 
@@ -99,13 +99,13 @@ function stripOf(seen: Shop): Strip | undefined {
   const [{ binds, output }, target] = [seen.params, targetOf(seen)];
   if (target === 'orders')
     return binds
-      ? { is: 'on', says: ['Bound values: a text never becomes SQL', 'Bound values'] }
-      : { is: 'off', says: ['No bound values: a text can become SQL', 'No bound values'] };
+      ? { is: 'on', says: ['Bound params: input never becomes SQL', 'Bound params'] }
+      : { is: 'off', says: ['No bound params: input can become SQL', 'No bound params'] };
   if (!target) return undefined;
-  if (output !== 'raw') return { is: 'on', says: ['Comments are made harmless'] };
+  if (output !== 'raw') return { is: 'on', says: ['Comments are neutralised'] };
   return {
     is: 'off',
-    says: [...(binds ? ['Bound values, but comments go out as raw HTML'] : []), 'No HTML encoding'],
+    says: [...(binds ? ['Bound params, but comments go out as raw HTML'] : []), 'No HTML encoding'],
   };
 }
 
@@ -125,7 +125,7 @@ function gates(seen: Shop): Gates {
     const ends = [...shown.map(([layer]) => count(`${attack}.${layer}`)), count(`${attack}.through`)];
     return ends.flatMap((tries, passed) => {
       if (tries === 0) return [];
-      const words = `${attack === 'script' ? counted(tries, 'script') : counted(tries, 'try', 'tries')} ${passed < shown.length ? 'did no harm' : does}`;
+      const words = `${attack === 'script' ? counted(tries, 'script') : counted(tries, 'attempt')} ${passed < shown.length ? 'blocked' : does}`;
       // Where the tries end differently, one text cannot stand for a lane.
       const isAlike = ends.filter((one) => one > 0).length === 1;
       const carries = isAlike ? typed.find(({ length }) => length <= LETTERS) : undefined;
@@ -170,7 +170,7 @@ function quoteOf({ request }: Exchange, { params }: Shop): GateQuote {
   if (attack === 'script') {
     const isApart = params.output !== 'raw';
     const title = isApart
-      ? 'This comment is made harmless before readers get it'
+      ? 'This comment is neutralised before readers get it'
       : 'Every reader gets this comment as HTML';
     return { ...quote, title, isApart };
   }
@@ -179,7 +179,7 @@ function quoteOf({ request }: Exchange, { params }: Shop): GateQuote {
   return params.binds
     ? {
         ...quote,
-        title: 'The text travels beside the query, only as a value',
+        title: 'The input is sent as a parameter, only as a value',
         before: query('? ←'),
         isApart: true,
       }

@@ -73,10 +73,10 @@ function summary({ durable }: WebAppState, { csp }: WebAppContext['params']): No
   return {
     headline: {
       value: { metric: 'requests.arrived', stat: 'rate' },
-      unit: 'requests/s',
+      unit: 'req/s',
       help: 'requests per second',
     },
-    chip: damage > 0 ? { text: 'was broken into', tone: 'bad' } : weak,
+    chip: damage > 0 ? { text: 'compromised', tone: 'bad' } : weak,
     meters: [],
   };
 }
@@ -87,8 +87,8 @@ export const kind = defineNode({
   glyph: 'service',
   params: webAppParams,
   metrics: {
-    'honest.validation': counter('requests', 'honest texts refused', 'less'),
-    'honest.loginLimit': counter('requests', 'honest logins refused', 'less'),
+    'honest.validation': counter('requests', 'legitimate texts rejected', 'less'),
+    'honest.loginLimit': counter('requests', 'legitimate logins rejected', 'less'),
   },
   runMetrics: attackMetrics,
   traits: [timeout(CALL)],
@@ -105,8 +105,8 @@ export const kind = defineNode({
     explains: ({ it, isGone, count }) => {
       if (isGone) return null;
       if (it === '' && count('honest.validation') > 0)
-        return 'validation refuses the apostrophe in the name O’Brien';
-      return count('honest.loginLimit') > 0 ? 'the login limit locks the owner of the account out too' : null;
+        return 'validation rejects the apostrophe in the name O’Brien';
+      return count('honest.loginLimit') > 0 ? 'the account lockout blocks the account’s owner too' : null;
     },
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'leaves the work to its database' },

@@ -56,7 +56,7 @@ function screen(seen: Watched): Screen {
   return {
     ...phone,
     items: [product, shown, alert],
-    verdict: { text: 'A foreign script runs!', stress: 'hurts' },
+    verdict: { text: 'Injected script runs!', stress: 'hurts' },
   };
 }
 

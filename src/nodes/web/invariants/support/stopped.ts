@@ -33,7 +33,7 @@ export function attackStopped(attack: Attack, { title, explain, broken }: Words)
       memo.harm = Math.max(memo.harm, damage);
       return memo.harm === 0;
     },
-    says: ({ harm: damage }) => (damage === 0 ? 'No try of this attack has done harm.' : broken(damage)),
+    says: ({ harm: damage }) => (damage === 0 ? 'No attempt of this attack has succeeded.' : broken(damage)),
     ...(attack === 'script' && {
       blames: ({ postedAtUs }: Memo) => (postedAtUs === null ? [] : [{ atUs: postedAtUs }]),
     }),
