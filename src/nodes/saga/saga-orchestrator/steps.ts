@@ -58,7 +58,7 @@ export const sayAgain: StepFormatter<{ saga: number; ask: Ask; params: Params }>
   { saga, ask, params },
   me,
 ) => ({
-  says: `{${me}} retries the command for {${placeOf(params, ask.step)}} to ${taskOf(ask, saga)}.`,
+  says: `{${me}} retries: it asks {${placeOf(params, ask.step)}} again to ${taskOf(ask, saga)}.`,
   of: orderName(saga),
   isMinor: true,
 });
