@@ -5,6 +5,6 @@ export const card: LabCard = {
   family: 'replication',
   summary:
     'Pause a client that holds the lock, and see which updates are lost with and without fencing tokens.',
-  question: 'Can two hold the same lock?',
+  question: 'Can two clients hold the same lock?',
   order: 6,
 };

@@ -15,47 +15,47 @@ const holders = (run: RunView): string =>
 export const claims: Claims = {
   pause: (run, other) => ({
     held: lost(run) === 0 && lost(other) > 0 && run.count('storage.fencedOff') > 0,
-    says: `The fence refused ${run.count('storage.fencedOff')} request, and ${counted(lost(run), 'update')} got lost; without it, ${counted(lost(other), 'update')}.`,
+    says: `Fencing rejected ${run.count('storage.fencedOff')} request, and ${counted(lost(run), 'update')} were lost; without it, ${counted(lost(other), 'update')}.`,
   }),
   dies: (run, other) => {
     const [after, never] = [run, other].map((view) => done(view, 12, view.untilSec));
     return {
       held: after > 10 && never === 0 && run.held('locks-come-free') && !other.held('locks-come-free'),
-      says: `From 12 s on ${counted(after, 'update')} were done; with a lock that never expires, ${counted(never, 'update')}.`,
+      says: `From 12 s on ${counted(after, 'update')} completed; with a lock that never expires, ${counted(never, 'update')}.`,
     };
   },
   blind: (run, other) => ({
     held: !run.held('one-lease-holder') && other.held('one-lease-holder'),
-    says: `Without a check of the owner there were ${holders(run)}; with one, ${holders(other)}.`,
+    says: `Without an owner check there were ${holders(run)}; with one, ${holders(other)}.`,
   }),
   reads: (run, other) => ({
     held: lost(run) > 0 && lost(other) === 0,
-    says: `${counted(lost(run), 'update')} got lost when only writes raised the token, and ${counted(lost(other), 'update')} when reads did too.`,
+    says: `${counted(lost(run), 'update')} were lost when only writes raised the token, and ${counted(lost(other), 'update')} when reads did too.`,
   }),
   clock: (run, other) => ({
     held: lost(run) > 0 && lost(other) === 0,
-    says: `${counted(lost(run), 'update')} got lost although clients checked their clock; with a fence, ${counted(lost(other), 'update')}.`,
+    says: `${counted(lost(run), 'update')} were lost although clients checked their clock; with fencing, ${counted(lost(other), 'update')}.`,
   }),
   'long-work': (run, other) => ({
     held: done(run) < done(other) / 10,
-    says: `${counted(done(run), 'update')} were done without renewal, and ${counted(done(other), 'update')} with it.`,
+    says: `${counted(done(run), 'update')} completed without renewal, and ${counted(done(other), 'update')} with it.`,
   }),
   forgets: (run, other) => {
     const [out, kept] = [run, other].map((view) => view.count('storage.fencedOff'));
     return {
       held: !run.held('one-lease-holder') && other.held('one-lease-holder') && out > 2 && kept === 0,
-      says: `Without a disk there were ${holders(run)}, and the storage refused ${out} requests; with one, ${holders(other)}, and it refused ${kept}.`,
+      says: `Without a disk there were ${holders(run)}, and the storage rejected ${out} requests; with one, ${holders(other)}, and it rejected ${kept}.`,
     };
   },
   five: (run, other) => {
     const [five, one] = [run, other].map((view) => done(view, 7, 15));
     return {
       held: five > 8 && one === 0,
-      says: `While the server was down ${counted(five, 'update')} were done with five servers, and ${counted(one, 'update')} with one.`,
+      says: `While the server was down ${counted(five, 'update')} completed with five servers, and ${counted(one, 'update')} with one.`,
     };
   },
   jump: (run) => ({
     held: !run.held('one-lease-holder') && lost(run) > 0,
-    says: `There were ${holders(run)}, and ${counted(lost(run), 'update')} got lost.`,
+    says: `There were ${holders(run)}, and ${counted(lost(run), 'update')} were lost.`,
   }),
 };

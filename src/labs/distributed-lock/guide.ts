@@ -8,7 +8,7 @@ export const guide: Guide = {
       run: { knobs: { 'storage.ignoresTokens': true } },
       atSec: 5,
       caption: 'Three clients add to one balance. Only the one with the lock may write.',
-      text: 'The lock service l1 hands out the lock. It expires unless it is renewed.',
+      text: 'The lock service l1 grants the lock. It expires unless it is renewed.',
       pace: 0.5,
       task: { says: 'Pause c1 just before its next write.', does: 'do c1 stall' },
       shows: [{ metric: 'storage.updatesLost', stat: 'count', atMost: 0 }],
@@ -22,11 +22,11 @@ export const guide: Guide = {
         asks: 'c1 wakes up and writes. What does storage do?',
         answers: [
           {
-            text: 'It accepts the old number',
+            text: 'It accepts the stale write',
             when: [{ metric: 'storage.updatesLost', stat: 'count', atLeast: 1 }],
           },
           {
-            text: 'It refuses the write',
+            text: 'It rejects the write',
             when: [{ metric: 'storage.fencedOff', stat: 'count', atLeast: 1 }],
           },
         ],
@@ -38,8 +38,8 @@ export const guide: Guide = {
     },
     {
       atSec: 8.9,
-      caption: 'c1 wrote its old number, and 3 updates were lost.',
-      text: 'The stored number had grown while c1 slept, and has now jumped back. storage knows nothing about the lock: it has no fencing.',
+      caption: 'c1 wrote a stale value, and 3 updates were lost.',
+      text: 'The balance had grown while c1 was paused, and has now jumped back. storage knows nothing about the lock: it has no fencing.',
       look: { nodes: ['storage'] },
       shows: [{ metric: 'storage.updatesLost', stat: 'count', atMost: 3, atLeast: 3 }],
     },
@@ -57,8 +57,8 @@ export const guide: Guide = {
     },
     {
       atSec: 8.9,
-      caption: 'storage refused the old token of c1. No update is lost.',
-      text: 'c1 will take the lock anew and repeat its update. A lock that expires cannot protect data alone: the storage has to check too.',
+      caption: 'storage rejected the stale token of c1. No update is lost.',
+      text: 'c1 will acquire the lock again and retry its update. A lock that expires cannot protect data alone: the storage has to check too.',
       look: { nodes: ['storage'] },
       shows: [
         { metric: 'storage.fencedOff', stat: 'count', atLeast: 1, atMost: 1 },

@@ -17,6 +17,7 @@ export const words: LabWords = {
     'chubby',
     'garbage collection pause',
     'clock skew',
+    'ttl',
   ],
   products: [
     'redlock',

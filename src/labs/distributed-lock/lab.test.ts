@@ -110,11 +110,11 @@ describe('thousands of seeds, with pauses, crashes, and messages late, lost and 
 
 describe('figures of the story', BUSY, () => {
   it.each([
-    ['pause', 'no-update-undone', true, '[*No update is lost*](#experiment:pause) breaks at'],
+    ['pause', 'no-update-undone', true, '[*No update is lost*](#experiment:pause) is violated at'],
     ['reads', 'no-update-undone', false, '[by writes only](#experiment:reads): at'],
-    ['blind', 'one-lease-holder', false, '*One holder at a time* breaks at'],
+    ['blind', 'one-lease-holder', false, '*One holder at a time* is violated at'],
     ['forgets', 'one-lease-holder', false, '[without a disk](#experiment:forgets): at'],
-    ['dies', 'locks-come-free', true, '*Locks come free* breaks at'],
+    ['dies', 'locks-come-free', true, '*Locks are eventually freed* is violated at'],
   ])('%s breaks %s when it says, with the seed of the lab', (id, invariant, beside, words) => {
     expect(lab.scenario.seed).toBe(6);
     const atSec = brokenSec(sharedRun(lab, experimentOf(lab, id), beside), invariant);

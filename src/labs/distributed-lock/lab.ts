@@ -33,7 +33,7 @@ const links = clients.flatMap(({ id }): ScenarioLink[] => [
 
 export const lab: Lab = {
   invitation: {
-    is: 'c1, c2 and c3 update one number, and the lock server l1 lets one write at a time.',
+    is: 'c1, c2 and c3 update one balance, and the lock server l1 lets one write at a time.',
     try: 'Crash l1 and see who can still write.',
   },
   firstBreak: 'crash l1',
@@ -51,8 +51,8 @@ export const lab: Lab = {
     { target: 'clients.renewMs', range: [50, 10_000], section: 'Lock' },
     { target: 'clients.retryMs', range: [50, 5000], section: 'Lock' },
     { target: 'locks.present', title: 'Lock servers', section: 'Lock' },
-    { target: 'storage.ignoresTokens', section: 'Fence' },
-    { target: 'storage.readsDoNotCount', section: 'Fence' },
+    { target: 'storage.ignoresTokens', section: 'Fencing' },
+    { target: 'storage.readsDoNotCount', section: 'Fencing' },
     { target: 'clients.workMs', range: [0, 10_000], section: 'Clients' },
     { target: 'clients.thinkMs', range: [0, 10_000], section: 'Clients' },
     { target: 'clients.patienceMs', range: [500, 60_000], section: 'Clients' },
@@ -61,20 +61,20 @@ export const lab: Lab = {
     { target: 'clients.stallRatio', section: 'Clients' },
     { target: 'clients.stallMs', range: [0, 20_000], section: 'Clients' },
     { target: 'web.ratePerSec', title: 'Readers', range: [0, 100], section: 'Clients' },
-    { target: 'clients.freesBlindly', section: 'Break a rule' },
-    { target: 'clients.sendsInstant', section: 'Break a rule' },
-    { target: 'locks.forgets', section: 'Break a rule' },
+    { target: 'clients.freesBlindly', section: 'Deliberate bugs' },
+    { target: 'clients.sendsInstant', section: 'Deliberate bugs' },
+    { target: 'locks.forgets', section: 'Deliberate bugs' },
   ],
   presets: [
     {
       id: 'pauses',
       title: 'Long pauses',
-      help: 'In one update of ten the client pauses for longer than the lock lasts.',
+      help: 'In one update of ten the client pauses for longer than the lock’s TTL.',
       knobs: { 'clients.stallRatio': 0.1 },
     },
     {
       id: 'pauses-no-fence',
-      title: 'Long pauses without a fence',
+      title: 'Long pauses without fencing',
       help: 'The same pauses, and a storage that accepts every write: updates are lost.',
       knobs: { 'clients.stallRatio': 0.1, 'storage.ignoresTokens': true },
     },
@@ -91,23 +91,23 @@ export const lab: Lab = {
       title: 'Updates',
       unit: '/s',
       help: 'Updates that were written to the storage.',
-      series: [{ label: 'done', metric: 'storage.writes', stat: 'rate', colour: 'good' }],
+      series: [{ label: 'completed', metric: 'storage.writes', stat: 'rate', colour: 'good' }],
     },
     {
       id: 'late',
-      title: 'Late holders',
+      title: 'Stale holders',
       unit: '/s',
-      help: 'Requests that the fence refused, and updates that were overwritten.',
+      help: 'Requests that fencing rejected, and updates that were overwritten.',
       series: [
-        { label: 'refused', metric: 'storage.fencedOff', stat: 'rate', colour: 'calm' },
+        { label: 'rejected', metric: 'storage.fencedOff', stat: 'rate', colour: 'calm' },
         { label: 'lost updates', metric: 'storage.updatesLost', stat: 'rate', colour: 'bad' },
       ],
     },
     {
       id: 'holders',
-      title: 'Believed holders',
+      title: 'Apparent lock holders',
       unit: '',
-      help: 'Number of clients that believe at the same time to hold the lock. With more than 1, a client has lost the lock and has not checked its clock since.',
+      help: 'Number of clients that believe at the same time that they hold the lock. With more than 1, a client has lost the lock and has not checked its clock since.',
       series: [
         {
           label: 'holders',
@@ -119,9 +119,9 @@ export const lab: Lab = {
     },
     {
       id: 'wait',
-      title: 'Wait for the lock',
+      title: 'Lock wait time',
       unit: 'ms',
-      help: 'Time from the wish of c1 to update until it has the lock.',
+      help: 'Time from the start of an update at c1 until it acquires the lock.',
       scale: 'log',
       series: [
         { label: 'p50', metric: 'c1.waitMs', stat: 'p50', colour: 'calm' },
@@ -145,22 +145,22 @@ export const lab: Lab = {
   outcomes: [
     {
       id: 'kept-out',
-      title: 'The fence refuses a client',
-      help: 'A client came to the storage with a lock that another client has got since.',
+      title: 'Fencing rejects a client',
+      help: 'A client sent the storage a stale token: another client has acquired the lock since.',
       when: { metric: 'storage.fencedOff', above: 0 },
     },
     {
       id: 'given-up',
-      title: 'An update is given up',
-      help: 'A client waited too long for the lock, or for an answer.',
+      title: 'An update times out',
+      help: 'A client waited too long for the lock, or for a response.',
       when: { metric: 'requests.timedOut', above: 0 },
     },
   ],
   experiments,
   code: [
     { title: 'The lock table', file: 'patterns/lease/table.ts' },
-    { title: 'The fence', file: 'patterns/lease/fence.ts' },
+    { title: 'Fencing', file: 'patterns/lease/fence.ts' },
     { title: 'The holder', file: 'patterns/lease/lease.ts' },
-    { title: 'The machine', file: 'patterns/lease/machine.ts' },
+    { title: 'State machine', file: 'patterns/lease/machine.ts' },
   ],
 };

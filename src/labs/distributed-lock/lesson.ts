@@ -10,7 +10,7 @@ export const lesson: FixLesson = {
     opposite: { says: 'updates', metric: 'storage.writes' },
     acts: { says: 'pauses', metric: 'c*.stalls' },
   },
-  broken: { 'no-update-undone': 'An old write overwrote a newer one' },
+  broken: { 'no-update-undone': 'A stale write overwrote a newer one' },
   break: {
     button: 'Pause the lock holder',
     inputs: ['0s do c1 stall'],
@@ -18,36 +18,36 @@ export const lesson: FixLesson = {
       breaks: 'no-update-undone',
       trouble: 'c1 pauses on its next turn',
       during:
-        'The next time {c1} holds the lock, it pauses for 3 s before it writes. Its lock lasts only 2 s.',
+        'The next time {c1} holds the lock, it pauses for 3 s before it writes. The lock’s TTL is only 2 s.',
       outcome:
-        '{c1} paused for longer than its lock lasts. It woke up, and overwrote {#total newer write|newer writes}.',
+        '{c1} paused until after its lock expired. It woke up, and overwrote {#total newer write|newer writes}.',
     },
   },
   impact: { says: 'writes overwritten', metric: 'storage.updatesLost', stat: 'count', atLeast: 1 },
   cure: {
     button: 'Check fencing tokens',
-    setting: 'a fence',
+    setting: 'fencing',
     knobs: { 'storage.ignoresTokens': false },
     words: {
-      during: 'Same pause. Now {storage} remembers the highest token, and refuses a write with a lower one.',
+      during: 'Same pause. Each holder gets a higher token, and {storage} now rejects a write with a stale one.',
       outcome:
-        '{storage} refused the old token of {c1}. Overwritten: {#total.before without a fence}, {#total with it}.',
+        '{storage} rejected the stale token of {c1}. Overwritten: {#total.before without fencing}, {#total with it}.',
     },
   },
   price: {
     button: 'Pause all three',
     inputs: ['0s do c1 stall', '0s do c2 stall', '0s do c3 stall'],
     figure: {
-      says: 'writes refused, to be done again',
+      says: 'writes rejected, to be retried',
       metric: 'storage.fencedOff',
       stat: 'count',
     },
-    chart: { says: 'writes refused' },
+    chart: { says: 'writes rejected' },
     words: {
       trouble: 'each client pauses once',
-      during: 'The fence does not stop a client from working with an old lock. It only refuses the result.',
+      during: 'Fencing does not stop a client from working with an expired lock. It only rejects the result.',
       outcome:
-        'The price: a slow client works in vain. {storage} refused {#total write|writes}, and that work must be done again.',
+        'Trade-off: a slow client’s work is wasted. {storage} rejected {#total write|writes}, and that work must be redone.',
     },
   },
 };

@@ -37,14 +37,14 @@ export const claims: Claims = {
         atEnd(run, 'dead') === OTHERS &&
         run.count('errorsPerSec') > 0 &&
         run.count('errorsPerSec', lastSec + 1) === 0,
-      says: `The first probe failed after ${probed.toFixed(1)} s, m7 was declared dead after ${declared.toFixed(1)} s, and all knew after ${known.toFixed(1)} s. ${run.count('errorsPerSec')} requests failed.`,
+      says: `The first probe failed after ${probed.toFixed(1)} s, m7 was declared dead after ${declared.toFixed(1)} s, and all members knew after ${known.toFixed(1)} s. ${run.count('errorsPerSec')} requests failed.`,
     };
   },
   helpers: (run, other) => {
     const [alone, helped] = [run, other].map((one) => one.count('failedProbes') / one.count('probes'));
     return {
       held: Math.abs(alone - 0.1) < 0.025 && helped < 1 / 200,
-      says: `Without helpers ${percent(alone, 2)} of the probes accused a healthy member; with three, ${percent(helped, 2)}.`,
+      says: `Without indirect probes ${percent(alone, 2)} of the probes suspected a healthy member; with three, ${percent(helped, 2)}.`,
     };
   },
   size: (run, other) => {
@@ -61,7 +61,7 @@ export const claims: Claims = {
     const [plain, stretched] = [run, other].map((one) => one.count('m7.accusations'));
     return {
       held: plain > 15 && run.count('refutations') > 10 && stretched < plain / 2,
-      says: `Member m7 accused healthy members ${plain} times; with stretched timeouts, ${stretched} times.`,
+      says: `Member m7 suspected healthy members ${plain} times; with adaptive timeouts, ${stretched} times.`,
     };
   },
   'no-suspicion': (run, other) => ({
@@ -70,7 +70,7 @@ export const claims: Claims = {
       run.count('falseDeaths') > 0 &&
       other.count('refutations') > 0 &&
       other.count('turnedDead') === 0,
-    says: `${run.count('turnedDead')} members believed m7 dead for a while; with suspicion, ${other.count('turnedDead')}.`,
+    says: `${run.count('turnedDead')} members marked m7 dead for a while; with suspicion, ${other.count('turnedDead')}.`,
   }),
   'restart-at-zero': (run, other) => ({
     held:
@@ -78,7 +78,7 @@ export const claims: Claims = {
       atEnd(run, 'dead') === OTHERS &&
       other.count('turnedDead') === OTHERS &&
       atEnd(other, 'dead') === 0,
-    says: `At the end m7 runs and is dead in ${atEnd(run, 'dead')} lists; with the incarnation on disk, in ${atEnd(other, 'dead')}.`,
+    says: `At the end m7 is running but marked dead in ${atEnd(run, 'dead')} lists; with the incarnation on disk, in ${atEnd(other, 'dead')}.`,
   }),
   'two-groups': (run, other) => ({
     held:
@@ -86,13 +86,13 @@ export const claims: Claims = {
       atEnd(run, 'dead') === (MEMBERS * MEMBERS) / 2 &&
       other.held('all-agree') &&
       atEnd(other, 'dead') === 0,
-    says: `At the end ${atEnd(run, 'dead')} entries say that a running member is dead; with calls to the dead, ${atEnd(other, 'dead')}.`,
+    says: `At the end ${atEnd(run, 'dead')} entries say that a running member is dead; with pings to dead members, ${atEnd(other, 'dead')}.`,
   }),
   risen: (run, other) => {
     const [again, never] = [run, other].map((one) => one.count('errorsPerSec', 21));
     return {
       held: !run.held('dead-stay-dead') && again > 0 && other.count('turnedAlive') === 0 && never === 0,
-      says: `${run.count('turnedAlive')} members took m7 for alive again, and ${again} more requests failed; when they remember, ${other.count('turnedAlive')} and ${never}.`,
+      says: `${run.count('turnedAlive')} members marked m7 alive again, and ${again} more requests failed; with tombstones, ${other.count('turnedAlive')} and ${never}.`,
     };
   },
   'flipped-bit': (run, other) => ({
@@ -101,13 +101,13 @@ export const claims: Claims = {
       atEnd(run, 'dead') === OTHERS &&
       other.count('discarded') === 1 &&
       atEnd(other, 'dead') === 0,
-    says: `At the end m7 runs and is dead in ${atEnd(run, 'dead')} lists; with checksums, in ${atEnd(other, 'dead')}.`,
+    says: `At the end m7 is running but marked dead in ${atEnd(run, 'dead')} lists; with checksums, in ${atEnd(other, 'dead')}.`,
   }),
   rumour: (run, other) => {
     const [missed, left] = [run, other].map((one) => MEMBERS - atEnd(one, 'knowsRumour'));
     return {
       held: missed > 0 && run.lastSec('heardRumour') < run.untilSec / 2 && left === 0,
-      says: `The rumour missed ${missed} of ${MEMBERS} members; with full exchanges, ${left}.`,
+      says: `The rumour missed ${missed} of ${MEMBERS} members; with full state sync, ${left}.`,
     };
   },
 };

@@ -8,18 +8,19 @@ export const experiments: readonly Experiment[] = [
     id: 'crash',
     title: 'A member crashes',
     expect:
-      'The first probe of m7 fails about 2 s after the crash. The suspicion lasts 5.9 s, and about 2 s later all know that m7 is dead. Then no more requests fail.',
+      'The first probe of m7 fails about 2 s after the crash. The suspicion lasts 5.9 s, and about 2 s later all members know that m7 is dead. Then no more requests fail.',
     inputs: ['3s crash m7'],
     untilSec: 20,
     nodes: ['m7'],
   },
   {
     id: 'helpers',
-    title: 'Helpers against lost messages',
+    title: 'Indirect probes against packet loss',
     expect:
-      'The members lose 5 % of their messages. Without helpers about one probe in ten accuses a healthy member. With three helpers fewer than one in 200 does.',
+      'The members lose 5 % of their messages. Without indirect probes about one probe in ten suspects a ' +
+'healthy member. With three indirect probes fewer than one in 200 does.',
     knobs: { 'members.lossRatio': 0.05, 'members.helpers': 0 },
-    beside: { title: 'three helpers', knobs: { 'members.helpers': 3 } },
+    beside: { title: 'three indirect probes', knobs: { 'members.helpers': 3 } },
     untilSec: 40,
     pace: 3,
   },
@@ -34,11 +35,11 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'slow-member',
-    title: 'A slow member accuses the healthy',
+    title: 'A slow member suspects healthy ones',
     expect:
-      'Member m7 reads its messages too late and accuses one healthy member after the other: its row turns. When it stretches its own timeouts, it accuses less than half as often.',
+      'Member m7 processes its messages too late and suspects one healthy member after another: its row changes colour. With adaptive timeouts it does so less than half as often.',
     inputs: ['3s slow m7 500'],
-    beside: { title: 'stretched timeouts', knobs: { 'members.stretches': true } },
+    beside: { title: 'adaptive timeouts', knobs: { 'members.stretches': true } },
     untilSec: 30,
     pace: 2,
     nodes: ['m7'],
@@ -47,7 +48,7 @@ export const experiments: readonly Experiment[] = [
     id: 'no-suspicion',
     title: 'Dead after one failed probe',
     expect:
-      'Member m7 pauses for 4 s. Without suspicion it is declared dead at once. With suspicion it refutes in time, and nobody believes it dead.',
+      'Member m7 pauses for 4 s. Without suspicion it is declared dead at once. With suspicion it refutes in time, and nobody marks it dead.',
     knobs: { 'members.suspectsFirst': false },
     inputs: ['2s..6s pause m7'],
     beside: { title: 'suspect first', knobs: { 'members.suspectsFirst': true } },
@@ -68,23 +69,23 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'two-groups',
-    title: 'Nobody calls the dead',
+    title: 'Nobody pings dead members',
     expect:
-      'The network is split for 25 s, and each half declares the other dead. A minute after the repair there are still two groups. When members call the dead, the halves find each other.',
+      'The network is partitioned for 25 s, and each half declares the other dead. A minute after it heals there are still two groups. When members ping dead members, the halves merge again.',
     knobs: { 'members.callsDead': false },
     inputs: [`1s..26s partition ${HALVES}`],
-    beside: { title: 'call the dead', knobs: { 'members.callsDead': true } },
+    beside: { title: 'ping dead members', knobs: { 'members.callsDead': true } },
     untilSec: 88,
     pace: 8,
   },
   {
     id: 'risen',
-    title: 'The dead rise again',
+    title: 'A dead member is resurrected',
     expect:
-      'The last probe of m7 is delayed by 20 s. By then all have forgotten that m7 is dead, so it is alive again and requests fail again. Members that remember the dead ignore the probe.',
+      'The last probe of m7 is delayed by 20 s. By then all have forgotten that m7 is dead, so it is alive again and requests fail again. Members that keep tombstones ignore the probe.',
     knobs: { 'members.remembersDead': false },
     inputs: ['1s..2s latency m7->m14 20s', '2s crash m7'],
-    beside: { title: 'remember the dead', knobs: { 'members.remembersDead': true } },
+    beside: { title: 'keep tombstones', knobs: { 'members.remembersDead': true } },
     needsSeed: 'Member m7 must probe m14 in the one second in which that link is slow.',
     untilSec: 28,
     pace: 3,
@@ -94,7 +95,7 @@ export const experiments: readonly Experiment[] = [
     id: 'flipped-bit',
     title: 'One flipped bit (Amazon S3, 2008)',
     expect:
-      'Member m7 crashes, and one bit flips in that news: it now names an incarnation that m7 never reaches. After its restart m7 stays dead in every list. A checksum stops the message.',
+      'Member m7 crashes, and one bit flips in that update: it now names an incarnation that m7 never reaches. After its restart m7 stays dead in every list. A checksum stops the message.',
     knobs: { 'members.checksums': false },
     inputs: ['1s..14s crash m7', '1s do m3 flipBit'],
     beside: { title: 'with checksums', knobs: { 'members.checksums': true } },
@@ -106,10 +107,11 @@ export const experiments: readonly Experiment[] = [
     id: 'rumour',
     title: 'A rumour dies out',
     expect:
-      'Each member stops telling a rumour when it meets one that knows it. So some never hear it. With full exchanges, all do.',
+      'Each member stops spreading a rumour when it meets one that knows it. So some never hear it. With ' +
+'full state sync (anti-entropy), all do.',
     knobs: { 'members.rumourPatience': 1, 'members.exchangeMs': 0 },
     inputs: ['1s do m7 startRumour'],
-    beside: { title: 'full exchanges', knobs: { 'members.exchangeMs': 30_000 } },
+    beside: { title: 'full state sync', knobs: { 'members.exchangeMs': 30_000 } },
     untilSec: 45,
     pace: 3,
     nodes: ['m7'],

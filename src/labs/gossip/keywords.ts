@@ -12,6 +12,10 @@ export const words: LabWords = {
     'epidemic',
     'anti-entropy',
     's3 outage',
+    'indirect probe',
+    'suspicion timeout',
+    'incarnation',
+    'tombstone',
   ],
   products: [
     'serf',

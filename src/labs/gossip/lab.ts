@@ -15,8 +15,8 @@ const members: ScenarioNode[] = ids.map((id, i) => ({
 
 export const lab: Lab = {
   invitation: {
-    is: '30 members pass requests to each other. Each probes one other a second, and spreads what it learns.',
-    try: 'Crash m7 and watch the news spread.',
+    is: '30 members send each other requests. Each probes one other a second, and gossips what it learns.',
+    try: 'Crash m7 and watch the update spread.',
   },
   firstBreak: 'crash m7',
   scenario: {
@@ -49,10 +49,10 @@ export const lab: Lab = {
     { target: 'members.suspicionFactor', range: [2, 8], section: 'Probes' },
     { target: 'members.stretches', section: 'Probes' },
     { target: 'members.nacks', section: 'Probes' },
-    { target: 'members.newsMs', range: [0, 2000], section: 'Spreading' },
-    { target: 'members.exchangeMs', range: [0, 60_000], section: 'Spreading' },
-    { target: 'members.rumourStyle', section: 'Spreading' },
-    { target: 'members.rumourPatience', range: [0, 10], section: 'Spreading' },
+    { target: 'members.newsMs', range: [0, 2000], section: 'Dissemination' },
+    { target: 'members.exchangeMs', range: [0, 60_000], section: 'Dissemination' },
+    { target: 'members.rumourStyle', section: 'Dissemination' },
+    { target: 'members.rumourPatience', range: [0, 10], section: 'Dissemination' },
     { target: 'members.suspectsFirst', section: 'Rules' },
     { target: 'members.keepsIncarnation', section: 'Rules' },
     { target: 'members.callsDead', section: 'Rules' },
@@ -70,14 +70,15 @@ export const lab: Lab = {
     {
       id: 'memberlist',
       title: 'memberlist, as in Consul and Serf',
-      help: 'News also goes out every 200 ms. A member stretches its period when its helpers do not report.',
+      help: 'Updates are also gossiped every 200 ms. A member lengthens its probe interval when its indirect ' +
+'probes return no nack.',
       knobs: { 'members.newsMs': 200, 'members.stretches': true, 'members.nacks': true },
     },
   ],
   charts: [
     {
       id: 'news',
-      title: 'Who knows the news',
+      title: 'Spread of an update',
       unit: 'entries',
       help: 'Entries in all lists that say suspected or dead. After one crash, each is one member that knows.',
       series: [
@@ -87,9 +88,9 @@ export const lab: Lab = {
     },
     {
       id: 'mistakes',
-      title: 'False accusations',
+      title: 'False positives',
       unit: '/s',
-      help: 'Running members that hear that they are accused, and running members that a first list marks as dead.',
+      help: 'Running members that hear that they are suspected or dead, and running members that a first list marks as dead.',
       series: [
         { label: 'refuted', metric: 'refutations', stat: 'rate', colour: 'warn' },
         { label: 'declared dead', metric: 'falseDeaths', stat: 'rate', colour: 'bad' },
@@ -126,11 +127,11 @@ export const lab: Lab = {
   experiments,
   code: [
     { title: 'Probes', file: 'patterns/gossip/probing.ts' },
-    { title: 'The standing of a member', file: 'patterns/gossip/machine.ts' },
-    { title: 'Accusing and refuting', file: 'patterns/gossip/beliefs.ts' },
-    { title: 'The time of a suspicion', file: 'patterns/gossip/suspicion.ts' },
-    { title: 'How news travels', file: 'patterns/gossip/spreading.ts' },
+    { title: 'Member status', file: 'patterns/gossip/machine.ts' },
+    { title: 'Suspicion and refutation', file: 'patterns/gossip/beliefs.ts' },
+    { title: 'Suspicion timeout', file: 'patterns/gossip/suspicion.ts' },
+    { title: 'Dissemination', file: 'patterns/gossip/spreading.ts' },
     { title: 'Rumours', file: 'patterns/gossip/rumour.ts' },
-    { title: 'A period', file: 'patterns/gossip/handle.ts' },
+    { title: 'A protocol period', file: 'patterns/gossip/handle.ts' },
   ],
 };

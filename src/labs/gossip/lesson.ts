@@ -6,12 +6,12 @@ const TOLD_SEC = 4.9;
 export const lesson: FixLesson = {
   opening: { 'members.suspectsFirst': false },
   invitation: {
-    is: '30 members probe each other and spread what they learn. A member that misses a probe is declared dead at once.',
-    try: 'Pause m7, and watch the news spread.',
+    is: '30 members probe each other and gossip what they learn. A member that misses a probe is declared dead at once.',
+    try: 'Pause m7, and watch the update spread.',
   },
   notes:
-    'Each circle is a server, called a member: m1 to m30. No leader watches them. Each second, every member pings one other: that is a probe. News about who is dead rides on these messages, and spreads like gossip. The hard question: is a silent member dead, or only slow?',
-  broken: { 'time-to-refute': 'A living member was declared dead' },
+    'Each circle is a server, called a member: m1 to m30. No leader watches them. Each second, every member pings one other: that is a probe. Membership updates are piggybacked on these messages, and spread like gossip. The hard question: is a silent member dead, or only slow?',
+  broken: { 'time-to-refute': 'A live member was declared dead' },
   break: {
     button: 'Pause m7 for 5 s',
     inputs: ['0s..5s pause m7'],
@@ -19,7 +19,7 @@ export const lesson: FixLesson = {
       breaks: 'time-to-refute',
       atSec: TOLD_SEC,
       notes:
-        'A pause is common: think of a long garbage collection. Point at the dashed arrow: one probe got no answer. Each member that turns orange has heard “m7 is dead”, and tells others. But m7 is healthy.',
+        'A pause is common: think of a long garbage collection. Point at the dashed arrow: one probe timed out. Each member that turns orange has heard “m7 is dead”, and tells others. But m7 is healthy.',
       trouble: 'm7 pauses for 5 s',
       during:
         'm7 pauses for 5 s, and misses its probes. So far {#total member has|members have} declared it dead.',
@@ -27,7 +27,7 @@ export const lesson: FixLesson = {
         'm7 has only paused, but one missed probe was enough. The rumour spread, and {#total members} declared it dead.',
     },
   },
-  chart: { title: 'False failure reports' },
+  chart: { title: 'False positives' },
   impact: { says: 'members declared m7 dead', metric: 'turnedDead', stat: 'count' },
   cure: {
     button: 'Suspect first',
@@ -36,11 +36,11 @@ export const lesson: FixLesson = {
     words: {
       atSec: TOLD_SEC,
       notes:
-        'The same pause at the same moment. Now a missed probe only makes m7 suspected, and m7 gets some seconds to object. Play on: it wakes up and says “I am alive”. That spreads by gossip too, and these members turn green. This protocol is called SWIM.',
+        'The same pause at the same moment. Now a missed probe only makes m7 suspected, and m7 gets some seconds to refute that. Play on: it wakes up and says “I am alive”. That spreads by gossip too, and these members turn green. This protocol is called SWIM.',
       during:
         'Same pause, but m7 is first only suspected. So far {#total member has|members have} declared it dead.',
       outcome:
-        'm7 is only suspected, and has time to wake up and object. Declared dead by: {#total.before without suspicion}, {#total with it}.',
+        'm7 is only suspected, and has time to wake up and refute it. Declared dead by: {#total.before without suspicion}, {#total with it}.',
     },
   },
   price: {
@@ -51,11 +51,11 @@ export const lesson: FixLesson = {
     words: {
       trouble: 'm7 crashes',
       notes:
-        'The others cannot tell a crash from a pause, so they wait for an objection that never comes. Each arrow is a request that goes to m7 and fails. A longer suspicion spares healthy members, and costs more requests. Next we follow one crash to its end.',
+        'The others cannot tell a crash from a pause, so they wait for a refutation that never comes. Each arrow is a request that goes to m7 and fails. A longer suspicion timeout spares healthy members, and costs more requests. Next we follow one crash to its end.',
       during:
         'Now m7 has really crashed, but the others first only suspect it, and keep sending it requests.',
       outcome:
-        'The price: a real crash is believed later. {#figure members} only suspect m7, so it keeps getting requests.',
+        'Trade-off: a real crash is detected later. {#figure members} only suspect m7, so it keeps getting requests.',
     },
   },
 };

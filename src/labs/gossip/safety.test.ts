@@ -36,7 +36,7 @@ it.each([
   ['suspectsFirst', 'no time to refute'],
   ['keepsIncarnation', 'fell from'],
   ['callsDead', 'A minute after the last fault'],
-  ['remembersDead', 'Old news'],
+  ['remembersDead', 'A stale update'],
   ['checksums', 'has only reached'],
 ])('such schedules find the mistake of turning %s off', PATIENT, (param, words) => {
   const found = troubleIn({ ...plan, settings: [{ ...HASTY, [`members.${param}`]: false }] }, 1_000);

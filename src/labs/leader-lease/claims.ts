@@ -31,12 +31,12 @@ export const claims: Claims = {
     const [long, short] = [run, other].map((view) => restSec(view, 7));
     return {
       held: long >= 3 && long <= 6 && short <= 2,
-      says: `No job was done ${seconds(long)}; with a lease of 1 s, ${seconds(short)}.`,
+      says: `No job ran ${seconds(long)}; with a lease of 1 s, ${seconds(short)}.`,
     };
   },
   goodbye: (run) => {
     const rest = restSec(run, 7);
-    return { held: isReplaced(run, ['n2', 'n3']) && rest <= 1, says: `No job was done ${seconds(rest)}.` };
+    return { held: isReplaced(run, ['n2', 'n3']) && rest <= 1, says: `No job ran ${seconds(rest)}.` };
   },
   cut: (run, other) => ({
     held: run.held('one-lease-holder') && !other.held('one-lease-holder') && restSec(run, 7.5) < 12,
@@ -48,11 +48,11 @@ export const claims: Claims = {
       run.count('storage.fencedOff') === 0 &&
       other.count('storage.fencedOff') > 0 &&
       other.held('no-update-undone'),
-    says: `The fence refused ${jobs(run, 'storage.fencedOff')}; when the leader ignores its clock, ${jobs(other, 'storage.fencedOff')}.`,
+    says: `Fencing rejected ${jobs(run, 'storage.fencedOff')}; when the leader ignores its clock, ${jobs(other, 'storage.fencedOff')}.`,
   }),
   'no-fence': (run, other) => ({
     held: run.count('storage.updatesLost') > 0 && other.count('storage.updatesLost') === 0,
-    says: `Without a fence ${jobs(run, 'storage.updatesLost')} got lost; with one, ${jobs(other, 'storage.updatesLost')}.`,
+    says: `Without fencing ${jobs(run, 'storage.updatesLost')} were lost; with it, ${jobs(other, 'storage.updatesLost')}.`,
   }),
   'slow-clock': (run, other) => ({
     held: !run.held('one-lease-holder') && other.held('one-lease-holder'),
@@ -62,14 +62,14 @@ export const claims: Claims = {
     const rest = restSec(run, 7);
     return {
       held: isReplaced(run, ['n4', 'n5']) && rest <= 5.8 && run.held('one-lease-holder'),
-      says: `No job was done ${seconds(rest)}.`,
+      says: `No job ran ${seconds(rest)}.`,
     };
   },
   'store-down': (run, other) => {
     const [down, up] = [run, other].map((view) => view.count('storage.writes', 12, 15));
     return {
       held: down === 0 && up > 10,
-      says: `In the last 3 s of the outage ${Math.round(down)} jobs were done; with a lease of 20 s, ${Math.round(up)}.`,
+      says: `In the last 3 s of the outage ${Math.round(down)} jobs completed; with a lease of 20 s, ${Math.round(up)}.`,
     };
   },
 };

@@ -8,7 +8,7 @@ export const experiments: readonly Experiment[] = [
     id: 'crash',
     title: 'The leader crashes',
     expect:
-      'After a crash of the leader no job is done until its lease has expired and another node has checked it. This takes 3 to 6 s. With a lease of 1 s jobs go on within 2 s.',
+      'After a crash of the leader no job runs until its lease has expired and another node has checked it. This takes 3 to 6 s. With a lease of 1 s jobs resume within 2 s.',
     inputs: [...N1_LEADS, '7s crash n1'],
     beside: {
       title: 'lease of 1 s',
@@ -29,7 +29,7 @@ export const experiments: readonly Experiment[] = [
     id: 'cut',
     title: 'A leader without the store',
     expect:
-      'A leader that cannot renew its lease steps down before the lease expires, so there are never two leaders. A leader that ignores its clock goes on beside the next one.',
+      'A leader that cannot renew its lease steps down before the lease expires, so there are never two leaders. A leader that ignores its clock keeps running alongside the next one.',
     inputs: [...N1_LEADS, '7s..17s cut n1<->store'],
     beside: { title: 'ignores its clock', knobs: { 'nodes.ignoresClock': true } },
     untilSec: 20,
@@ -39,7 +39,7 @@ export const experiments: readonly Experiment[] = [
     id: 'pause',
     title: 'The leader pauses',
     expect:
-      'A leader is paused for 8 s. Then it finds that its lease has expired, and does nothing. When it ignores its clock, it goes on with its jobs, and only the fence refuses them.',
+      'A leader is paused for 8 s. Then it finds that its lease has expired, and does nothing. When it ignores its clock, it continues its jobs, and only fencing rejects them.',
     inputs: [...N1_LEADS, '7s..15s pause n1'],
     beside: { title: 'ignores its clock', knobs: { 'nodes.ignoresClock': true } },
     untilSec: 20,
@@ -47,12 +47,12 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'no-fence',
-    title: 'Two leaders without a fence',
+    title: 'Two leaders without fencing',
     expect:
-      'A leader that is cut off from the store goes on, so two leaders overwrite each other’s data. With fencing tokens the storage accepts only the jobs of the newer leader, and none is lost.',
+      'A leader that is partitioned from the store keeps working, so two leaders overwrite each other’s data. With fencing tokens the storage accepts only the jobs of the newer leader, and none is lost.',
     knobs: { 'nodes.ignoresClock': true, 'storage.ignoresTokens': true },
     inputs: [...N1_LEADS, '7s..17s cut n1<->store'],
-    beside: { title: 'with a fence', knobs: { 'storage.ignoresTokens': false } },
+    beside: { title: 'with fencing', knobs: { 'storage.ignoresTokens': false } },
     untilSec: 20,
     nodes: ['storage'],
   },
@@ -69,7 +69,7 @@ export const experiments: readonly Experiment[] = [
   {
     id: 'all-new',
     title: 'All nodes are replaced',
-    expect: 'All three nodes crash and two new ones start. One of the new nodes leads within 5.5 s.',
+    expect: 'All three nodes crash and two new ones start. One of the new nodes is leader within 5.5 s.',
     inputs: [...[1, 2, 3].map((n) => `7s crash n${n}`), ...[4, 5].map((n) => `7s join n${n}`)],
     untilSec: 16,
     nodes: ['store'],
@@ -78,7 +78,7 @@ export const experiments: readonly Experiment[] = [
     id: 'store-down',
     title: 'The store is down',
     expect:
-      'The store is down for 8 s, so the leader cannot renew its lease, and soon there is no leader. With a lease of 20 s the leader does its jobs all the time.',
+      'The store is down for 8 s, so the leader cannot renew its lease, and soon there is no leader. With a lease of 20 s the leader runs its jobs throughout.',
     inputs: ['7s..15s crash store'],
     beside: { title: 'lease of 20 s', knobs: { 'nodes.ttlMs': 20_000, 'nodes.trustMs': 16_000 } },
     untilSec: 20,

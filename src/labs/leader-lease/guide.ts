@@ -6,7 +6,7 @@ export const guide: Guide = {
   stops: [
     {
       atSec: 7,
-      caption: 'n1 leads and does all jobs, because it has the lease from store.',
+      caption: 'n1 is the leader and runs all jobs, because it holds the lease from store.',
       text: 'A lease is a lock for five seconds, which the leader keeps renewing. Each job adds one to the number in storage.',
       look: { nodes: ['n1'] },
       pace: 0.05,
@@ -49,7 +49,7 @@ export const guide: Guide = {
     {
       atSec: 13,
       caption: 'n1 stepped down by its own clock. Then its lease expired, and n2 took over.',
-      text: 'In between, nobody did any jobs. Each new leader gets a higher token, and storage refuses older ones: fencing.',
+      text: 'In between, nobody ran any jobs. Each new leader gets a higher token, and storage rejects stale ones: fencing.',
       look: { nodes: ['n2'], chart: 'jobs' },
       shows: [
         { node: 'n2', mode: 'holding' },
@@ -63,13 +63,13 @@ export const guide: Guide = {
         inputs: ['7s cut n1<->store'],
       },
       atSec: 7.4,
-      caption: 'The same cut again. Now leaders ignore their clocks, and fencing is off.',
+      caption: 'The same partition again. Now leaders ignore their clocks, and fencing is off.',
       shows: [{ node: 'n1', mode: 'holding' }],
     },
     {
       atSec: 15,
-      caption: 'n1 and n2 both lead, and they overwrite each other’s work.',
-      text: 'This is split brain: each undoes the updates of the other, again and again. A lease avoids it only if the old leader stops in time. The price is a gap without a leader.',
+      caption: 'n1 and n2 are both leaders, and they overwrite each other’s work.',
+      text: 'This is split brain: each undoes the updates of the other, again and again. A lease avoids it only if the old leader stops in time. The trade-off is a gap without a leader.',
       look: { nodes: ['n1', 'n2', 'storage'] },
       shows: [
         { node: 'n1', mode: 'holding' },

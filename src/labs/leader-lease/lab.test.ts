@@ -181,7 +181,7 @@ describe('figures of the story', BUSY, () => {
   it.each([
     ['cut', 'one-lease-holder', true, '*One holder at a time* at'],
     ['no-fence', 'no-update-undone', false, '*No update is lost* at'],
-    ['slow-clock', 'one-lease-holder', false, 'breaks the first at'],
+    ['slow-clock', 'one-lease-holder', false, 'violates the first at'],
   ])('%s breaks %s when it says, with the seed of the lab', (id, invariant, beside, words) => {
     const [atSec, never] = [beside, !beside].map((which) => {
       const { sim } = sharedRun(lab, experimentOf(lab, id), which);

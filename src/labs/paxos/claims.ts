@@ -33,7 +33,7 @@ const twoValues: Claim = (run, other) => {
   );
   return {
     held: !run.held('paxos-one-value') && isSafe(other) && chosen(other).length > 0,
-    says: `In this run ${own}; in the run beside, ${beside}.`,
+    says: `In this run ${own}; in the comparison run, ${beside}.`,
   };
 };
 
@@ -42,7 +42,7 @@ export const claims: Claims = {
     const [taken, failed] = [count(run, 'valuesTakenOver', 1.5), count(run, 'errorsPerSec')];
     return {
       held: isSafe(run) && taken > 0 && failed === 0 && count(run, 'requests.completed', 3) > 0,
-      says: `Values that the next leader took over: ${taken}. Requests that failed: ${failed}.`,
+      says: `Values that the next leader adopted: ${taken}. Requests that failed: ${failed}.`,
     };
   },
   'chosen-first': endsWith(['apple', 'apple'], 1),
@@ -54,14 +54,14 @@ export const claims: Claims = {
     );
     return {
       held: chosen(run).length === 0 && count(run, 'ballotsStarted') > 30 && chosen(other).length > 0,
-      says: `${own}; in the run beside, ${beside}.`,
+      says: `${own}; in the comparison run, ${beside}.`,
     };
   },
   flexible: (run, other) => {
     const [own, beside] = [run, other].map((view) => count(view, 'requests.completed', 1.2));
     return {
       held: isSafe(run) && own > 5 && beside === 0,
-      says: `With three servers down, ${own} requests were answered; in the run beside, ${beside}.`,
+      says: `With three servers down, ${own} requests succeeded; in the comparison run, ${beside}.`,
     };
   },
   'b-without-a': (run) => {

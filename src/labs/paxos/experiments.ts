@@ -23,21 +23,21 @@ const APPLE_AT_S1 = ['100ms do s1 propose', '170ms..300ms isolate s1'];
 const rivals: readonly Experiment[] = [
   {
     id: 'chosen-first',
-    title: 'Two rivals: the first value is chosen',
+    title: 'Two proposers: the first value is chosen',
     expect:
       'Apple is chosen, but s1 crashes before anybody knows. s3 wants plum, hears of the vote of s2, and has to propose apple.',
     inputs: [...APPLE_CHOSEN, '500ms do s3 propose'],
   },
   {
     id: 'vote-seen',
-    title: 'Two rivals: one vote, and it is seen',
+    title: 'Two proposers: one vote, and it is seen',
     expect:
       'Only s1 has voted for apple. s3 hears of that vote and cannot know that it is the only one, so apple is chosen.',
     inputs: [...APPLE_AT_S1, '170ms..400ms crash s1', '400ms isolate s2', '500ms do s3 propose'],
   },
   {
     id: 'vote-unseen',
-    title: 'Two rivals: one vote, and it is not seen',
+    title: 'Two proposers: one vote, and it is not seen',
     expect:
       'Only s1 has voted for apple, and s1 is down. s3 hears of no vote, so its own value is chosen: plum.',
     inputs: [...APPLE_AT_S1, '170ms crash s1', '500ms do s3 propose'],
@@ -50,9 +50,9 @@ function brokenRule(
 ): Experiment {
   return {
     ...experiment,
-    title: `Wrong on purpose: ${experiment.title}`,
+    title: `Deliberate bug: ${experiment.title}`,
     knobs: { ...BY_HAND, ...experiment.knobs, [`servers.${param}`]: true },
-    beside: { title: 'by the rule', knobs: { [`servers.${param}`]: false } },
+    beside: { title: 'correct protocol', knobs: { [`servers.${param}`]: false } },
     pace: 2 * SLOWLY,
     untilSec: 1.5,
   };
@@ -117,9 +117,9 @@ const brokenRules: readonly Experiment[] = [
   }),
   {
     id: 'small-quorums',
-    title: 'Wrong on purpose: quorums that need not meet',
+    title: 'Deliberate bug: quorums that need not intersect',
     expect:
-      'Two votes choose a value, and three promises make a leader. So both sides of a split choose values for the same slot. With four promises only one side does.',
+      'Two votes choose a value, and three promises make a leader. So both sides of a partition choose values for the same slot. With four promises only one side does.',
     knobs: { 'servers.promiseQuorum': 3, 'servers.voteQuorum': 2 },
     inputs: [S1_LEADS, '1s partition s1,s2,c1 | s3,s4,s5,c2'],
     beside: { title: 'four promises', knobs: { 'servers.promiseQuorum': 4 } },
@@ -140,12 +140,13 @@ export const experiments: readonly Experiment[] = [
   ...rivals,
   {
     id: 'duel',
-    title: 'A duel',
+    title: 'Duelling proposers',
     expect:
-      'Each of s1 and s2 starts a higher ballot before the votes of the other arrive, so nothing is ever chosen. With twice the patience a value is chosen at once.',
+      'Each of s1 and s2 starts a higher ballot before the votes of the other arrive, so nothing is ever ' +
+'chosen: a livelock. With twice the election timeout a value is chosen at once.',
     knobs: DUEL,
     inputs: RIVALS,
-    beside: { title: 'patience of 200 ms', knobs: { 's1.patienceMs': 200, 's2.patienceMs': 200 } },
+    beside: { title: 'timeout of 200 ms', knobs: { 's1.patienceMs': 200, 's2.patienceMs': 200 } },
     pace: SLOWLY,
     untilSec: 2,
     nodes: ['s1', 's2'],
@@ -154,7 +155,7 @@ export const experiments: readonly Experiment[] = [
     id: 'flexible',
     title: 'Two votes are enough',
     expect:
-      'With four promises and two votes, writes go on while three of five servers are down. With majorities they stop.',
+      'With four promises and two votes, writes continue while three of five servers are down. With majorities they stop.',
     knobs: { 'servers.promiseQuorum': 4, 'servers.voteQuorum': 2 },
     inputs: [S1_LEADS, '1s crash s3', '1s crash s4', '1s crash s5'],
     beside: { title: 'majorities', knobs: { 'servers.promiseQuorum': 0, 'servers.voteQuorum': 0 } },
@@ -164,7 +165,7 @@ export const experiments: readonly Experiment[] = [
     id: 'b-without-a',
     title: 'B without A',
     expect:
-      'The leader s3 is cut off and votes for x=1 (A) and x=2 (B). The others choose x=3 in the slot of A. A third leader finds the vote for B, so B is chosen without A.',
+      'The leader s3 is isolated and votes for x=1 (A) and x=2 (B). The others choose x=3 in the slot of A. A third leader finds the vote for B, so B is chosen without A.',
     knobs: B_WITHOUT_A.knobs,
     inputs: ['100ms do s3 lead', ...B_WITHOUT_A.inputs],
     pace: 0.7,

@@ -21,7 +21,7 @@ export const guide: Guide = {
     {
       atSec: 3,
       caption: 'Five servers fill a log. Each row is a vote on one slot of it.',
-      text: 'The leader proposes a value, and the servers vote. With three votes the value is chosen.',
+      text: 'The leader proposes a value, and the servers vote by accepting it. With three votes the value is chosen.',
       shows: [
         { node: 's4', mode: 'leader' },
         { metric: 's4.learnt', stat: 'now', atLeast: 4 },
@@ -32,7 +32,7 @@ export const guide: Guide = {
       atSec: 0.11,
       step: true,
       caption: 'We start again, with three servers. s1 wants “apple” in the first slot.',
-      text: 'A ballot is a numbered attempt to fill a slot. First the servers promise, then they vote. Deliver each message.',
+      text: 'A ballot is a numbered attempt to fill a slot. Phase 1 is prepare and promise, phase 2 is accept. Deliver each message.',
       shows: [exactly('ballotsStarted', 1)],
     },
     {
@@ -78,7 +78,8 @@ export const guide: Guide = {
     {
       atSec: 0.8,
       caption: 'Each ballot cancels the one before it. Nothing is ever chosen.',
-      text: 'Paxos is always safe, but it needs one leader to make progress. So real servers wait for a random time.',
+      text: 'A livelock: Paxos is always safe, but needs one leader to make progress. So real servers ' +
+'use random timeouts.',
       shows: [{ metric: 'ballotsStarted', stat: 'count', atLeast: 15 }, exactly('wishesChosen', 0)],
     },
   ],

@@ -15,6 +15,7 @@ export const words: LabWords = {
     'livelock',
     'chubby',
     'lamport',
+    'election timeout',
   ],
   products: ['chubby', 'spanner', 'megastore', 'cassandra lightweight transactions', 'ceph', 'foundationdb'],
   symptoms: [

@@ -172,6 +172,6 @@ it('the first break aims at the leader, and the line names the vote that binds t
     runFor(lab, Number(atMs) / 1000 + 1, { inputs: [`${Number(atMs) + 1}ms crash s4`] }),
   );
   expect(textOf(narration?.parts ?? [])).toMatch(
-    /^s4 crashed\. s\d leads with ballot 2\. It saw a vote for “.+”/,
+    /^s4 crashed\. s\d is leader with ballot 2\. It saw a vote for “.+”/,
   );
 });

@@ -7,7 +7,7 @@ const SERVERS = ['s1', 's2', 's3', 's4', 's5', 's6', 's7'];
 
 export const lab: Lab = {
   invitation: {
-    is: 'Five servers vote on each request. A value with three votes is chosen for good.',
+    is: 'Five servers vote on each request. A value that three accept is chosen for good.',
     try: 'Crash the leader in the middle of a vote.',
   },
   firstBreak: 'crash s4',
@@ -43,7 +43,7 @@ export const lab: Lab = {
     { target: 'clients.giveUpAfterMs', section: 'Clients', range: [0, 60_000] },
     ...['forgetsPromise', 'forgetsVotes', 'votesWithoutPromise', 'takesAnyValue'].map((param) => ({
       target: `servers.${param}`,
-      section: 'Break a rule',
+      section: 'Deliberate bugs',
     })),
   ],
   mainKnobs: [
@@ -57,7 +57,7 @@ export const lab: Lab = {
     {
       id: 'by-hand',
       title: 'Ballots by hand',
-      help: 'Three patient servers and no clients. Click a server and choose Start a ballot.',
+      help: 'Three servers with long timeouts, and no clients. Click a server and choose Start a ballot.',
       knobs: { 'servers.present': 3, 'servers.patienceMs': 60_000, 'clients.sessions': 0 },
     },
     {
@@ -72,32 +72,33 @@ export const lab: Lab = {
       id: 'ballots',
       title: 'Promised ballot',
       unit: '',
-      help: 'The ballot that each server has promised. It rises with each attempt to lead, and without end in a duel.',
+      help: 'The ballot that each server has promised. It rises with each attempt to become leader, and without ' +
+'end while proposers duel.',
       series: [{ label: '', metric: 'ballot', of: 'servers', stat: 'last' }],
     },
     {
       id: 'operations',
       title: 'Client retries',
       unit: '/s',
-      help: 'Attempts that clients repeated. An operation that a client gives up may still take effect.',
-      series: [{ label: 'repeated', metric: ['c1.retries', 'c2.retries'], stat: 'rate', colour: 'warn' }],
+      help: 'Attempts that clients retried. An operation that a client gives up on may still be applied.',
+      series: [{ label: 'retries', metric: ['c1.retries', 'c2.retries'], stat: 'rate', colour: 'warn' }],
     },
     {
       id: 'changes',
-      title: 'Changes of leader',
+      title: 'Leader changes',
       unit: '',
       help: 'Ballots that were started and won, and values that a new leader had to propose again, in each interval.',
       series: [
         { label: 'started', metric: 'ballotsStarted', stat: 'count', colour: 'muted' },
         { label: 'won', metric: SERVERS.map((id) => `${id}.ballotsWon`), stat: 'count', colour: 'good' },
-        { label: 'taken over', metric: 'valuesTakenOver', stat: 'count', colour: 'warn' },
+        { label: 'adopted', metric: 'valuesTakenOver', stat: 'count', colour: 'warn' },
       ],
     },
     {
       id: 'learnt',
       title: 'Slots learnt',
       unit: 'slots',
-      help: 'How many slots each server knows to be chosen. A flat line means that it is cut off, or that there is no quorum.',
+      help: 'How many slots each server knows to be chosen. A flat line means that it is isolated, or that there is no quorum.',
       series: [{ label: '', metric: 'learnt', of: 'servers', stat: 'last' }],
     },
   ],
@@ -110,13 +111,13 @@ export const lab: Lab = {
     {
       id: 'two-leaders',
       title: 'Two leaders',
-      help: 'Two servers lead at the same instant: one of them has not heard of the higher ballot yet.',
+      help: 'Two servers are leader at the same instant: one of them has not heard of the higher ballot yet.',
       when: { mode: 'leader', of: 'servers', atLeast: 2 },
     },
     {
       id: 'rivals',
-      title: 'Three rivals',
-      help: 'Three servers ask for promises at the same instant.',
+      title: 'Three proposers',
+      help: 'Three servers are in phase 1 (prepare) at the same instant.',
       when: { mode: 'candidate', of: 'servers', atLeast: 3 },
     },
   ],
@@ -125,7 +126,7 @@ export const lab: Lab = {
     { title: 'Acceptor', file: 'patterns/paxos/acceptor.ts' },
     { title: 'Proposer', file: 'patterns/paxos/proposer.ts' },
     { title: 'Learner', file: 'patterns/paxos/learner.ts' },
-    { title: 'The machine', file: 'patterns/paxos/machine.ts' },
+    { title: 'State machine', file: 'patterns/paxos/machine.ts' },
     { title: 'Messages', file: 'patterns/paxos/messages.ts' },
     { title: 'All events', file: 'patterns/paxos/handle.ts' },
   ],

@@ -2,7 +2,7 @@ import type { ProtocolLesson } from '../../scenario/lesson';
 
 export const lesson: ProtocolLesson = {
   invitation: {
-    is: 'Five servers vote on each request. A value with three votes is chosen for good.',
+    is: 'Five servers vote on each request. A value that three accept is chosen for good.',
     try: 'Crash the leader and see who takes over.',
   },
   chart: { says: 'slots with two values', metric: 'conflicts', stat: 'count', fromSec: 0 },
@@ -15,7 +15,7 @@ export const lesson: ProtocolLesson = {
     button: 'Crash the leader',
     inputs: ['0s crash $leader'],
     figure: {
-      says: 'answers under the next leader',
+      says: 'responses under the next leader',
       metric: 'c*.answered',
       stat: 'count',
       fromSec: 0.3,
@@ -24,36 +24,36 @@ export const lesson: ProtocolLesson = {
     words: {
       trouble: 'leader crashes',
       during:
-        '{$leader} led, and has crashed. The next leader first asks three of five servers what they have voted for.',
+        'The leader {$leader} has crashed. Its successor first asks three of five servers what they have accepted.',
       outcome:
-        '{$leader} crashed. The next leader asked a majority what it had voted for, so no chosen value changes.',
+        '{$leader} crashed. The next leader asked a majority what it had accepted, so no chosen value changes.',
     },
   },
   limit: {
     title: 'No majority',
     button: 'Crash three of five',
     inputs: ['0s crash $leader', '0s crash $1', '0s crash $2'],
-    figure: { says: 'answers', metric: 'c*.answered', stat: 'count', fromSec: 0.3, toSec: 3 },
+    figure: { says: 'responses', metric: 'c*.answered', stat: 'count', fromSec: 0.3, toSec: 3 },
     words: {
       before: 'with one crash',
       trouble: 'three of five crash',
       during: 'Three of five servers have crashed. The other two try to elect a leader, which needs three.',
       outcome:
-        'Two of five are no majority, so nobody can lead. Clients wait, but nobody gets a wrong answer.',
+        'Two of five are not a quorum, so there is no leader. Clients wait, but none gets a wrong result.',
     },
   },
   rule: {
     title: 'Two values',
-    button: 'Let quorums miss each other',
+    button: 'Allow disjoint quorums',
     inputs: ['0s partition $leader,$1,c1 | $2,$3,$4,c2'],
     setting: { 'clients.sessions': 3, 'clients.attemptTimeoutMs': 250 },
     knobs: { 'servers.promiseQuorum': 3, 'servers.voteQuorum': 2 },
-    figure: { says: 'promise broken', metric: 'paxos-one-value', stat: 'broken' },
+    figure: { says: 'invariant violated', metric: 'paxos-one-value', stat: 'broken' },
     words: {
       breaks: 'paxos-one-value',
       before: 'with a majority',
-      trouble: 'split; two votes choose a value',
-      during: 'The network is split. A vote now needs two servers, and a new leader asks the other three.',
+      trouble: 'partition; a quorum of two',
+      during: 'The network is partitioned. Two votes now choose a value, and a new leader asks the other three.',
       outcome:
         'Two servers chose a value. A new leader asked the other three, heard nothing, and chose another. {#total slot|slots} got two values.',
     },

@@ -114,7 +114,7 @@ const PHASE_1: readonly Law<Server>[] = [
   ],
   ['It reports (.*)', (event, all) => all.split(', and ').every((part) => reports(event, part))],
   [
-    '@ refuses to (?:promise|vote on slot \\d+ in) ballot # of %: it has promised the higher ballot # of %',
+    '@ declines to (?:promise|vote on slot \\d+ in) ballot # of %: it has promised the higher ballot # of %',
     (event, n, id, m, other) =>
       is(bodyOf(event).ballot, n, id) &&
       is(event.before.promised, m, other) &&
@@ -133,7 +133,7 @@ const PHASE_1: readonly Law<Server>[] = [
     ({ after }) => after.reported.size > 0 && !after.settings.takesAnyValue,
   ],
   [
-    '@ has the # promises it needs, and leads',
+    '@ has the # promises it needs, and is leader',
     ({ before, after }, n) =>
       before.role === 'candidate' && after.role === 'leader' && after.promisers.length === +n,
   ],
@@ -142,9 +142,9 @@ const PHASE_1: readonly Law<Server>[] = [
     ({ after }) => after.proposals.size === 0,
   ],
   [
-    '@ (?:hears of the higher ballot \\d+ of \\w+, and )?(stops leading|gives up its own ballot)',
+    '@ (?:hears of the higher ballot \\d+ of \\w+, and )?(steps down|abandons its own ballot)',
     ({ before, after }, how) =>
-      before.role === (how === 'stops leading' ? 'leader' : 'candidate') &&
+      before.role === (how === 'steps down' ? 'leader' : 'candidate') &&
       after.role === 'follower' &&
       isHigher(after.highest, after.own),
   ],
@@ -257,11 +257,11 @@ const PHASE_2: readonly Law<Server>[] = [
       wish !== null && after.wish === null && after.learnt[wish.slot - 1] !== wish.name,
   ],
   [
-    '@ no longer needs this answer from %',
+    '@ no longer needs this response from %',
     ({ before, after, message }, id) =>
       message?.from === id && before.role === after.role && before.learnt.length === after.learnt.length,
   ],
-  ['@ hears that % leads, and stays patient', ({ after }, id) => after.highest.by === id],
+  ['@ hears that % is leader, and resets its timeout', ({ after }, id) => after.highest.by === id],
   [
     '@ starts again, and has forgotten (.*)',
     ({ before, after }, what) =>
@@ -313,7 +313,7 @@ it.each([1, 2, 3, 4, 5])(
   (seed) => {
     const texts = stepsAfter(lab, seed, 'leader', 'crash', 25, /is chosen for slot/);
     expect(texts.join('\n')).toMatch(
-      /^s\d hears from no leader[^]*promises s\d[^]*and leads[^]*Phase 2[^]*accepts[^]*is chosen for slot \d+\.$/,
+      /^s\d hears from no leader[^]*promises s\d[^]*and is leader[^]*Phase 2[^]*accepts[^]*is chosen for slot \d+\.$/,
     );
   },
 );

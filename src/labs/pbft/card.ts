@@ -3,7 +3,7 @@ import type { LabCard } from '../../scenario/types';
 export const card: LabCard = {
   title: 'PBFT',
   family: 'consensus',
-  summary: 'Four replicas agree on one order, although one of them lies.',
+  summary: 'Four replicas agree on one order, although one of them is Byzantine: it lies.',
   question: 'Can we agree when one of us lies?',
   order: 4,
 };

@@ -16,7 +16,7 @@ function breaks(invariantId: string, broken: string, kept: string): Claim {
     const [own, beside] = [run, other].map((view) => (view.held(invariantId) ? kept : broken));
     return {
       held: !run.held(invariantId) && isSafe(other),
-      says: `In this run ${own}; in the run beside, ${beside}.`,
+      says: `In this run ${own}; in the comparison run, ${beside}.`,
     };
   };
 }
@@ -24,8 +24,8 @@ function breaks(invariantId: string, broken: string, kept: string): Claim {
 const differ = breaks(AGREE, 'two honest replicas executed different requests', 'the honest replicas agreed');
 const deceived = breaks(
   TRUE_REPLIES,
-  'the client believed a false sum',
-  'the client believed only the truth',
+  'the client accepted a false sum',
+  'the client accepted only correct replies',
 );
 
 export const claims: Claims = {
@@ -33,7 +33,7 @@ export const claims: Claims = {
     const [later, failed] = [count(run, 'requests.completed', 2.5), count(run, 'errorsPerSec')];
     return {
       held: isSafe(run) && count(run, 'r2.viewsBegun') === 1 && later > 0 && failed === 0,
-      says: `Requests answered under the new primary: ${later}. Requests that failed: ${failed}.`,
+      says: `Requests that succeeded under the new primary: ${later}. Requests that failed: ${failed}.`,
     };
   },
   'two-faced': (run) => {
@@ -42,14 +42,14 @@ export const claims: Claims = {
     );
     return {
       held: isSafe(run) && lies > 20 && both === 0 && catchUps > 0,
-      says: `${lies} numbers had two requests, and under ${both} of them both were committed. Checkpoints from which a replica caught up: ${catchUps}.`,
+      says: `${lies} sequence numbers had two requests, and under ${both} of them both were committed. Checkpoints from which a replica caught up: ${catchUps}.`,
     };
   },
   'silent-primary': (run) => {
     const tookMs = Math.round(run.mean('responseTimeMs'));
     return {
       held: isSafe(run) && count(run, 'r2.viewsBegun') === 1 && tookMs === 1180,
-      says: `The answer took ${tookMs} ms.`,
+      says: `The latency was ${tookMs} ms.`,
     };
   },
   'slow-primary': (run, other) => {
@@ -57,14 +57,14 @@ export const claims: Claims = {
     const changes = count(run, 'r2.viewsBegun');
     return {
       held: isSafe(run) && changes === 0 && own > 0 && 2 * own < beside,
-      says: `${own} requests were answered, with ${changes} changes of the primary; in the run beside, ${beside} requests.`,
+      says: `${own} requests succeeded, with ${changes} view changes; in the comparison run, ${beside} requests.`,
     };
   },
   'two-silent': (run, other) => {
     const [own, beside] = [run, other].map((view) => count(view, 'requests.completed'));
     return {
       held: isSafe(run) && own === 0 && !run.held(IN_TIME) && other.held(IN_TIME),
-      says: `${own} requests were answered; in the run beside, ${beside}.`,
+      says: `${own} requests succeeded; in the comparison run, ${beside}.`,
     };
   },
   accomplice: differ,

@@ -15,18 +15,19 @@ const SLOWLY = 0.1;
 const liars: readonly Experiment[] = [
   {
     id: 'two-faced',
-    title: 'A two-faced primary',
+    title: 'An equivocating primary',
     expect:
-      'The primary gives each number to two requests. Only one of them gets three signatures. r4 always gets the other, and has to catch up from checkpoints.',
+      'The primary gives each sequence number to two requests. Only one of them gets three signatures. r4 always gets the other, and has to catch up from checkpoints.',
     knobs: { 'r1.behaviour': 'equivocating', 'clients.users': 2 },
     untilSec: 6,
     nodes: ['r1'],
   },
   {
     id: 'accomplice',
-    title: 'Two liars among four',
+    title: 'Two Byzantine replicas of four',
     expect:
-      'The primary gives one number to two requests, and r2 signs both. Each gets three signatures, so r3 and r4 execute different requests. Seven replicas tolerate the same two liars.',
+      'The primary gives one sequence number to two requests, and r2 signs both. Each gets three signatures, ' +
+'so r3 and r4 execute different requests. Seven replicas tolerate the same two Byzantine replicas.',
     knobs: { ...BY_HAND, 'r1.behaviour': 'equivocating', 'r2.behaviour': 'accomplice' },
     inputs: TWO_REQUESTS,
     beside: { title: 'seven replicas', knobs: { 'replicas.present': 7 } },
@@ -38,7 +39,7 @@ const liars: readonly Experiment[] = [
     id: 'silent-primary',
     title: 'A silent primary',
     expect:
-      'The client asks everybody after 400 ms. The backups wait 600 ms more, and make r2 the primary. With six messages in a row, the answer takes 1,180 ms.',
+      'The client retries to all replicas after 400 ms. The backups wait 600 ms more, and make r2 the primary. With six messages in a row, the latency is 1,180 ms.',
     knobs: { ...BY_HAND, 'r1.behaviour': 'silent' },
     inputs: [ONE_REQUEST],
     untilSec: 1.5,
@@ -48,7 +49,7 @@ const liars: readonly Experiment[] = [
     id: 'slow-primary',
     title: 'A slow primary',
     expect:
-      'The primary proposes one request just before each view timeout ends. It is never replaced, so it does more harm than a silent one.',
+      'The primary proposes one request just before each view timeout ends. It is never replaced, so it has more impact than a silent one.',
     knobs: { 'r1.behaviour': 'slow' },
     beside: { title: 'a silent primary', knobs: { 'r1.behaviour': 'silent' } },
     pace: 1,
@@ -59,7 +60,7 @@ const liars: readonly Experiment[] = [
     id: 'two-silent',
     title: 'Two silent replicas',
     expect:
-      'No request gets three signatures, so the clients give up. The honest replicas still agree. With one silent replica all requests are answered.',
+      'No request gets three signatures, so the clients give up. The honest replicas still agree. With one silent replica all requests succeed.',
     knobs: { 'r3.behaviour': 'silent', 'r4.behaviour': 'silent' },
     beside: { title: 'one silent replica', knobs: { 'r3.behaviour': 'honest' } },
     pace: 1,
@@ -68,10 +69,10 @@ const liars: readonly Experiment[] = [
   {
     id: 'false-replies',
     title: 'Two false replies',
-    expect: 'Two replicas give the same false reply, and the client believes it. One liar deceives nobody.',
+    expect: 'Two replicas give the same false reply, and the client accepts it. One Byzantine replica deceives nobody.',
     knobs: { ...BY_HAND, 'r3.behaviour': 'wrong-replies', 'r4.behaviour': 'wrong-replies' },
     inputs: [ONE_REQUEST],
-    beside: { title: 'one liar', knobs: { 'r3.behaviour': 'honest' } },
+    beside: { title: 'one Byzantine replica', knobs: { 'r3.behaviour': 'honest' } },
     pace: SLOWLY,
     untilSec: 1,
   },
@@ -80,9 +81,9 @@ const liars: readonly Experiment[] = [
 function brokenRule(knob: string, experiment: Omit<Experiment, 'beside'>): Experiment {
   return {
     ...experiment,
-    title: `Wrong on purpose: ${experiment.title}`,
+    title: `Deliberate bug: ${experiment.title}`,
     knobs: { ...BY_HAND, ...experiment.knobs, [knob]: true },
-    beside: { title: 'by the rule', knobs: { [knob]: false } },
+    beside: { title: 'correct protocol', knobs: { [knob]: false } },
   };
 }
 
@@ -94,7 +95,7 @@ const brokenRules: readonly Experiment[] = [
     id: 'three-replicas',
     title: '3f replicas are enough',
     expect:
-      'Three replicas wait for two signatures. The primary signs two requests for one number and finds one backup for each, so r2 and r3 execute different requests.',
+      'Three replicas wait for two signatures. The primary signs two requests for one sequence number and finds one backup for each, so r2 and r3 execute different requests.',
     knobs: { ...THREE, 'r1.behaviour': 'equivocating' },
     inputs: TWO_REQUESTS,
     pace: SLOWLY,
@@ -104,7 +105,7 @@ const brokenRules: readonly Experiment[] = [
     id: 'forgets-certificates',
     title: 'a new view forgets certificates',
     expect:
-      'Only r1 gets enough commits. It executes the request of c1 and crashes. The new primary ignores that two replicas are prepared, and gives the number to the request of c2.',
+      'Only r1 gets enough commits. It executes the request of c1 and crashes. The new primary ignores that two replicas are prepared, and gives the sequence number to the request of c2.',
     inputs: [
       '50ms cut r1->r4',
       ONE_REQUEST,
@@ -119,7 +120,7 @@ const brokenRules: readonly Experiment[] = [
     id: 'executes-prepared',
     title: 'execute when prepared',
     expect:
-      'Only r3 is prepared. It executes the request of c1 and crashes. The next view hears of no certificate, and gives the number to the request of c2.',
+      'Only r3 is prepared. It executes the request of c1 and crashes. The next view hears of no certificate, and gives the sequence number to the request of c2.',
     inputs: [
       '50ms..1290ms cut r1->r4',
       '50ms cut r3->r1',
@@ -135,9 +136,9 @@ const brokenRules: readonly Experiment[] = [
   }),
   brokenRule('clients.believesFirst', {
     id: 'first-reply',
-    title: 'believe the first reply',
+    title: 'accept the first reply',
     expect:
-      'The only liar replies at once, while the others still compare signatures. The client believes it.',
+      'The only Byzantine replica replies at once, while the others still compare signatures. The client accepts it.',
     knobs: { 'r4.behaviour': 'wrong-replies' },
     inputs: [ONE_REQUEST],
     pace: SLOWLY,

@@ -19,36 +19,37 @@ const BOTH_ASK = ['90ms do c1 ask', '90ms do c2 ask'];
 
 export const guide: Guide = {
   id: 'tour',
-  title: 'Why does one liar cost four replicas?',
+  title: 'Why does one Byzantine fault need four replicas?',
   stops: [
     {
       atSec: 3,
-      caption: 'The primary r1 gives each request a number. The replicas sign that.',
-      text: 'Each row is a request that adds to a sum. Three replicas must sign it, and three must confirm it.',
+      caption: 'The primary r1 gives each request a sequence number. The replicas sign that.',
+      text: 'Each row is a request that adds to a sum. Three replicas must sign it (prepare), then ' +
+'confirm it (commit).',
       shows: [{ node: 'r1', mode: 'primary' }, executed('r4', 8)],
     },
     {
       run: { knobs: BY_HAND, inputs: [...BOTH_ASK, '100ms do r1 lie'] },
       atSec: 0.13,
       step: true,
-      caption: 'We start again. r1 lies: it gives the same number to the requests of c1 and c2.',
-      text: 'Deliver each message, and see which request gets enough signatures.',
+      caption: 'We start again. r1 gives the requests of c1 and c2 the same sequence number.',
+      text: 'This is equivocation. Deliver each message, and see which request gets enough signatures.',
       pace: 0.04,
       shows: [exactly('equivocations', 1), executed('r1', 0, 0)],
     },
     {
       atSec: 0.3,
       caption: 'Only the request of c1 got enough signatures. r4 executes nothing.',
-      text: 'Two sets of three share two replicas, and only one of those lies. r4 will catch up later.',
+      text: 'Two sets of three share two replicas, and only one of those is Byzantine. r4 will catch up later.',
       shows: [exactly('equivocations', 1), executed('r2', 1), executed('r4', 0, 0), agree(true)],
     },
     {
       run: { knobs: { ...BY_HAND, ...THREE }, inputs: BOTH_ASK },
       atSec: 0.1,
       caption: 'We start again, with three replicas. A majority of signatures is enough.',
-      text: 'They cannot wait for all, because a liar may stay silent.',
+      text: 'They cannot wait for all, because a Byzantine replica may stay silent.',
       pace: 0.04,
-      task: { says: 'Let r1 lie again.', does: 'do r1 lie' },
+      task: { says: 'Let r1 equivocate again.', does: 'do r1 lie' },
       question: {
         asks: 'Which request is executed as number 1 now?',
         answers: [
@@ -62,7 +63,7 @@ export const guide: Guide = {
     {
       atSec: 0.3,
       caption: 'Both are committed. The honest replicas r2 and r3 now differ.',
-      text: 'The two majorities share only the liar. So f liars need 3f + 1 replicas.',
+      text: 'The two majorities share only the Byzantine replica. So f Byzantine faults need 3f + 1 replicas.',
       shows: [exactly('rivalsCommitted', 1), agree(false)],
     },
     {
@@ -74,8 +75,8 @@ export const guide: Guide = {
     },
     {
       atSec: 3,
-      caption: 'The clients complained to everybody, and the others made r2 the primary.',
-      text: 'That is a view change. It needs three signatures too, so one liar cannot force it.',
+      caption: 'The clients retried to all replicas, and the others made r2 the primary.',
+      text: 'That is a view change. It needs three signatures too, so one Byzantine replica cannot force it.',
       shows: [{ node: 'r2', mode: 'primary' }, exactly('errorsPerSec', 0), agree(true)],
     },
   ],

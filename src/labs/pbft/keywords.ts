@@ -14,6 +14,7 @@ export const words: LabWords = {
     'blockchain',
     'castro',
     'liskov',
+    'sequence number',
   ],
   products: ['tendermint', 'cometbft', 'hyperledger', 'hotstuff', 'cosmos sdk', 'ethereum', 'bitcoin'],
   symptoms: [

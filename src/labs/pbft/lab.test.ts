@@ -125,7 +125,7 @@ describe('GT P-2, P-18: too few replicas', () => {
 
   it('a two-faced primary alone breaks agreement among three, and the invariant names the two that differ', () => {
     expect(invariantStatuses(attacked(3, []).sim)[0].says).toMatch(
-      /^Two honest replicas differ at number 1: r2 executed “c1 adds \d”, and r3 executed “c2 adds \d”\.$/,
+      /^Two honest replicas differ at sequence number 1: r2 executed “c1 adds \d”, and r3 executed “c2 adds \d”\.$/,
     );
   });
 
@@ -167,8 +167,8 @@ describe('the first break', () => {
     const session = runFor(lab, 11, { inputs });
     const { frame, rows } = boardOf(session);
     const [won, lost] = rows.slice(-2);
-    expect(frame?.note).toBe('A request counts when 3 of the 4 replicas sign it, and then confirm it.');
-    expect(frame?.verdict?.text).toMatch(/^The lie fails: r1 gave .* Only one got 3 signatures\.$/);
+    expect(frame?.note).toBe('A request commits when 3 of the 4 replicas sign it, and then send commit.');
+    expect(frame?.verdict?.text).toMatch(/^Equivocation fails: r1 gave .* Only one got 3 signatures\.$/);
     expect(won).toMatchObject({
       marks: ['l   ', 'ccc '],
       values: [{ colour: 1 }],
@@ -180,7 +180,7 @@ describe('the first break', () => {
       edge: { text: '2 signed', detail: 'needs 3' },
     });
     expect([lost.name, lost.framed]).toEqual([won.name, []]);
-    expect(lineOf(session)).toContain('It gave one number to two requests.');
+    expect(lineOf(session)).toContain('It gave one sequence number to two requests.');
   });
 
   it('leaves r4 behind until the next checkpoint', () => {
@@ -218,6 +218,6 @@ it('a new view proposes a prepared request again under its old number', () => {
 
 it('the line tells the steps of a view change', () => {
   const lineAt = (sec: number) => lineOf(runFor(lab, sec, { inputs: ['10s crash r1'] }));
-  expect(lineAt(10.5)).toContain('It was the primary, so requests get no number');
+  expect(lineAt(10.5)).toContain('It was the primary, so requests get no sequence number');
   expect(lineAt(12)).toContain('the backups made r2 the primary');
 });

@@ -6,8 +6,8 @@ const REPLICAS = Array.from({ length: 10 }, (_, index) => `r${index + 1}`);
 
 export const lab: Lab = {
   invitation: {
-    is: 'The primary r1 numbers the requests. Each needs the signatures of three of the four replicas.',
-    try: 'Let r1 lie: it gives one number to two requests.',
+    is: 'The primary r1 orders the requests. Each needs the signatures of three of the four replicas.',
+    try: 'Let r1 equivocate: give two requests one sequence number.',
   },
   firstBreak: 'do r1 lie',
   scenario: {
@@ -29,7 +29,7 @@ export const lab: Lab = {
     ...REPLICAS.slice(0, 4).map((id) => ({
       target: `${id}.behaviour`,
       title: `Behaviour of ${id}`,
-      section: 'Liars',
+      section: 'Byzantine faults',
     })),
     { target: 'clients.users', section: 'Clients', range: [0, 20] },
     { target: 'clients.thinkTimeMs', section: 'Clients', range: [0, 10_000] },
@@ -40,7 +40,7 @@ export const lab: Lab = {
       'replicas.forgetsPrepared',
       'replicas.executesPrepared',
       'clients.believesFirst',
-    ].map((target) => ({ target, section: 'Break a rule' })),
+    ].map((target) => ({ target, section: 'Deliberate bugs' })),
   ],
   mainKnobs: ['replicas.present', 'r1.behaviour', 'r2.behaviour', 'replicas.viewTimeoutMs'],
   presets: [
@@ -53,7 +53,7 @@ export const lab: Lab = {
     {
       id: 'three',
       title: 'Three replicas',
-      help: 'Two signatures are enough, as for a majority in Raft. Let the primary lie.',
+      help: 'Two signatures are enough, as for a majority in Raft. Let the primary equivocate.',
       knobs: THREE,
     },
   ],
@@ -68,7 +68,7 @@ export const lab: Lab = {
     },
     {
       id: 'executed',
-      title: 'Last number executed',
+      title: 'Last sequence number executed',
       unit: '',
       help: 'How far each replica has executed. A line that stays flat and then jumps has caught up from a checkpoint.',
       series: [{ label: '', metric: 'executed', of: 'replicas', stat: 'last' }],
@@ -77,14 +77,14 @@ export const lab: Lab = {
       id: 'requests',
       title: 'Client retries',
       unit: '/s',
-      help: 'Requests that a client sent again, to all replicas.',
+      help: 'Requests that a client retried, to all replicas.',
       series: [{ label: 'sent to all', metric: ['c1.retries', 'c2.retries'], stat: 'rate', colour: 'warn' }],
     },
     {
       id: 'messages',
       title: 'Messages per request',
       unit: 'messages',
-      help: 'All messages for each answered request. They grow with the square of the replicas.',
+      help: 'All messages per successful request. They grow with the square of the replicas.',
       series: [
         {
           label: 'messages',
@@ -111,11 +111,11 @@ export const lab: Lab = {
   experiments,
   code: [
     { title: 'The three phases', file: 'patterns/pbft/agreement.ts' },
-    { title: 'The machines', file: 'patterns/pbft/machine.ts' },
+    { title: 'State machines', file: 'patterns/pbft/machine.ts' },
     { title: 'Requests', file: 'patterns/pbft/requests.ts' },
     { title: 'Execution and checkpoints', file: 'patterns/pbft/execution.ts' },
     { title: 'View change', file: 'patterns/pbft/view-change.ts' },
-    { title: 'Liars', file: 'patterns/pbft/liars.ts' },
+    { title: 'Byzantine faults', file: 'patterns/pbft/liars.ts' },
     { title: 'Client', file: 'patterns/pbft/client.ts' },
     { title: 'Lost messages', file: 'patterns/pbft/status.ts' },
     { title: 'Messages', file: 'patterns/pbft/messages.ts' },

@@ -2,50 +2,50 @@ import type { ProtocolLesson } from '../../scenario/lesson';
 
 export const lesson: ProtocolLesson = {
   invitation: {
-    is: 'The primary r1 numbers the requests. Each needs the signatures of three of the four replicas.',
-    try: 'Let r1 lie: it gives one number to two requests.',
+    is: 'The primary r1 orders the requests. Each needs the signatures of three of the four replicas.',
+    try: 'Let r1 equivocate: give two requests one sequence number.',
   },
-  chart: { says: 'numbers used twice', metric: 'rivalsCommitted', stat: 'count', fromSec: 0 },
-  broken: { 'pbft-agreement': 'Two requests got through under one number' },
+  chart: { says: 'sequence numbers reused', metric: 'rivalsCommitted', stat: 'count', fromSec: 0 },
+  broken: { 'pbft-agreement': 'Two requests got one sequence number' },
   holds: {
-    title: 'Liar fails',
-    button: 'Let the primary lie',
+    title: 'One Byzantine',
+    button: 'Let the primary equivocate',
     inputs: ['0s do $leader lie'],
-    figure: { says: 'answers', metric: 'c*.answered', stat: 'count', fromSec: 0.5, toSec: 2 },
+    figure: { says: 'responses', metric: 'c*.answered', stat: 'count', fromSec: 0.5, toSec: 2 },
     words: {
-      trouble: 'primary lies',
+      trouble: 'primary equivocates',
       during:
-        '{$leader} lies: it gives one number to two requests. A request needs three of four signatures.',
+        '{$leader} lies: it gives two requests one sequence number. A request needs three of four signatures.',
       outcome:
-        '{$leader} gave one number to two requests. Only one can get three of four signatures, so the replicas still agree.',
+        '{$leader} gave two requests one sequence number. Only one can get three of four signatures, so replicas still agree.',
     },
   },
   limit: {
     title: 'Two silent',
     button: 'Silence two of four',
     inputs: ['0s set r3.behaviour silent', '0s set r4.behaviour silent'],
-    figure: { says: 'answers', metric: 'c*.answered', stat: 'count', fromSec: 0.5, toSec: 2 },
+    figure: { says: 'responses', metric: 'c*.answered', stat: 'count', fromSec: 0.5, toSec: 2 },
     words: {
-      before: 'with one liar',
+      before: 'with one faulty',
       trouble: 'two of four are silent',
       during: '{r3} and {r4} are silent. A request needs three of four signatures.',
       outcome:
-        'Two replicas are not three, so no more requests are carried out. Clients wait, but nobody gets a wrong answer.',
+        'Two replicas are not a quorum, so no more requests are executed. Clients wait, but none gets a wrong result.',
     },
   },
   rule: {
-    title: 'Liar wins',
+    title: 'Divergence',
     button: 'Try only three replicas',
     inputs: ['0s do $leader lie'],
     knobs: { 'replicas.present': 3, 'replicas.threeFAreEnough': true },
-    figure: { says: 'promise broken', metric: 'pbft-agreement', stat: 'broken' },
+    figure: { says: 'invariant violated', metric: 'pbft-agreement', stat: 'broken' },
     words: {
       breaks: 'pbft-agreement',
       before: 'with four replicas',
       trouble: 'primary lies to two',
-      during: 'There are only three replicas now, and two signatures are enough. {$leader} lies again.',
+      during: 'There are only three replicas now, and two signatures are enough. {$leader} equivocates again.',
       outcome:
-        'With three replicas, the liar and one other are enough. Two requests got through under one number.',
+        'With three replicas, the primary and one other are a quorum. Two requests got one sequence number.',
     },
   },
 };

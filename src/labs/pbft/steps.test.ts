@@ -106,8 +106,8 @@ const REQUESTS: readonly Law<Replica>[] = [
     (event, text, seq, how) =>
       event.after.role === 'primary' && signed(event.after, seq) === text && sends(event, how),
   ],
-  ['@ will give its next number to two requests', ({ after }) => after.liesOnce],
-  ['@ lies', ({ after }) => [...after.slots.values()].some(({ tallies }) => tallies.length > 1)],
+  ['@ will give its next sequence number to two requests', ({ after }) => after.liesOnce],
+  ['@ equivocates', ({ after }) => [...after.slots.values()].some(({ tallies }) => tallies.length > 1)],
   [
     'It tells (.*) that number # is ~, and (.*) that it is ~',
     ({ me, after }, first, seq, text, second, rival) =>
@@ -159,7 +159,7 @@ const REQUESTS: readonly Law<Replica>[] = [
   ['It lies to the client at once', ({ after }) => after.settings.behaviour === 'wrong-replies'],
   ['It is prepared at once', (event) => countOf(event, 'signature') >= event.after.needs || isGone(event)],
   [
-    '@ refuses ~ as number #: it has signed ~ for that number',
+    '@ rejects ~ as number #: it has signed ~ for that number',
     (event, text, seq, own) =>
       isAbout(event, text) && signed(event.before, seq) === own && signed(event.after, seq) === own,
   ],
@@ -180,7 +180,7 @@ const REQUESTS: readonly Law<Replica>[] = [
       slotOf(event)?.proposal?.request.id !== proposalOf(event).request.id,
   ],
   [
-    '@ helps the lie: it has signed ~ as number #, and now signs ~ too',
+    '@ colludes: it has signed ~ as number #, and now signs ~ too',
     (event, own, seq, text) =>
       event.after.settings.behaviour === 'accomplice' &&
       signed(event.after, seq) === own &&
@@ -263,7 +263,7 @@ const VIEWS: readonly Law<Replica>[] = [
     ({ before }, view) => before.hasTimer && before.role === 'changing' && before.view === +view,
   ],
   [
-    '@ hears that # replicas? wants? a new view, and at most # can lie',
+    '@ hears that # replicas? wants? a new view, and at most # can be faulty',
     ({ me, before, after }, n, liars) =>
       wanting(after, (view, id) => id !== me && view > before.view) === +n &&
       after.liars === +liars &&
@@ -279,7 +279,7 @@ const VIEWS: readonly Law<Replica>[] = [
   ],
   ['@ hears that % wants view #', ({ after }, id, view) => after.wanted.get(id) === +view],
   [
-    '@ hears that % wants view #, but does not join: so few may all be liars',
+    '@ hears that % wants view #, but does not join: so few may all be faulty',
     ({ after }, id, view) =>
       after.wanted.get(id) === +view && wanting(after, (one) => one > after.view) <= after.liars,
   ],
@@ -331,7 +331,7 @@ const CLIENTS: readonly Law<Client>[] = [
   ['@ wants # added to the sum', (event, amount) => newest(event)?.amount === +amount],
   ['It sends that request to %, which it takes for the primary', ({ after }, id) => after.primary === id],
   [
-    '@ has waited in vain for enough equal replies',
+    '@ timed out waiting for enough matching replies',
     ({ after, message }) => message === null && after.open.length > 0,
   ],
   ['It sends ~ to all replicas', ({ after }, text) => isOpen(after, text)],
@@ -341,7 +341,7 @@ const CLIENTS: readonly Law<Client>[] = [
     (event, id, sum) => event.message?.from === id && resultOf(event).sum === +sum,
   ],
   [
-    '@ has # of the # equal replies it needs',
+    '@ has # of the # matching replies it needs',
     (event, has, needs) => {
       const { id, sum } = resultOf(event);
       const replies = event.after.open.find(({ request }) => request.id === id)?.replies.values() ?? [];
@@ -349,10 +349,10 @@ const CLIENTS: readonly Law<Client>[] = [
     },
   ],
   [
-    '@ believes it: (.*) agree, and it counts on at most # liars?',
+    '@ accepts it: (.*) agree, and it assumes at most # faulty replicas?',
     ({ after }, ids, liars) => after.last?.from.join() === namesIn(ids).join() && after.needs === +liars + 1,
   ],
-  ['@ believes the first reply', ({ after }) => after.needs === 1 && after.last?.from.length === 1],
+  ['@ accepts the first reply', ({ after }) => after.needs === 1 && after.last?.from.length === 1],
 ];
 
 const HASTY = {
@@ -414,17 +414,17 @@ it.each([1, 2, 3])(
   (seed) => {
     const texts = stepsAfter(lab, seed, 'primary', 'crash', 25, /is the primary of view/);
     expect(texts.join('\n')).toMatch(
-      /^c\d has waited in vain[^]*starts its view timer[^]*times out[^]*r2 has the 3 view changes/,
+      /^c\d timed out waiting[^]*starts its view timer[^]*times out[^]*r2 has the 3 view changes/,
     );
   },
 );
 
 it.each([1, 2, 3])('from a lie to the answer are at most 25 presses: seed %i', (seed) => {
-  const texts = stepsAfter(lab, seed, 'primary', 'do * lie', 25, /believes it/);
-  expect(texts.join('\n')).toMatch(/^r1 lies[^]*r4 does not count[^]*is prepared[^]*executes[^]*believes it/);
+  const texts = stepsAfter(lab, seed, 'primary', 'do * lie', 25, /accepts it/);
+  expect(texts.join('\n')).toMatch(/^r1 equivocates[^]*r4 does not count[^]*is prepared[^]*executes[^]*accepts it/);
 });
 
 it('one request takes at most 25 presses', () => {
-  const texts = baselineSteps(lab, 25, /believes it/);
-  expect(texts.join('\n')).toMatch(/gives .* number[^]*signs[^]*is prepared[^]*executes[^]*believes it/);
+  const texts = baselineSteps(lab, 25, /accepts it/);
+  expect(texts.join('\n')).toMatch(/gives .* number[^]*signs[^]*is prepared[^]*executes[^]*accepts it/);
 });

@@ -10,7 +10,7 @@ function mute(times: string, from: string, to: readonly string[]): string[] {
 export const brokenRules: readonly Experiment[] = [
   {
     id: 'votes-twice',
-    title: 'Wrong on purpose: vote twice',
+    title: 'Deliberate bug: vote twice',
     expect:
       'Two servers become candidates at the same moment. s4 and s5 vote for both, so one term has two leaders. With one vote per term it has at most one.',
     knobs: { 'servers.votesTwice': true },
@@ -21,7 +21,7 @@ export const brokenRules: readonly Experiment[] = [
   },
   {
     id: 'ignores-logs',
-    title: 'Wrong on purpose: no log check on votes',
+    title: 'Deliberate bug: no log check on votes',
     expect:
       'Server s5 missed two seconds of writes and is elected all the same: the leader lacks committed entries. With the log check no server votes for s5.',
     knobs: { 'servers.ignoresLogs': true },
@@ -34,7 +34,7 @@ export const brokenRules: readonly Experiment[] = [
     id: 'figure-8',
     title: 'Figure 8: commit entries of old terms by counting',
     expect:
-      'When s1 commits an entry of an old term by counting copies, s5 can overwrite it. By the rule, s1 commits nothing before an entry of its own term is on a majority.',
+      'When s1 commits an entry of an old term by counting replicas, s5 can overwrite it. In correct Raft, s1 commits nothing before an entry of its own term is on a majority.',
     knobs: {
       ...NO_TIMEOUTS,
       'servers.noOp': false,
@@ -69,15 +69,15 @@ export const brokenRules: readonly Experiment[] = [
       '4100ms do s5 forceTimeout',
       '4500ms do c2 write',
     ],
-    beside: { title: 'by the rule', knobs: { 'servers.countsOldTerms': false } },
+    beside: { title: 'correct protocol', knobs: { 'servers.countsOldTerms': false } },
     untilSec: 6,
     nodes: ['s1', 's5'],
   },
   {
     id: 'half-is-enough',
-    title: 'Wrong on purpose: half is a majority',
+    title: 'Deliberate bug: half is a majority',
     expect:
-      'Two of five servers go on committing without the other three, so the two sides apply different entries. With a true majority only the three commit.',
+      'Two of five servers keep committing without the other three, so the two sides apply different entries. With a true majority only the three commit.',
     knobs: { 'servers.halfIsEnough': true },
     inputs: [S1_LEADS, '1200ms..3200ms partition s1,s2,c1 | s3,s4,s5,c2'],
     beside: { title: 'three of five', knobs: { 'servers.halfIsEnough': false } },
@@ -85,7 +85,7 @@ export const brokenRules: readonly Experiment[] = [
   },
   {
     id: 'loses-disk',
-    title: 'Wrong on purpose: restart without disk',
+    title: 'Deliberate bug: restart without disk',
     expect:
       'Three servers had the newest entries. Two of them lose them in a restart and elect a server that never had them, so committed writes are lost. With a disk none is lost.',
     knobs: { 'servers.losesDisk': true },
@@ -103,9 +103,9 @@ export const brokenRules: readonly Experiment[] = [
   },
   {
     id: 'puts-off',
-    title: 'Wrong on purpose: every vote request resets the election timer',
+    title: 'Deliberate bug: every vote request resets the election timer',
     expect:
-      'Server s5 missed entries and cannot win, but its vote requests keep resetting the timers of the others: there is no leader within ten timeouts. By the rule another server soon becomes a candidate and wins.',
+      'Server s5 missed entries and cannot win, but its vote requests keep resetting the timers of the others: there is no leader within ten timeouts. In correct Raft another server soon becomes a candidate and wins.',
     knobs: {
       'servers.electionTimeoutMinMs': 500,
       's5.electionTimeoutMinMs': 300,
@@ -113,16 +113,16 @@ export const brokenRules: readonly Experiment[] = [
       'servers.putsOffForEveryone': true,
     },
     inputs: [S1_LEADS, '800ms..2s isolate s5', '1990ms crash s1'],
-    beside: { title: 'by the rule', knobs: { 'servers.putsOffForEveryone': false } },
+    beside: { title: 'correct protocol', knobs: { 'servers.putsOffForEveryone': false } },
     pace: 0.4,
     untilSec: 10,
     nodes: ['s5'],
   },
   {
     id: 'changes-too-early',
-    title: 'Wrong on purpose: change members too early',
+    title: 'Deliberate bug: change membership too early',
     expect:
-      'Leader s1 adds s5, while s2, leader of a later term, removes s1. Both commit, with two majorities that have no server in common. By the rule s2 has to wait and cannot remove s1.',
+      'Leader s1 adds s5, while s2, leader of a later term, removes s1. Both commit, with two majorities that have no server in common. In correct Raft s2 has to wait and cannot remove s1.',
     knobs: {
       ...NO_TIMEOUTS,
       'servers.present': 4,
@@ -143,16 +143,16 @@ export const brokenRules: readonly Experiment[] = [
       ...mute('1900ms..4s', 's3', ['s1', 's4', 's5']),
       '2100ms do s1 forceTimeout',
     ],
-    beside: { title: 'by the rule', knobs: { 'servers.changesTooEarly': false } },
+    beside: { title: 'correct protocol', knobs: { 'servers.changesTooEarly': false } },
     needsSeed: 'The messages of two leaders must arrive in one exact order.',
     untilSec: 4,
     nodes: ['s1', 's2'],
   },
   {
     id: 'forgets-sessions',
-    title: 'Wrong on purpose: forget sessions',
+    title: 'Deliberate bug: forget sessions',
     expect:
-      'For a second c1 gets no answers, so it repeats its commands, and they take effect again. With sessions each command takes effect once.',
+      'For a second c1 gets no responses, so it retries its commands, and they are applied again. With sessions each command is applied once.',
     knobs: {
       'servers.forgetsSessions': true,
       'clients.attemptTimeoutMs': 200,

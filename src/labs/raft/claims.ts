@@ -38,7 +38,7 @@ function others(...left: readonly string[]): string[] {
 function breaks(invariantId: string, broken: string, kept: string): Claim {
   return (run, other) => {
     const [own, beside] = [run, other].map((view) => (view.held(invariantId) ? kept : broken));
-    return { held: own === broken && beside === kept, says: `${own}; in the run beside, ${beside}.` };
+    return { held: own === broken && beside === kept, says: `${own}; in the comparison run, ${beside}.` };
   };
 }
 
@@ -48,7 +48,7 @@ export const claims: Claims = {
     const answered = run.count('goodputPerSec', 2.2, 3.2);
     return {
       held: wait > 0 && wait <= 1.2 && answered > 0 && isSafe(run) && run.held('raft-leader-in-time'),
-      says: `the next leader was elected ${seconds(wait)} after the crash, and every promise held.`,
+      says: `the next leader was elected ${seconds(wait)} after the crash, and every invariant held.`,
     };
   },
   'split-vote': (run) => {
@@ -107,7 +107,7 @@ export const claims: Claims = {
     const agree = [run, other].every((view) => sameLogs(view, 4.3, 11));
     return {
       held: won === 1 && agree && own === 6 && slow === 19 && isSafe(run) && isSafe(other),
-      says: `all seven logs were equal after ${whole(own)} refusals, and after ${whole(slow)} without hints.`,
+      says: `all seven logs were equal after ${whole(own)} rejections, and after ${whole(slow)} without hints.`,
     };
   },
   'leader-isolated': (run) => {
@@ -117,7 +117,7 @@ export const claims: Claims = {
     const rest = run.count('c2.answered', 2, 3.2);
     return {
       held: elected > 0 && elected < 3.1 && steppedDown >= 3.1 && alone === 0 && rest > 0 && isSafe(run),
-      says: `from ${seconds(elected)} to ${seconds(steppedDown)} there were two leaders; c1 got ${whole(alone)} answers and c2 ${whole(rest)}.`,
+      says: `from ${seconds(elected)} to ${seconds(steppedDown)} there were two leaders; c1 got ${whole(alone)} responses and c2 ${whole(rest)}.`,
     };
   },
   'two-three': (run) => {
@@ -135,7 +135,7 @@ export const claims: Claims = {
     const kept = sum(other, 'stepDowns', 1.2, 5);
     return {
       held: down >= 0 && down <= 1.2 && own > 0 && deaf === 0 && kept === 0 && isSafe(run) && isSafe(other),
-      says: `s1 stepped down after ${seconds(down)}, and from 3 s to 5 s clients got ${whole(own)} answers; without check quorum ${whole(deaf)}.`,
+      says: `s1 stepped down after ${seconds(down)}, and from 3 s to 5 s clients got ${whole(own)} responses; without check quorum ${whole(deaf)}.`,
     };
   },
   rejoin: (run, other) => {
@@ -205,8 +205,8 @@ export const claims: Claims = {
   ),
   'forgets-sessions': breaks(
     'raft-exactly-once',
-    'a command took effect twice',
-    'every command took effect once',
+    'a command was applied twice',
+    'every command was applied once',
   ),
 };
 

@@ -7,7 +7,7 @@ const elections: Experiment[] = [
     id: 'stable-election',
     title: 'The leader crashes',
     expect:
-      'Within twice the longest election timeout another server leads. Clients get answers again, and no promise breaks.',
+      'Within twice the longest election timeout another server is leader. Requests succeed again, and no invariant is violated.',
     inputs: [S1_LEADS, '1200ms crash s1'],
     untilSec: 3.2,
     nodes: ['s1'],
@@ -41,9 +41,10 @@ const elections: Experiment[] = [
   },
   {
     id: 'hand-over',
-    title: 'Hand over the leadership',
+    title: 'Leadership transfer',
     expect:
-      'The leader hands over to s3, which leads a fifth of a second later. No operation takes longer than a second.',
+      'The leader transfers leadership to s3, which is leader a fifth of a second later. No operation takes ' +
+'longer than a second.',
     inputs: [S1_LEADS, '1500ms do s3 lead'],
     untilSec: 4,
     nodes: ['s1', 's3'],
@@ -55,7 +56,7 @@ const replication: Experiment[] = [
     id: 'follower-outage',
     title: 'A follower restarts',
     expect:
-      'While s3 is down for two seconds, the others go on committing. Half a second after its restart s3 has caught up with the leader.',
+      'While s3 is down for two seconds, the others keep committing. Half a second after its restart s3 has caught up with the leader.',
     inputs: [S1_LEADS, '2200ms..4200ms crash s3'],
     knobs: { 'clients.sessions': 8, 'clients.thinkTimeMs': 150 },
     untilSec: 6,
@@ -76,7 +77,9 @@ const replication: Experiment[] = [
     id: 'figure-7',
     title: 'Figure 7: seven different logs',
     expect:
-      'The leader of term 8 wins with 5 of 7 votes and brings all logs in line with its own. With conflict hints followers refuse 6 times. Without them the leader goes back one entry at a time, and followers refuse 19 times.',
+      'The leader of term 8 wins with 5 of 7 votes and brings all logs in line with its own. With conflict ' +
+'hints followers reject AppendEntries 6 times. Without them the leader goes back one entry at a time, ' +
+'and followers reject AppendEntries 19 times.',
     knobs: FIGURE_7,
     inputs: ['500ms do s1 forceTimeout', '1200ms do c1 write'],
     beside: { title: 'one entry at a time', knobs: { 'servers.conflictHints': false } },
@@ -89,7 +92,7 @@ const partitions: Experiment[] = [
     id: 'leader-isolated',
     title: 'Two leaders',
     expect:
-      'The old leader is cut off with one client. It still leads in its old term but commits nothing, while the others elect a new leader. When the partition heals, it steps down, and no committed write is lost.',
+      'The old leader is partitioned off with one client. It is still leader in its old term but commits nothing, while the others elect a new leader. When the partition heals, it steps down, and no committed write is lost.',
     inputs: [S1_LEADS, '1200ms..3200ms partition s1,c1 | s2,s3,s4,s5,c2'],
     untilSec: 5,
     nodes: ['s1'],
@@ -117,7 +120,7 @@ const partitions: Experiment[] = [
     id: 'rejoin',
     title: 'An isolated server returns',
     expect:
-      'Server s5 is isolated for three seconds and starts 5 to 10 new terms. When it returns, the leader has to step down. With pre-vote its term stays the same, and the leader keeps leading.',
+      'Server s5 is isolated for three seconds and starts 5 to 10 new terms. When it returns, the leader has to step down. With pre-vote its term stays the same, and the leader stays in place.',
     knobs: { 'servers.preVote': true },
     inputs: [S1_TAKES_OVER, '1200ms..4200ms isolate s5'],
     beside: { title: 'without pre-vote', knobs: { 'servers.preVote': false } },
@@ -131,7 +134,7 @@ const reads: Experiment[] = [
     id: 'stale-read',
     title: 'Reads: lease or local',
     expect:
-      'The old leader is cut off and answers reads from its own state: c1 reads values that were overwritten long ago. With leases the old leader stops answering in time.',
+      'The old leader is isolated and serves reads from its own state: c1 reads values that were overwritten long ago. With leases the old leader stops serving reads in time.',
     knobs: { ...READER_AND_WRITER, 'servers.reads': 'local' },
     inputs: [S1_TAKES_OVER, '1200ms..4s partition s1,c1 | s2,s3,s4,s5,c2'],
     beside: { title: 'lease', knobs: { 'servers.reads': 'lease', 'servers.checkQuorum': true } },
@@ -142,7 +145,7 @@ const reads: Experiment[] = [
     id: 'slow-clock',
     title: 'A lease on a slow clock',
     expect:
-      'The leader is cut off, and its clock runs at a tenth of the speed. So its lease lasts longer than its leadership, and a read is stale. With a clock rate bound of 10 no read is stale.',
+      'The leader is isolated, and its clock runs at a tenth of the speed. So its lease lasts longer than its leadership, and a read is stale. With a clock rate bound of 10 no read is stale.',
     knobs: { ...READER_AND_WRITER, 'servers.checkQuorum': true, 'servers.reads': 'lease' },
     inputs: [S1_TAKES_OVER, '1200ms..4s drift s1 0.1', '1200ms..4s partition s1,c1 | s2,s3,s4,s5,c2'],
     beside: { title: 'bound of 10', knobs: { 'servers.clockRateBound': 10 } },
@@ -165,7 +168,7 @@ const members: Experiment[] = [
     id: 'two-at-once',
     title: 'Add two members at once',
     expect:
-      'The cluster grows from three to five servers in one step. s1 with the new servers is a majority, and so is s2 with s3: they commit different entries. With a joint change only one side can commit.',
+      'The cluster grows from three to five servers in one step. s1 with the new servers is a majority, and so is s2 with s3: they commit different entries. With joint consensus only one side can commit.',
     knobs: { 'servers.present': 3, 'servers.membership': 'naive' },
     inputs: [
       S1_LEADS,
@@ -174,7 +177,7 @@ const members: Experiment[] = [
       '1300ms..4s partition s1,s4,s5,c1 | s2,s3,c2',
       '1350ms do s1 addMember s4,s5',
     ],
-    beside: { title: 'joint change', knobs: { 'servers.membership': 'joint' } },
+    beside: { title: 'joint consensus', knobs: { 'servers.membership': 'joint' } },
     untilSec: 5,
     nodes: ['s1', 's2', 's3'],
   },

@@ -2,12 +2,12 @@ import type { Guide } from '../../scenario/guide';
 
 export const guide: Guide = {
   id: 'tour',
-  title: 'Who leads when the leader dies?',
+  title: 'Who takes over when the leader crashes?',
   stops: [
     {
       atSec: 2,
       caption: 'Five servers keep the same data. They have elected s5 as their leader.',
-      text: 'The leader commits a write, and confirms it to the client, once three of the five have stored it: a majority.',
+      text: 'The leader commits a write, and acknowledges it to the client, once three of the five have stored it: a majority.',
       pace: 0.05,
       task: { says: 'Crash the leader, s5.', does: 'crash s5' },
       shows: [{ node: 's5', mode: 'leader' }],
@@ -15,7 +15,7 @@ export const guide: Guide = {
     {
       atSec: 2.2,
       caption: 'The leader is gone, and nobody tells the others.',
-      text: 'Each arc is a timer, the election timeout. When it runs out, that server asks the others for votes.',
+      text: 'Each arc is a timer, the election timeout. When it expires, that server becomes a candidate and requests votes.',
       pace: 0.05,
       question: {
         asks: 'Who becomes leader next?',
@@ -36,7 +36,7 @@ export const guide: Guide = {
     },
     {
       atSec: 2.5,
-      caption: 's3 timed out first and won the vote. It leads term 2.',
+      caption: 's3 timed out first and won the vote. It is the leader of term 2.',
       text: 'A term is the number of an election. Each server votes once per term.',
       look: { nodes: ['s3'] },
       shows: [
@@ -57,11 +57,11 @@ export const guide: Guide = {
     {
       run: { inputs: ['2s partition s4,s5,c1 | s1,s2,s3,c2'] },
       atSec: 3,
-      caption: 'A new run, with a split network. s5 and s1 both believe that they lead.',
+      caption: 'A new run, with a network partition. s5 and s1 both believe that they are leader.',
       text: 'Client c1 can reach s5. Client c2 can reach s1, who needed two elections to win.',
       look: { nodes: ['s5', 's1'] },
       question: {
-        asks: 'Which client gets answers?',
+        asks: 'Whose requests succeed?',
         answers: [
           {
             text: 'c1',
@@ -95,7 +95,7 @@ export const guide: Guide = {
     },
     {
       atSec: 5,
-      caption: 'Only s1 reaches a majority. s5 can confirm nothing, so c1 waits.',
+      caption: 'Only s1 reaches a majority. s5 can commit nothing, so c1 waits.',
       task: { says: 'Heal the network.', does: 'heal' },
       shows: [
         { metric: 'c1.answered', stat: 'count', fromSec: 3, atMost: 0 },
@@ -104,8 +104,8 @@ export const guide: Guide = {
     },
     {
       atSec: 6,
-      caption: 's5 saw a higher term and stepped down. No confirmed write was lost.',
-      text: 'The price of this safety: the side without a majority gets no service.',
+      caption: 's5 saw a higher term and stepped down. No committed write was lost.',
+      text: 'The trade-off for this safety: the side without a majority is unavailable.',
       shows: [
         { node: 's5', mode: 'follower' },
         { node: 's1', mode: 'leader' },

@@ -17,6 +17,8 @@ export const words: LabWords = {
     'linearizable',
     'etcd',
     'ongaro',
+    'joint consensus',
+    'leadership transfer',
   ],
   products: [
     'etcd',

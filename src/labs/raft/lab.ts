@@ -108,7 +108,7 @@ const knobs: readonly LabKnob[] = [
     'retryAfterMs',
     'giveUpAfterMs',
   ]),
-  ...section('Break a rule', 'servers', [
+  ...section('Deliberate bugs', 'servers', [
     'votesTwice',
     'ignoresLogs',
     'countsOldTerms',
@@ -122,7 +122,7 @@ const knobs: readonly LabKnob[] = [
 
 export const lab: Lab = {
   invitation: {
-    is: 'Five servers elect a leader, and the leader answers the clients.',
+    is: 'Five servers elect a leader, and the leader serves the clients.',
     try: 'Crash the leader and see who takes over.',
   },
   firstBreak: 'crash s5',
@@ -228,14 +228,14 @@ export const lab: Lab = {
       id: 'operations',
       title: 'Client retries',
       unit: '/s',
-      help: 'Attempts that clients repeated. An operation that a client gives up may still take effect.',
-      series: [{ label: 'repeated', metric: ['c1.retries', 'c2.retries'], stat: 'rate', colour: 'warn' }],
+      help: 'Attempts that clients retried. An operation that a client gives up on may still be applied.',
+      series: [{ label: 'retries', metric: ['c1.retries', 'c2.retries'], stat: 'rate', colour: 'warn' }],
     },
     {
       id: 'commit-latency',
       title: 'Commit latency',
       unit: 'ms',
-      help: 'Time from the arrival of a command at the leader to its answer: about a round trip to the median follower.',
+      help: 'Time from the arrival of a command at the leader to its response: about a round trip to the median follower.',
       series: [
         { label: 'p50', metric: 'commitLatencyMs', stat: 'p50', colour: 'calm' },
         { label: 'p99', metric: 'commitLatencyMs', stat: 'p99', colour: 'bad' },
@@ -245,14 +245,14 @@ export const lab: Lab = {
       id: 'commit-index',
       title: 'Commit index',
       unit: 'entries',
-      help: 'How many entries each server knows to be committed. A flat line means that a server is cut off, or that there is no majority.',
+      help: 'How many entries each server knows to be committed. A flat line means that a server is isolated, or that there is no majority.',
       series: [{ label: '', metric: 'commitIndex', of: 'servers', stat: 'last' }],
     },
     {
       id: 'log-length',
       title: 'Log length',
       unit: 'entries',
-      help: 'Entries in the log of each server. The log gets shorter only when a snapshot replaces entries, or when entries contradict the leader’s.',
+      help: 'Entries in the log of each server. The log gets shorter only when a snapshot replaces entries, or when entries conflict with the leader’s.',
       series: [{ label: '', metric: 'logEntries', of: 'servers', stat: 'last' }],
     },
   ],
@@ -271,7 +271,7 @@ export const lab: Lab = {
     {
       id: 'two-leaders',
       title: 'Two leaders',
-      help: 'Two servers lead at the same instant: one of them has not yet learned that its term is over.',
+      help: 'Two servers are leader at the same instant: one of them has not yet learned that its term is over.',
       when: { mode: 'leader', of: 'servers', atLeast: 2 },
     },
     {
@@ -289,7 +289,7 @@ export const lab: Lab = {
     {
       id: 'outage',
       title: 'An outage',
-      help: 'For two seconds no client gets an answer.',
+      help: 'For two seconds no request succeeds.',
       when: { metric: 'throughputPerSec', below: 0.5, overSec: 2 },
     },
   ],
@@ -297,11 +297,11 @@ export const lab: Lab = {
   code: [
     { title: 'Elections', file: 'patterns/raft/election.ts' },
     { title: 'Replication', file: 'patterns/raft/replication.ts' },
-    { title: 'Following', file: 'patterns/raft/following.ts' },
+    { title: 'Follower', file: 'patterns/raft/following.ts' },
     { title: 'Commit', file: 'patterns/raft/commit.ts' },
     { title: 'Clients and reads', file: 'patterns/raft/clients.ts' },
     { title: 'Membership', file: 'patterns/raft/membership.ts' },
-    { title: 'The machine', file: 'patterns/raft/machine.ts' },
+    { title: 'State machine', file: 'patterns/raft/machine.ts' },
     { title: 'All events', file: 'patterns/raft/handle.ts' },
     { title: 'The log', file: 'patterns/raft/log.ts' },
   ],

@@ -10,16 +10,16 @@ export const lesson: ProtocolLesson = {
   broken: {
     'raft-state-machine-safety': 'Two servers committed different entries',
     'raft-leader-completeness': 'A leader lacks a committed entry',
-    'raft-reads-are-fresh': 'A client read an old value',
-    'raft-exactly-once': 'A write did not take effect exactly once',
-    'raft-linearizable': 'Clients got answers that contradict each other',
+    'raft-reads-are-fresh': 'A client read a stale value',
+    'raft-exactly-once': 'A write was not applied exactly once',
+    'raft-linearizable': 'Responses were not linearizable',
   },
   holds: {
     title: 'New leader',
     button: 'Crash the leader',
     inputs: ['0s crash $leader'],
     figure: {
-      says: 'answers under the next leader',
+      says: 'responses under the next leader',
       metric: 'c*.answered',
       stat: 'count',
       fromSec: 0.3,
@@ -28,7 +28,7 @@ export const lesson: ProtocolLesson = {
     words: {
       trouble: 'leader crashes',
       during:
-        '{$leader} led, and has crashed. A server whose timer runs out asks for votes, and needs three of five.',
+        'The leader {$leader} has crashed. A follower that times out requests votes, and needs three of five.',
       outcome:
         '{$leader} crashed. Each election begins a new term, and with three votes of five a new leader was elected.',
     },
@@ -37,29 +37,29 @@ export const lesson: ProtocolLesson = {
     title: 'No majority',
     button: 'Crash three of five',
     inputs: ['0s crash $leader', '0s crash $1', '0s crash $2'],
-    figure: { says: 'answers', metric: 'c*.answered', stat: 'count', fromSec: 0.3, toSec: 3 },
+    figure: { says: 'responses', metric: 'c*.answered', stat: 'count', fromSec: 0.3, toSec: 3 },
     words: {
       before: 'with one crash',
       trouble: 'three of five crash',
       during: 'Three of five servers have crashed. The other two try to elect a leader, which needs three.',
       outcome:
-        'Two of five are no majority, so nobody can lead. Clients wait, but nobody gets a wrong answer.',
+        'Two of five are not a quorum, so there is no leader. Clients wait, but none gets a wrong result.',
     },
   },
   rule: {
     title: 'Two leaders',
-    button: 'Let two of five decide, and split',
+    button: 'Partition, with a quorum of two',
     inputs: ['0s partition $leader,$1,c1 | $2,$3,$4,c2', '0s do c1 write'],
     knobs: { 'servers.halfIsEnough': true },
     atPress: true,
-    figure: { says: 'promise broken', metric: 'raft-state-machine-safety', stat: 'broken', toSec: 3 },
+    figure: { says: 'invariant violated', metric: 'raft-state-machine-safety', stat: 'broken', toSec: 3 },
     words: {
       breaks: 'raft-state-machine-safety',
       before: 'with a majority',
-      trouble: 'split; two votes are enough',
-      during: 'The network is split, and now two of five votes count as enough. Each side may have a leader.',
+      trouble: 'partition; a quorum of two',
+      during: 'The network is partitioned, and two of five votes now count as a quorum. Each side may have a leader.',
       outcome:
-        'Now two of five may decide, so each side has its own leader. They tell their clients different things.',
+        'With a quorum of two, each side has its own leader: split brain. Their clients get conflicting results.',
     },
   },
 };

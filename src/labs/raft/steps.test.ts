@@ -14,7 +14,7 @@ function election(seed: number, atSec: number) {
   if (!leader) return null;
   const { input } = session.act({ action: 'crash', target: leader.id, args: [] });
   session.advance(input.atUs);
-  const steps = pressNext(session, 200, (step) => saysOf(step).includes('It leads term')).map(saysOf);
+  const steps = pressNext(session, 200, (step) => saysOf(step).includes('It is leader of term')).map(saysOf);
   return { session, steps, atUs: input.atUs };
 }
 

@@ -6,10 +6,10 @@ export const guide: Guide = {
   stops: [
     {
       atSec: 0.1,
-      caption: 'Five servers must agree on every write. Nobody leads yet.',
+      caption: 'Five servers must agree on every write. There is no leader yet.',
       pace: 0.05,
       notes:
-        'One server can lose your data, so we keep five copies. Now somebody has to decide the order of the writes. Point at the arcs. Each is a timer of random length, the election timeout. Watch what happens when one runs out.',
+        'One server can lose your data, so we keep five replicas. Now somebody has to decide the order of the writes. Point at the arcs. Each is a timer of random length, the election timeout. Watch what happens when one expires.',
       shows: [
         { node: 's1', mode: 'follower' },
         { node: 's2', mode: 'follower' },
@@ -20,11 +20,11 @@ export const guide: Guide = {
     },
     {
       atSec: 0.4,
-      caption: 'The timers of s3 and s5 ran out. Both ask for votes.',
+      caption: 'The election timeouts of s3 and s5 expired. Both request votes.',
       step: true,
       pace: 0.005,
       notes:
-        'A server that asks for votes is a candidate. Elections are numbered, and the number is called the term. Each server has one vote per term, and a candidate votes for itself. To win it needs a majority: three of five. The letter is the next message: press N to deliver it.',
+        'A server that requests votes is a candidate. Elections are numbered, and the number is called the term. Each server has one vote per term, and a candidate votes for itself. To win it needs a majority: three of five. The envelope is the next message: press N to deliver it.',
       shows: [
         { node: 's3', mode: 'candidate' },
         { node: 's5', mode: 'candidate' },
@@ -32,11 +32,11 @@ export const guide: Guide = {
     },
     {
       atSec: 0.4212,
-      caption: 's1 has given its vote to s5. So it will refuse this request from s3.',
+      caption: 's1 has given its vote to s5. So it will reject this request from s3.',
       step: true,
       pace: 0.01,
       notes:
-        'Read the column of votes. Each server voted for the candidate whose request came first. A server saves its vote on disk before it answers, so not even a restart gives it a second one.',
+        'Read the column of votes. Each server voted for the candidate whose request came first. A server saves its vote on disk before it responds, so not even a restart gives it a second one.',
       shows: [
         { node: 's1', mode: 'follower' },
         { node: 's3', mode: 'candidate' },
@@ -47,7 +47,7 @@ export const guide: Guide = {
       caption: 'Each candidate needs one more vote. The last one is on its way to s5.',
       step: true,
       pace: 0.05,
-      notes: 'A candidate counts only the answers that have arrived. Press N to deliver the deciding vote.',
+      notes: 'A candidate counts only the responses that have arrived. Press N to deliver the deciding vote.',
       shows: [
         { node: 's3', mode: 'candidate' },
         { node: 's5', mode: 'candidate' },
@@ -66,11 +66,11 @@ export const guide: Guide = {
     },
     {
       atSec: 1.6,
-      caption: 'The leader copies each write. It is committed once a majority has it.',
+      caption: 'The leader replicates each write. It is committed once a majority has it.',
       look: { views: ['log-grid'] },
       pace: 0.05,
       notes:
-        'Each row is the log of one server: its list of writes, in order. The leader appends a write and sends it to all. It answers the client when three servers have stored it. Committed means that this write will never be lost.',
+        'Each row is the log of one server: its list of writes, in order. The leader appends a write and sends it to all. It responds to the client when three servers have stored it. Committed means that this write will never be lost.',
       shows: [{ metric: 's5.commitIndex', stat: 'now', atLeast: 2 }],
     },
     {
@@ -107,7 +107,7 @@ export const guide: Guide = {
     },
     {
       atSec: 2.5,
-      caption: 's3 timed out first and won. It leads term 2.',
+      caption: 's3 timed out first and won. It is the leader of term 2.',
       look: { nodes: ['s3'] },
       pace: 0.5,
       task: { says: 'Crash s2 as well.', does: 'crash s2' },
@@ -138,7 +138,7 @@ export const guide: Guide = {
       caption: 's1 and s4 are healthy, and they can talk to each other.',
       pace: 0.5,
       question: {
-        asks: 'Who leads next?',
+        asks: 'Who is the next leader?',
         answers: [
           { text: 's1', node: 's1', when: [{ node: 's1', mode: 'leader' }] },
           { text: 's4', node: 's4', when: [{ node: 's4', mode: 'leader' }] },
@@ -160,7 +160,7 @@ export const guide: Guide = {
     },
     {
       atSec: 9,
-      caption: 'No majority, no leader. Raft stops rather than risk a wrong answer.',
+      caption: 'No majority, no leader. Raft stops rather than risk a wrong result.',
       task: { says: 'Restart s3.', does: 'restart s3' },
       notes:
         'Election follows election, and nobody gets a third vote. For all these two know, the other three are alive behind a broken switch and still accept writes. Waiting is the only safe choice.',
@@ -174,7 +174,7 @@ export const guide: Guide = {
       atSec: 11,
       caption: 'The majority is back. No committed write was lost.',
       notes:
-        's3 read its term, its vote and its log from its disk. The next election had a winner, and clients get answers again. Crashes are the easy case. Next we break the network.',
+        's3 read its term, its vote and its log from its disk. The next election had a winner, and requests succeed again. Crashes are the easy case. Next we break the network.',
       shows: [
         { node: 's1', mode: 'leader' },
         { metric: 'requests.completed', stat: 'count', fromSec: 9, atLeast: 1 },
@@ -184,18 +184,19 @@ export const guide: Guide = {
     {
       run: {},
       atSec: 2,
-      caption: 'We start again. This time the network splits.',
-      task: { says: 'Cut s4, s5 and client c1 off from the rest.', does: 'partition s4,s5,c1 | s1,s2,s3,c2' },
+      caption: 'We start again. This time the network is partitioned.',
+      task: { says: 'Partition s4, s5 and client c1 from the rest.', does: 'partition s4,s5,c1 | s1,s2,s3,c2' },
       notes:
-        'This is a partition: every server runs, but no message crosses the cut. The leader is on the small side, with one follower and one client.',
+        'This is a partition: every server runs, but no message crosses between the sides. The leader is on ' +
+'the minority side, with one follower and one client.',
       shows: [{ node: 's5', mode: 'leader' }],
     },
     {
       atSec: 3,
-      caption: 's5 and s1 both believe that they lead.',
+      caption: 's5 and s1 both believe that they are leader.',
       look: { nodes: ['s5', 's1'] },
       question: {
-        asks: 'Which client gets answers?',
+        asks: 'Whose requests succeed?',
         answers: [
           {
             text: 'c1',
@@ -235,7 +236,7 @@ export const guide: Guide = {
       caption: 'Only s1 reaches a majority. s5 can commit nothing.',
       task: { says: 'Heal the network.', does: 'heal' },
       notes:
-        'The old leader can still append writes to its log. But it gets only two copies, so it never confirms one to its client. Believing that you lead does no harm. Only a majority can decide.',
+        'The old leader can still append writes to its log. But they reach only two replicas, so it never acknowledges one to its client. A stale leader is safe. Only a majority can decide.',
       shows: [
         { metric: 'c1.answered', stat: 'count', fromSec: 3, atMost: 0 },
         { metric: 'c2.answered', stat: 'count', fromSec: 3, atLeast: 1 },
@@ -246,7 +247,7 @@ export const guide: Guide = {
       caption: 's5 saw a higher term and stepped down. It takes the log of s1.',
       look: { views: ['log-grid'] },
       notes:
-        'Every message carries a term, and the higher term wins. The new leader overwrites whatever s5 had not committed. No client was told that those writes were done, so no promise is broken.',
+        'Every message carries a term, and the higher term wins. The new leader overwrites whatever s5 had not committed. No client was told that those writes were done, so no invariant is violated.',
       shows: [
         { node: 's5', mode: 'follower' },
         { node: 's1', mode: 'leader' },
@@ -257,7 +258,7 @@ export const guide: Guide = {
     {
       run: { inputs: ['1s crash s3', '4s crash s5', '4.05s restart s3', '4.1s do s3 forceTimeout'] },
       atSec: 4.11,
-      caption: 'A new run: s3 missed many writes. The leader dies, and s3 asks for votes first.',
+      caption: 'A new run: s3 missed many writes. The leader dies, and s3 requests votes first.',
       step: true,
       question: {
         asks: 'Does s3 become leader?',
@@ -279,7 +280,7 @@ export const guide: Guide = {
       atSec: 5,
       caption: 's4 won. Nobody votes for a log that is behind their own.',
       notes:
-        'This is the heart of Raft. A committed write is on a majority. A winner needs votes from a majority. Any two majorities share a server, and that server refuses a candidate that lacks the write.',
+        'This is the heart of Raft. A committed write is on a majority. A winner needs votes from a majority. Any two majorities share a server, and that server rejects a candidate that lacks the write.',
       shows: [
         { node: 's4', mode: 'leader' },
         { promise: 'raft-leader-completeness', held: true },
@@ -296,7 +297,7 @@ export const guide: Guide = {
         ],
       },
       atSec: 2.5,
-      caption: 'A last run: all timers end together. Each server votes for itself.',
+      caption: 'A last run: all timers expire together. Each server votes for itself.',
       notes:
         'We forced this bad luck. It is called a split vote: four candidates with one vote each. With a fixed timeout it could repeat for ever.',
       shows: [
@@ -310,7 +311,7 @@ export const guide: Guide = {
       atSec: 3.3,
       caption: 'Random timers break the tie. Majorities keep the data safe.',
       notes:
-        'Each server drew a new timeout, and s1 was first. Sum up: one leader per term, a majority for each write, and no vote for an outdated log. The price is a round trip for every write, and no service without a majority.',
+        'Each server drew a new timeout, and s1 was first. Sum up: one leader per term, a majority for each write, and no vote for an outdated log. The trade-off is a round trip for every write, and no service without a majority.',
       shows: [
         { node: 's1', mode: 'leader' },
         { promise: 'raft-committed-survives', held: true },

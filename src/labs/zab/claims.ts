@@ -23,7 +23,7 @@ function applied(run: RunView, server: string): number {
 function breaks(invariantId: string, broken: string, kept: string): Claim {
   return (run, other) => {
     const [own, beside] = [run, other].map((view) => (view.held(invariantId) ? kept : broken));
-    return { held: own === broken && isSafe(other), says: `${own}; in the run beside, ${beside}.` };
+    return { held: own === broken && isSafe(other), says: `${own}; in the comparison run, ${beside}.` };
   };
 }
 
@@ -50,14 +50,14 @@ export const claims: Claims = {
     const [told, dropped] = [run.count('requests.completed'), run.count('s5.truncated')];
     return {
       held: run.count('s1.leaders') === 1 && having === 5 && told === 0 && dropped === 1 && isSafe(run),
-      says: `${having} servers applied the first change, ${told} clients were told, and s5 dropped ${dropped} change.`,
+      says: `${having} servers applied the first transaction, ${told} clients were told, and s5 dropped ${dropped} transaction.`,
     };
   },
   'b-without-a': (run) => {
     const [dropped, kept, leaders] = [run.count('s3.truncated'), applied(run, 's3'), sum(run, 'leaders')];
     return {
       held: dropped === 2 && kept === 1 && leaders === 3 && isSafe(run),
-      says: `after ${leaders} leaders, s3 has dropped ${dropped} changes and applied ${kept}.`,
+      says: `after ${leaders} leaders, s3 has dropped ${dropped} transactions and applied ${kept}.`,
     };
   },
   snapshot: (run, other) => {
@@ -65,14 +65,14 @@ export const claims: Claims = {
     const caughtUp = [run, other].every((view) => applied(view, 's5') - applied(view, 's3') < 3);
     return {
       held: own === 1 && beside === 0 && sum(other, 'differencesSent', 4) === 1 && caughtUp && isSafe(run),
-      says: `the leader sent ${own} snapshot, and ${beside} with 500 changes in its log.`,
+      says: `the leader sent ${own} snapshot, and ${beside} with 500 transactions in its log.`,
     };
   },
   'old-reads': (run) => {
     const [reads, old] = run.picture<Matrix>('matrix').rows.map(({ cells }) => Number(cells[0]?.text));
     return {
       held: old > 0 && isSafe(run),
-      says: `${old} of ${reads} reads of c1 missed a confirmed write, and no session went back.`,
+      says: `${old} of ${reads} reads of c1 missed an acknowledged write, and no session went back.`,
     };
   },
   'counter-full': (run, other) => {
@@ -80,23 +80,23 @@ export const claims: Claims = {
     const changes = Math.max(...SERVERS.map((id) => applied(run, id)));
     return {
       held: own > 1 && changes >= 15 * (own - 1) && changes <= 15 * own && beside === 1 && isSafe(run),
-      says: `${changes} changes took ${own} epochs; with 32 bits there was ${beside}.`,
+      says: `${changes} transactions took ${own} epochs; with 32 bits there was ${beside}.`,
     };
   },
   'acks-early': breaks(
     'zab-committed-survives',
-    'a committed change was lost',
-    'no committed change was lost',
+    'a committed transaction was lost',
+    'no committed transaction was lost',
   ),
   'epoch-first': breaks(
     'zab-committed-survives',
-    'a committed change was lost',
-    'no committed change was lost',
+    'a committed transaction was lost',
+    'no committed transaction was lost',
   ),
   'ignores-gaps': breaks(
     'zab-primary-order',
-    's1 applied a change without the one before',
-    'no change was left out',
+    's1 applied a transaction without the one before',
+    'no transaction was left out',
   ),
   'moves-on': breaks('zab-sessions-go-forward', 'c2 went back in time', 'no session went back'),
 };

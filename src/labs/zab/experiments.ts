@@ -23,7 +23,7 @@ const usual: Experiment[] = [
     id: 'leader-crashes',
     title: 'The leader crashes',
     expect:
-      'The followers notice after a second of silence, and a new leader takes writes within two seconds of the crash. With ZooKeeper’s tick of 2 s the silence alone lasts 10 s.',
+      'The followers notice after a second of silence, and a new leader accepts writes within two seconds of the crash. With ZooKeeper’s tick of 2 s the silence alone lasts 10 s.',
     inputs: ['2.5s crash s5'],
     beside: { title: 'tick of 2 s', knobs: { 'servers.tickMs': 2000 } },
     pace: 1,
@@ -32,7 +32,7 @@ const usual: Experiment[] = [
   },
   {
     id: 'price-of-a-write',
-    title: 'The price of a write',
+    title: 'The cost of a write',
     expect:
       'A write takes two message delays at the leader (80 ms) and four at a follower (160 ms). It costs 12 messages: a proposal, an acknowledgement and a commit for each follower.',
     knobs: { ...BY_HAND, 'servers.diskMs': 0 },
@@ -43,7 +43,7 @@ const usual: Experiment[] = [
   },
   {
     id: 'in-flight',
-    title: 'A crash with open proposals',
+    title: 'A crash with proposals in flight',
     expect:
       'Only s1 got the first proposal, and nobody the second. s1 wins the election and commits the first, although no client was told. The old leader drops the second when it returns.',
     knobs: IN_FLIGHT.knobs,
@@ -56,7 +56,7 @@ const usual: Experiment[] = [
     id: 'b-without-a',
     title: 'Never B without A',
     expect:
-      'The leader s3 is cut off and logs A and then B. The others commit C in the place of A. Under a third leader s3 drops both A and B, where Multi-Paxos applies B.',
+      'The leader s3 is isolated and logs A and then B. The others commit C in the place of A. Under a third leader s3 drops both A and B, where Multi-Paxos applies B.',
     ...bWithoutA(4),
     pace: 0.7,
     untilSec: 6,
@@ -66,19 +66,19 @@ const usual: Experiment[] = [
     id: 'snapshot',
     title: 'Catch up by snapshot',
     expect:
-      'With only three changes kept in the log, s3 needs a snapshot after its restart. With 500 it gets just the changes that it lacks.',
+      'With only three transactions kept in the log, s3 needs a snapshot after its restart. With 500 it gets just the transactions that it lacks.',
     knobs: { 'servers.keptChanges': 3, 'clients.writeRatio': 1 },
     inputs: ['1s..4s crash s3'],
-    beside: { title: '500 changes', knobs: { 'servers.keptChanges': 500 } },
+    beside: { title: '500 transactions', knobs: { 'servers.keptChanges': 500 } },
     pace: 0.5,
     untilSec: 5,
     nodes: ['s3'],
   },
   {
     id: 'old-reads',
-    title: 'Old reads',
+    title: 'Stale reads',
     expect:
-      'Messages from the leader reach s1 half a second late, so c1 reads values that were overwritten. That breaks no promise of Zab.',
+      'Messages from the leader reach s1 half a second late, so c1 reads values that were overwritten. That violates no invariant of Zab.',
     knobs: { 'c1.writeRatio': 0, 'c2.writeRatio': 1 },
     inputs: ['1s latency s5->s1 500ms'],
     pace: 0.5,
@@ -87,9 +87,9 @@ const usual: Experiment[] = [
   },
   {
     id: 'counter-full',
-    title: 'The counter is full',
+    title: 'The zxid counter overflows',
     expect:
-      'With a counter of 4 bits the leader gives up after every 15 changes, and an election follows. With 32 bits it goes on.',
+      'With a counter of 4 bits the leader steps down after every 15 transactions, and an election follows. With 32 bits it stays leader.',
     knobs: { 'servers.counterBits': 4, 'clients.writeRatio': 1 },
     beside: { title: '32 bits', knobs: { 'servers.counterBits': 32 } },
     pace: 0.5,
@@ -100,9 +100,10 @@ const usual: Experiment[] = [
 const brokenRules: Experiment[] = [
   {
     id: 'acks-early',
-    title: 'Wrong on purpose: acknowledge the leader early',
+    title: 'Deliberate bug: acknowledge the leader early',
     expect:
-      'Server s2 acknowledges a log that is not on its slow disk yet, so s3 commits a change that only s3 has. Both crash, and the change is lost. By the rule it would not have been committed.',
+      'Server s2 acknowledges a log that is not on its slow disk yet, so s3 commits a transaction that only ' +
+'s3 has. Both crash, and the transaction is lost. In correct Zab it would not have been committed.',
     knobs: { ...THREE_BY_HAND, 'c1.firstServer': 's3', 'servers.acksEarly': true },
     inputs: [
       // Only s3 logs the change.
@@ -122,9 +123,9 @@ const brokenRules: Experiment[] = [
   },
   {
     id: 'epoch-first',
-    title: 'Wrong on purpose: write the epoch first',
+    title: 'Deliberate bug: write the epoch first',
     expect:
-      'Server s1 crashes with the new epoch on its disk, but without the log. Its epoch wins the next election, and a committed change is lost. With the log written first the change survives.',
+      'Server s1 crashes with the new epoch on its disk, but without the log. Its epoch wins the next election, and a committed transaction is lost. With the log written first the transaction survives.',
     knobs: { ...THREE_BY_HAND, 'servers.writesEpochFirst': true },
     inputs: [
       // s2 and s3 commit a change.
@@ -144,9 +145,9 @@ const brokenRules: Experiment[] = [
   },
   {
     id: 'ignores-gaps',
-    title: 'Wrong on purpose: ignore gaps',
+    title: 'Deliberate bug: ignore gaps',
     expect:
-      'One proposal overtakes another on the way to s1, which keeps a hole in its log for ever. By the rule s1 closes the connection and synchronises anew.',
+      'One proposal overtakes another on the way to s1, which keeps a hole in its log for ever. In correct Zab s1 closes the connection and resynchronises.',
     knobs: {
       'c1.sessions': 0,
       'c2.sessions': 8,
@@ -155,18 +156,18 @@ const brokenRules: Experiment[] = [
       'servers.ignoresGaps': true,
     },
     inputs: ['1s..1.6s reorder s5->s1 50%'],
-    beside: { title: 'look for gaps', knobs: { 'servers.ignoresGaps': false } },
+    beside: { title: 'check for gaps', knobs: { 'servers.ignoresGaps': false } },
     untilSec: 3,
     nodes: ['s1'],
   },
   {
     id: 'moves-on',
-    title: 'Wrong on purpose: serve every client',
+    title: 'Deliberate bug: serve every client',
     expect:
-      'Client c2 loses the leader and moves to s1, which is two seconds behind: it reads an older state than before. By the rule s1 refuses c2, which moves on.',
+      'Client c2 loses the leader and moves to s1, which is two seconds behind: it reads an older state than before. In correct Zab s1 rejects c2, which moves on.',
     knobs: { 'clients.sessions': 0, 'servers.silentTicks': 25, 'servers.ignoresSeen': true },
     inputs: ['1s latency s5->s1 2s', '1.1s do c2 write', '1.4s cut c2<->s5', '1.4s do c2 read'],
-    beside: { title: 'refuse it', knobs: { 'servers.ignoresSeen': false } },
+    beside: { title: 'reject it', knobs: { 'servers.ignoresSeen': false } },
     pace: 0.4,
     untilSec: 3,
     nodes: ['s1', 'c2'],

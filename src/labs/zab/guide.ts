@@ -7,22 +7,22 @@ export const guide: Guide = {
   stops: [
     {
       atSec: 10,
-      caption: 'Five servers keep the same log of changes. All writes go through s5, the leader.',
-      text: 'A change is committed once a majority has stored it. Any server answers reads.',
+      caption: 'Five servers keep one transaction log. All writes go through s5, the leader.',
+      text: 'A transaction (txn) is committed once a majority has stored it. Any server serves reads.',
       task: { says: 'Crash the leader, s5.', does: 'crash s5' },
       shows: [{ node: 's5', mode: 'leader' }],
     },
     {
       atSec: 11.04,
       step: true,
-      caption: 'The followers notice the silence, and each votes for itself.',
+      caption: 'The followers time out, and each votes for itself.',
       text: 'Deliver each message, and see why they change their votes.',
       shows: [{ node: 's4', mode: 'looking' }],
     },
     {
       atSec: 12,
-      caption: 'They have elected s4. It leads epoch 2.',
-      text: 'An epoch is the time of one leader. The newest log wins the election; among equal logs, the highest server number.',
+      caption: 'They have elected s4. It is the leader of epoch 2.',
+      text: 'An epoch is the term of one leader. The newest log wins the election; among equal logs, the highest server id.',
       look: { nodes: ['s4'] },
       shows: [
         { node: 's4', mode: 'leader' },
@@ -32,12 +32,12 @@ export const guide: Guide = {
     {
       run: IN_FLIGHT,
       atSec: 1.2,
-      caption: 'We start again, on bad links. s5 has two open changes, and only s1 got the first.',
-      text: 'Each row is the log of a server. 1.2 means epoch 1, change 2. Neither change is committed.',
+      caption: 'We start again, on bad links. s5 has two proposals in flight; only s1 got the first.',
+      text: 'Each row is the log of a server. 1.2 is a zxid: epoch 1, transaction 2. Neither transaction is committed.',
       look: { views: ['log-grid'] },
       task: { says: 'Crash the leader, s5.', does: 'crash s5' },
       question: {
-        asks: 'What becomes of change 1.1?',
+        asks: 'What becomes of transaction 1.1?',
         answers: [
           { text: 'It is dropped', when: [{ metric: 's1.truncated', stat: 'count', atLeast: 1 }] },
           { text: 'It is committed', when: [{ metric: 's2.delivered', stat: 'now', atLeast: 1 }] },
@@ -48,7 +48,7 @@ export const guide: Guide = {
     {
       atSec: 2.9,
       caption: 's1 had the newest log and won. Its whole log is now committed.',
-      text: 'A new leader gives its log to a majority before it takes a write. The client of this change never got an answer.',
+      text: 'A new leader syncs its log to a majority before it accepts a write. The client of this transaction never got a response.',
       look: { views: ['log-grid'], nodes: ['s1'] },
       task: { says: 'Restart the old leader, s5.', does: 'restart s5' },
       shows: [
@@ -59,8 +59,8 @@ export const guide: Guide = {
     },
     {
       atSec: 3.8,
-      caption: 's5 follows s1 now. It has dropped the change that the new leader did not have.',
-      text: 'So a write without an answer may have happened, or not. The client must ask again.',
+      caption: 's5 follows s1 now. It has dropped the transaction that the new leader lacked.',
+      text: 'So a write that timed out may or may not have been applied. The client must retry.',
       look: { views: ['log-grid'], nodes: ['s5'] },
       shows: [
         { node: 's5', mode: 'follower' },

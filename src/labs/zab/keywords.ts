@@ -12,6 +12,8 @@ export const words: LabWords = {
     'primary-backup',
     'stale read',
     'session',
+    'transaction log',
+    'sync limit',
   ],
   products: ['zookeeper', 'curator', 'clickhouse keeper', 'hbase', 'hadoop', 'kafka'],
   symptoms: [

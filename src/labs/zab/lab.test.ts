@@ -175,12 +175,12 @@ describe('broken rules', () => {
       type: 'read',
       body: { value: 1 },
     });
-    expect(brokenIn(session)).toEqual(['The committed change 1.1 is lost: s2 leads epoch 3 without it.']);
+    expect(brokenIn(session)).toEqual(['The committed txn 1.1 is lost: s2 is leader of epoch 3 without it.']);
   });
 
   it('[ZAB10] an epoch without its history wins the election', () => {
     expect(brokenIn(runOf('epoch-first'))).toContain(
-      'The committed change 1.1 is lost: s1 leads epoch 3 without it.',
+      'The committed txn 1.1 is lost: s1 is leader of epoch 3 without it.',
     );
     expect(logsOf(runOf('epoch-first', undefined, { 'servers.writesEpochFirst': false })).s1).toBe('1.1 3.1');
   });
@@ -209,8 +209,8 @@ it('the line names each phase after the crash of the leader', () => {
   });
   expect(lines).toEqual([
     's5 crashed. No write is committed without the leader. Its followers notice only after 1 s of silence.',
-    's5 crashed. The others elect a new leader, and answer no client meanwhile.',
-    's5 crashed. s4 is elected, but takes no write until a majority has its log.',
-    's5 crashed. s4 leads after 1.5 s. No request was lost.',
+    's5 crashed. The others elect a new leader, and serve no client meanwhile.',
+    's5 crashed. s4 is elected, but accepts no write until a majority has its log.',
+    's5 crashed. s4 is the leader after 1.5 s. No request was lost.',
   ]);
 });

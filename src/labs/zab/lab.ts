@@ -41,7 +41,7 @@ const knobs: readonly LabKnob[] = [
   { target: 'clients.giveUpAfterMs', section: 'Clients', range: [0, 60_000] },
   ...['acksEarly', 'writesEpochFirst', 'ignoresGaps', 'ignoresSeen'].map((param) => ({
     target: `servers.${param}`,
-    section: 'Break a rule',
+    section: 'Deliberate bugs',
   })),
 ];
 
@@ -70,7 +70,7 @@ export const lab: Lab = {
     {
       id: 'zookeeper',
       title: 'ZooKeeper’s sample settings',
-      help: 'A tick of 2 s with two pings, and 5 ticks of silence. A leader that falls silent is noticed after 10 s, a killed one at once.',
+      help: 'A tick of 2 s with two pings, and a sync limit of 5 ticks. A leader that falls silent is detected after 10 s, a killed one at once.',
       knobs: {
         'servers.tickMs': 2000,
         'servers.pingsPerTick': 2,
@@ -95,27 +95,27 @@ export const lab: Lab = {
     },
     {
       id: 'delivered',
-      title: 'Applied changes',
-      unit: 'changes',
-      help: 'How many committed changes each server has applied. A server below the others answers reads with old values.',
+      title: 'Applied transactions',
+      unit: 'transactions',
+      help: 'How many committed transactions each server has applied. A server below the others serves stale reads.',
       series: [{ label: '', metric: 'delivered', of: 'servers', stat: 'last' }],
     },
     {
       id: 'write-time',
-      title: 'Time of a write',
+      title: 'Write latency',
       unit: 'ms',
-      help: 'From the arrival of a write at a server to its answer: two message delays at the leader, and four at a follower.',
+      help: 'From the arrival of a write at a server to its response: two message delays at the leader, and four at a follower.',
       series: [{ label: '', metric: 'writeMs', of: 'servers', stat: 'p50' }],
     },
     {
       id: 'synchronisation',
       title: 'Synchronisation',
       unit: '',
-      help: 'Followers that got a difference or a snapshot, changes that they dropped, and connections that broke at a gap.',
+      help: 'Followers that got a diff or a snapshot, transactions that they dropped, and connections that broke at a gap.',
       series: [
         counted('differences', 'differencesSent', 'calm'),
         counted('snapshots', 'snapshotsSent', 'muted'),
-        counted('dropped changes', 'truncated', 'bad'),
+        counted('dropped txns', 'truncated', 'bad'),
         counted('gaps', 'gaps', 'warn'),
       ],
     },
@@ -128,13 +128,13 @@ export const lab: Lab = {
     {
       id: 'two-leaders',
       title: 'Two leaders',
-      help: 'Two servers lead at the same instant: one of them has not noticed that its epoch is over.',
+      help: 'Two servers are leader at the same instant: one of them has not noticed that its epoch is over.',
       when: { mode: 'leader', of: 'servers', atLeast: 2 },
     },
     {
       id: 'outage',
       title: 'An outage',
-      help: 'For two seconds no client gets an answer.',
+      help: 'For two seconds no request succeeds.',
       when: { metric: 'throughputPerSec', below: 0.5, overSec: 2 },
     },
   ],
@@ -146,7 +146,7 @@ export const lab: Lab = {
     { title: 'Broadcast', file: 'patterns/zab/broadcast.ts' },
     { title: 'Clients', file: 'patterns/zab/clients.ts' },
     { title: 'Connections', file: 'patterns/zab/connections.ts' },
-    { title: 'The machine', file: 'patterns/zab/machine.ts' },
+    { title: 'State machine', file: 'patterns/zab/machine.ts' },
     { title: 'The log', file: 'patterns/zab/history.ts' },
   ],
 };

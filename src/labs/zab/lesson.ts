@@ -18,7 +18,7 @@ export const lesson: ProtocolLesson = {
     words: {
       trouble: 'leader crashes',
       during:
-        '{$leader} led, and has crashed. The others look for the server with the newest log, which needs three of five votes.',
+        'The leader {$leader} has crashed. The others vote for the server with the newest log, which needs three of five votes.',
       outcome:
         '{$leader} crashed. Three of five are a majority, so the others elected a new leader, with the newest log.',
     },
@@ -33,7 +33,7 @@ export const lesson: ProtocolLesson = {
       trouble: 'three of five crash',
       during: 'Three of five servers have crashed. The other two try to elect a leader, which needs three.',
       outcome:
-        'Two of five are no majority, so nobody can lead. Clients wait, but nobody gets a wrong answer.',
+        'Two of five are not a quorum, so there is no leader. Clients wait, but none gets a wrong result.',
     },
   },
   rule: {
@@ -42,14 +42,14 @@ export const lesson: ProtocolLesson = {
     inputs: ['0s reorder $leader->$1 50%'],
     setting: { 'clients.sessions': 5, 'clients.writeRatio': 1, 'clients.thinkTimeMs': 100 },
     knobs: { 'servers.ignoresGaps': true },
-    figure: { says: 'promise broken', metric: 'zab-total-order', stat: 'broken' },
+    figure: { says: 'invariant violated', metric: 'zab-total-order', stat: 'broken' },
     words: {
       breaks: 'zab-total-order',
-      trouble: 'messages change order',
+      trouble: 'messages are reordered',
       before: 'with the check for gaps',
       atSec: 1,
       during:
-        'Messages from {$leader} to {$1} change their order, and {$1} no longer checks its log for gaps.',
+        'Messages from {$leader} to {$1} are reordered, and {$1} no longer checks its log for gaps.',
       outcome:
         'Without the check for gaps, {$1} skipped the entries that came late. Its log now differs from that of {$leader}.',
     },

@@ -56,7 +56,7 @@ type Event = Around<Server>;
 
 const Z = '(\\d+\\W\\d+)';
 const END = '(is empty|ends at \\S+)';
-const CHANGES = '(changes? \\S+(?: (?:and|to) \\S+)?)';
+const CHANGES = '(txns? \\S+(?: (?:and|to) \\S+)?)';
 
 const endsSo = (zxid: number, words: string): boolean =>
   words === (zxid === 0 ? 'is empty' : `ends at ${zxidText(zxid)}`);
@@ -103,13 +103,13 @@ const WORSE = '(its own|that of \\w+)';
 const ELECTION: readonly Law<Server>[] = [
   ['@ starts', looks('starts')],
   ['@ hears nothing from % and times out', looks('silence')],
-  ['@ takes % for dead', looks('silence')],
+  ['@ considers % dead', looks('silence')],
   ['@ has missed a message from %', looks('gap')],
   ['@ has lost its connection to %', looks('closed')],
-  ['@ has lost its majority, and stops leading', looks('majorityLost')],
+  ['@ has lost its majority, and steps down', looks('majorityLost')],
   ['@ has won no majority in time, and gives up', looks('tooLate')],
   ['@ meets a server that is ahead of it, and gives up', looks('newerFollower')],
-  ['@ has used all numbers of its epoch, and stops leading', looks('counterFull')],
+  ['@ has used all zxids of its epoch, and steps down', looks('counterFull')],
   [
     `It looks for a leader and votes for itself: its log ${END}`,
     ({ me, after }, end) => after.vote.leader === me && endsSo(after.end, end),
@@ -133,7 +133,7 @@ const ELECTION: readonly Law<Server>[] = [
       endsSo(event.after.vote.zxid, end) && isWorse(event, worse) && endsSo(givenUp(event).zxid, older),
   ],
   [
-    `@ changes its vote to %: the log of \\1 is as new as ${WORSE}, and a tie goes to the higher server number`,
+    `@ changes its vote to %: the log of \\1 is as new as ${WORSE}, and a tie goes to the higher server id`,
     (event, id, worse) =>
       event.after.vote.leader === id &&
       isWorse(event, worse) &&
@@ -179,7 +179,7 @@ const ELECTION: readonly Law<Server>[] = [
     '@ has heard of no better vote, and is elected',
     ({ before, after }) => before.isSettling && after.role === 'elected',
   ],
-  ['It takes no write until a majority has its log', ({ after }) => after.role === 'elected'],
+  ['It accepts no write until a majority has its log', ({ after }) => after.role === 'elected'],
 ];
 
 const TAKING_OVER: readonly Law<Server>[] = [
@@ -236,7 +236,7 @@ const TAKING_OVER: readonly Law<Server>[] = [
     ({ after }, id) => after.peers.some(({ to, phase }) => to === id && phase === 'synced'),
   ],
   [
-    '@ has # of the # copies it needs',
+    '@ has # of the # acks it needs',
     (event, has, needs) =>
       event.after.needs === +needs &&
       +has < +needs &&
@@ -251,11 +251,11 @@ const TAKING_OVER: readonly Law<Server>[] = [
     (event) => withPeers(event, ({ phase }) => phase === 'synced') >= event.after.needs,
   ],
   [
-    'It leads epoch # now, and takes writes',
+    'It is leader of epoch # now, and accepts writes',
     ({ before, after }, n) => before.role !== 'leader' && after.role === 'leader' && after.epoch === +n,
   ],
   [
-    `All changes up to ${Z} are committed`,
+    `All txns up to ${Z} are committed`,
     ({ after }, zxid) => zxidText(after.deliveredZxid) === zxid && after.deliveredZxid === after.end,
   ],
   [
@@ -277,24 +277,24 @@ const TAKING_OVER: readonly Law<Server>[] = [
 
 const BROADCAST: readonly Law<Server>[] = [
   [
-    `@ learns that change ${Z} is committed, but does not have it`,
+    `@ learns that txn ${Z} is committed, but does not have it`,
     ({ after }, text) => after.log.every(({ zxid }) => zxidText(zxid) !== text),
   ],
-  [`@ turns a client’s write into change ${Z} \\((.*)\\)`, lastIn],
+  [`@ turns a client’s write into txn ${Z} \\((.*)\\)`, lastIn],
   [
     'It logs that, and proposes it to its followers',
     ({ before, after }) => after.role === 'leader' && after.end > before.end,
   ],
   [
-    `@ logs change ${Z} \\((.*)\\), and will acknowledge it to % once it is on disk`,
+    `@ logs txn ${Z} \\((.*)\\), and will acknowledge it to % once it is on disk`,
     (event, zxid, text, id) => lastIn(event, zxid, text) && event.after.leader === id,
   ],
   [
-    `% acknowledges change ${Z}`,
+    `% acknowledges txn ${Z}`,
     (event, id, zxid) => event.message?.from === id && zxidText(zxidIn(event)) === zxid,
   ],
   [
-    `@ commits change ${Z}: it is on # disks, a majority, at (.*)`,
+    `@ commits txn ${Z}: it is on # disks, a majority, at (.*)`,
     (event, text, n, ids) => {
       const { before, after } = event;
       const zxid = after.log.find((change) => zxidText(change.zxid) === text)?.zxid ?? NaN;
@@ -308,7 +308,7 @@ const BROADCAST: readonly Law<Server>[] = [
     },
   ],
   [
-    `@ learns that change ${Z} is committed, and applies it`,
+    `@ learns that txn ${Z} is committed, and applies it`,
     ({ after }, zxid) => zxidText(after.deliveredZxid) === zxid,
   ],
 ];
@@ -355,15 +355,15 @@ it('every step is true to the state, in random schedules and with broken rules',
 it.each([1, 2, 3, 4, 5])(
   'from the crash of the leader to the next one are at most 25 presses: seed %i',
   (seed) => {
-    const texts = stepsAfter(lab, seed, 'leader', 'crash', 25, /It leads epoch/);
+    const texts = stepsAfter(lab, seed, 'leader', 'crash', 25, /It is leader of epoch/);
     expect(texts.join('\n')).toMatch(
-      /^s\d hears nothing from[^]*changes its vote[^]*accepts epoch 2[^]*takes over the log[^]*It leads epoch 2/,
+      /^s\d hears nothing from[^]*changes its vote[^]*accepts epoch 2[^]*takes over the log[^]*It is leader of epoch 2/,
     );
   },
 );
 
 it('one change takes at most 10 presses', () => {
   expect(baselineSteps(lab, 10, /commits/).join('\n')).toMatch(
-    /^s5 turns[^]*logs[^]*2 of the 3 copies[^]*s5 commits/,
+    /^s5 turns[^]*logs[^]*2 of the 3 acks[^]*s5 commits/,
   );
 });

@@ -240,13 +240,13 @@ export function inspectLease({ lease }: Leasing, clockUs: number) {
 export const leaseHolder = {
   ...timeout(POLICIES, 'lockTimeoutMs'),
   metrics: {
-    holding: gauge('', '1 while the node believes that it has the lease', 'neither', 'memory'),
-    leasesGot: counter('times', 'times the node got the lease'),
+    holding: gauge('', '1 while the node believes that it holds the lease', 'neither', 'memory'),
+    leasesGot: counter('times', 'times the node acquired the lease'),
     leasesRenewed: counter('times', 'renewals of the lease'),
-    leasesLost: counter('times', 'leases that ended before the work was done', 'less'),
+    leasesLost: counter('times', 'leases that expired before the work was done', 'less'),
   },
   events: {
-    [ASK]: 'it is time for {me} to ask for the lease',
+    [ASK]: 'it is time for {me} to request the lease',
     [END]: 'the time for which {me} trusts its lease is over',
   },
 };

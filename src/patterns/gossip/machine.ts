@@ -39,7 +39,7 @@ export const machine = setup({
     },
     suspected: {
       meta: { title: 'Suspected' },
-      description: 'It missed a probe, and has some time to refute that. It still gets probes and requests.',
+      description: 'It failed a probe, and has some time to refute that. It still gets probes and requests.',
       on: {
         timeIsUp: 'dead',
         heardAlive: { guard: 'isNewer', target: 'alive' },

@@ -26,13 +26,13 @@ export const machine = setup({
   initial: 'without',
   states: {
     without: {
-      meta: { title: 'Without' },
-      description: 'It has no lease and asks for none.',
+      meta: { title: 'No lease' },
+      description: 'It has no lease and requests none.',
       on: { ask: 'asking' },
     },
     asking: {
-      meta: { title: 'Asking' },
-      description: 'It asks for the lease, again and again until it gets it.',
+      meta: { title: 'Acquiring' },
+      description: 'It requests the lease, and retries until it gets it.',
       on: {
         answered: [{ guard: 'agreedInTime', target: 'holding' }, { target: 'asking' }],
         letGo: 'without',
@@ -40,7 +40,7 @@ export const machine = setup({
     },
     holding: {
       meta: { title: 'Holding' },
-      description: 'It trusts the lease until a time on its own clock; each renewal moves that on.',
+      description: 'It trusts the lease until a time on its own clock; each renewal extends that.',
       on: {
         answered: [
           { guard: 'agreedInTime', target: 'holding' },

@@ -19,7 +19,7 @@ export const machine = setup({
   initial: 'stopped',
   states: {
     stopped: {
-      meta: { title: 'No member' },
+      meta: { title: 'Non-member' },
       description: 'Came later, or came back without its disk. It must neither promise nor vote.',
       on: { starts: { guard: 'isMember', target: 'follower' } },
     },
@@ -31,7 +31,7 @@ export const machine = setup({
     },
     candidate: {
       meta: { title: 'Candidate' },
-      description: 'Phase 1: asks all servers to promise its ballot, and to report their votes.',
+      description: 'Phase 1: sends prepare, which asks all servers to promise its ballot and report their votes.',
       on: {
         promiseArrives: { guard: 'hasQuorum', target: 'leader' },
         patienceEnds: 'candidate',
@@ -40,7 +40,7 @@ export const machine = setup({
     },
     leader: {
       meta: { title: 'Leader' },
-      description: 'Phase 2: proposes one value for each slot, and counts the votes.',
+      description: 'Phase 2: sends accept with one value for each slot, and counts the votes.',
       on: { patienceEnds: 'candidate', higherBallot: 'follower' },
     },
   },

@@ -14,12 +14,12 @@ export const phases = setup({
   states: {
     empty: {
       meta: { title: 'Empty' },
-      description: 'The primary has proposed no request for this number.',
+      description: 'The primary has proposed no request for this sequence number.',
       on: { prePrepare: 'proposed' },
     },
     proposed: {
-      meta: { title: 'Proposed' },
-      description: 'The replica has signed one request for this number. It signs no other in this view.',
+      meta: { title: 'Pre-prepared' },
+      description: 'The replica has signed one request for this sequence number. It signs no other in this view.',
       on: { prepares: { guard: 'hasQuorum', target: 'prepared' } },
     },
     prepared: {
@@ -49,7 +49,7 @@ export const roles = setup({
   initial: 'stopped',
   states: {
     stopped: {
-      meta: { title: 'No member' },
+      meta: { title: 'Non-member' },
       description: 'Came later, or came back without its disk. It signs nothing.',
       on: { starts: toRole, startsInChange: 'changing' },
     },
@@ -65,7 +65,7 @@ export const roles = setup({
     },
     primary: {
       meta: { title: 'Primary' },
-      description: 'Gives each request the next number.',
+      description: 'Gives each request the next sequence number.',
       on: inAnyView,
     },
   },

@@ -36,7 +36,7 @@ export const machine = setup({
     stopped: {
       meta: { title: 'Stopped' },
       description:
-        'Not running, or no member of the cluster: never stands for election until a leader calls.',
+        'Not running, or not a member of the cluster: starts no election until a leader contacts it.',
       on: {
         starts: { guard: 'isMember', target: 'follower' },
         leaderCalls: 'follower',
@@ -44,7 +44,7 @@ export const machine = setup({
     },
     follower: {
       meta: { title: 'Follower' },
-      description: 'Takes entries from a leader and votes. Hearing from none for too long, it stands itself.',
+      description: 'Accepts entries from a leader, and votes. When its election timeout expires, it becomes a candidate.',
       on: {
         electionTimeout: onElectionTimeout,
         timeoutNow: { guard: 'isMember', target: 'candidate' },
@@ -66,7 +66,7 @@ export const machine = setup({
     },
     candidate: {
       meta: { title: 'Candidate' },
-      description: 'Has begun a new term and asks the others for their votes.',
+      description: 'Has begun a new term and requests votes from the others.',
       on: {
         electionTimeout: onElectionTimeout,
         voteArrives: { guard: 'hasMajority', target: 'leader' },
@@ -77,7 +77,7 @@ export const machine = setup({
     },
     leader: {
       meta: { title: 'Leader' },
-      description: 'The only one of its term: it orders all entries and copies them to the others.',
+      description: 'The only one of its term: it orders all entries and replicates them to the others.',
       on: {
         higherTerm: 'follower',
         quorumLost: 'follower',
@@ -96,7 +96,7 @@ export const compiled = compileMachine(machine, {
     'starts isMember': 'starts as a member',
     electionTimeout: 'times out',
     'electionTimeout asksFirst': 'times out, with pre-vote',
-    'electionTimeout isNoMember': 'times out as no member',
+    'electionTimeout isNoMember': 'times out as non-member',
     'voteArrives hasMajority': 'gets a majority of votes',
     'preCandidate: voteArrives hasMajority': 'gets a majority of pre-votes',
     higherTerm: 'sees a higher term',

@@ -29,7 +29,7 @@ export const machine = setup({
   initial: 'outside',
   states: {
     outside: {
-      meta: { title: 'No member' },
+      meta: { title: 'Non-member' },
       description: 'Not running, or not one of the servers that the cluster was set up with.',
       on: { starts: { guard: 'isMember', target: 'looking' } },
     },
@@ -50,7 +50,7 @@ export const machine = setup({
     },
     follower: {
       meta: { title: 'Follower' },
-      description: 'Broadcast: stores proposals, answers reads, and passes writes on to the leader.',
+      description: 'Broadcast: stores proposals, serves reads, and forwards writes to the leader.',
       on: leaderIsLost,
     },
     elected: {
@@ -73,7 +73,7 @@ export const machine = setup({
     },
     leader: {
       meta: { title: 'Leader' },
-      description: 'Broadcast: turns writes into changes, and commits them in their order.',
+      description: 'Broadcast: turns writes into transactions, and commits them in their order.',
       on: { majorityLost: 'looking', newerFollower: 'looking', counterFull: 'looking' },
     },
   },
@@ -97,7 +97,7 @@ export const compiled = compileMachine(machine, {
     newerFollower: 'a follower is ahead',
     tooLate: 'times out',
     majorityLost: 'loses its majority',
-    counterFull: 'runs out of numbers',
+    counterFull: 'runs out of zxids',
   },
   options: {
     membership: ['outside'],

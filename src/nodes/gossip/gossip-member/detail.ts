@@ -81,14 +81,14 @@ function requestsTo(id: string, { recent, nowUs, secondUs }: Group): Arrow[] {
 function truthOf({ id, up, pauses }: SeenNode, hasObjected: boolean): Circle['lines'][number] {
   if (!up) return { says: `${id} has really crashed`, tone: 'fault' };
   if (pauses > 0) return { says: `${id} is alive, only paused`, tone: 'fault' };
-  return { says: hasObjected ? `${id} objects: “I am alive”` : `${id} is alive`, tone: 'good' };
+  return { says: hasObjected ? `${id} refutes: “I am alive”` : `${id} is alive`, tone: 'good' };
 }
 
 function countdownLine(id: string, members: readonly SeenNode[], seen: Group): Circle['lines'] {
   const { dueUs = 0, spanUs = 0 } = countdownOf(id, members, seen.world, seen.params) ?? {};
   const leftUs = dueUs - seen.nowUs;
   if (leftUs <= 0) return [];
-  const says = `${(leftUs / US_PER_S).toFixed(1)} s left to object; each further missed probe cuts it short`;
+  const says = `${(leftUs / US_PER_S).toFixed(1)} s left to refute; each further missed probe cuts it short`;
   return [{ left: leftUs / spanUs, says, tone: 'warns' }];
 }
 
@@ -133,18 +133,18 @@ function beliefsIn(subject: SeenNode, members: readonly SeenNode[], seen: Group)
     lines: [
       truthOf(subject, tones.includes('good')),
       ...counted('hurts', `say that ${id} is dead`),
-      ...counted('good', 'have heard its objection'),
+      ...counted('good', 'have heard its refutation'),
       ...counted('warns', up ? 'only suspect it, and wait' : 'only suspect it, and still send it requests'),
       ...counted('calm', 'have heard nothing yet'),
       ...countdownLine(id, members, seen),
       ...missed.map(({ from, tone }) => ({
         isArrow: true,
-        says: `${from} probed it, and got no answer`,
+        says: `${from} probed it, and got no ack`,
         tone,
       })),
       ...lost
         .slice(0, 1)
-        .map(({ tone }) => ({ isArrow: true, says: `a request is passed to ${id}, and fails`, tone })),
+        .map(({ tone }) => ({ isArrow: true, says: `a request is sent to ${id}, and fails`, tone })),
       ...newsLine(id, lost.length > 0 ? [] : told),
     ],
   };
@@ -161,8 +161,8 @@ function beliefs(seen: Group): Circle {
     members: members.map(({ id }) => ({ name: id, tone: 'calm' })),
     arrows: probes.map(({ from, to }) => ({ from, to, tone: 'calm' })),
     lines: [
-      { says: 'Nobody doubts anybody', tone: 'calm' },
-      { isArrow: true, says: 'a probe asks “Are you there?”, and carries news about others', tone: 'calm' },
+      { says: 'Nobody is suspected', tone: 'calm' },
+      { isArrow: true, says: 'a probe asks “Are you there?”, and carries updates on others', tone: 'calm' },
     ],
   };
 }
@@ -172,7 +172,7 @@ export const detail = defineDetail<MemberState, MemberParams>({
   head: ({ params }) => ({
     said: NO_NUMBER,
     strip: params.suspectsFirst
-      ? { is: 'on', says: ['Suspicion: a silent member gets some seconds to object', 'Suspicion'] }
+      ? { is: 'on', says: ['Suspicion: a silent member gets some seconds to refute', 'Suspicion'] }
       : { is: 'off', says: ['No suspicion: one missed probe means dead', 'No suspicion'] },
   }),
   lasting: { beliefs },

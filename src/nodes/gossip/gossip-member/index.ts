@@ -133,10 +133,10 @@ export const kind = defineNode({
     },
     flipBit: {
       title: 'Flip a bit',
-      help: 'One bit of an incarnation flips in the next accusation that this member passes on.',
+      help: 'One bit of an incarnation flips in the next suspect or dead message that this member passes on.',
       run: (ctx, state) => {
         state.flipsBit = true;
-        ctx.log('will flip a bit in its next accusation');
+        ctx.log('will flip a bit in its next suspect or dead message');
         return null;
       },
     },
@@ -155,21 +155,21 @@ export const kind = defineNode({
   steps: {
     messages: {
       serve: 'request of a client',
-      ack: 'answer to a ping',
-      pingFor: 'request to ping another member',
-      nack: 'notice of a missing answer',
-      news: 'list of news',
-      exchange: 'list of members',
-      exchangeReply: 'list of members in return',
-      rumourReply: 'answer to a rumour',
+      ack: 'ack of a ping',
+      pingFor: 'indirect probe request',
+      nack: 'nack of an indirect probe',
+      news: 'list of updates',
+      exchange: 'membership list',
+      exchangeReply: 'membership list in return',
+      rumourReply: 'response to a rumour',
     },
     events: {
-      period: '{me} begins its next round of probing',
-      message: '{me} has read a message',
-      probe: 'the time that {me} waits for the answer to a probe is over',
-      suspicion: 'the time that {me} gives a suspected member is over',
-      nack: 'the time that {me} waits for a member on behalf of another is over',
-      news: 'it is time for {me} to pass its news on',
+      period: '{me} begins its next protocol period',
+      message: '{me} has processed a message',
+      probe: 'the probe timeout of {me} expires',
+      suspicion: 'a suspicion timeout of {me} expires',
+      nack: 'an indirect probe of {me} times out',
+      news: 'it is time for {me} to gossip its updates',
       forget: 'it is time for {me} to forget a dead member',
     },
   },

@@ -4,19 +4,19 @@ import { stationMetrics } from '../../serving/station';
 export const metrics: Readonly<Record<string, MetricSpec>> = {
   ...stationMetrics,
   suspected: gauge('members', 'members that it suspects', 'less', 'memory'),
-  dead: gauge('members', 'members that it believes dead', 'less', 'memory'),
+  dead: gauge('members', 'members that it has marked dead', 'less', 'memory'),
   knowsRumour: gauge('', '1 when it has heard the rumour', 'more', 'memory'),
-  accusations: counter('probes', 'its probes that got no answer', 'less'),
-  unanswered: counter('requests', 'requests that it passed to a member that did not answer', 'less'),
+  accusations: counter('probes', 'its probes that timed out', 'less'),
+  unanswered: counter('requests', 'requests that it forwarded to a member that did not respond', 'less'),
 };
 
 export const runMetrics: Readonly<Record<string, MetricSpec>> = {
   probes: counter('probes', 'probes of all members'),
-  failedProbes: counter('probes', 'probes that got no answer, not even through helpers', 'less'),
+  failedProbes: counter('probes', 'probes that got no ack, not even indirectly', 'less'),
   gossip: counter('messages', 'gossip messages of all members', 'less'),
-  turnedSuspected: counter('entries', 'entries of lists that changed to suspected', 'less'),
-  turnedDead: counter('entries', 'entries of lists that changed to dead', 'less'),
-  turnedAlive: counter('entries', 'entries of lists that changed to alive'),
+  turnedSuspected: counter('entries', 'membership list entries that changed to suspected', 'less'),
+  turnedDead: counter('entries', 'membership list entries that changed to dead', 'less'),
+  turnedAlive: counter('entries', 'membership list entries that changed to alive'),
   refutations: counter('times', 'times a running member heard that it is suspected or dead', 'less'),
   falseDeaths: counter('times', 'times a running member was declared dead', 'less'),
   heardRumour: counter('members', 'members that heard the rumour from another', 'more'),

@@ -23,8 +23,8 @@ function whileGone(absence: DowntimeContext): string | null {
       ? `all ${all} others ${verb}`
       : `${count} of ${all} others ${verb}${count === 1 ? 's' : ''}`;
   if (dead === all) return `${of(dead, 'believe')} that it is dead, so it gets no more requests from them`;
-  if (dead > 0) return `${of(dead, 'believe')} that it is dead; the rest still pass requests to it`;
-  if (suspected === 0) return 'nobody suspects it yet, so the others still pass requests to it';
+  if (dead > 0) return `${of(dead, 'believe')} that it is dead; the rest still send requests to it`;
+  if (suspected === 0) return 'nobody suspects it yet, so the others still send requests to it';
   return `it missed a probe, and ${of(suspected, 'suspect')} it. It gets requests until they declare it dead`;
 }
 
@@ -43,9 +43,9 @@ function explains({ me, it, state, count }: FaultContext<MemberState, MemberPara
   if (!state) return null;
   const accusations = count('accusations');
   if (me === it && accusations > 0 && state.inbox.busy > 0)
-    return `{me} reads the answers to its probes too late, so it has accused others ${counted(accusations, 'time')}`;
+    return `{me} reads the acks of its probes too late, so it has suspected others ${counted(accusations, 'time')}`;
   return it === '' && count('unanswered') > 0
-    ? 'members pass requests to others that they cannot reach, until they declare those dead'
+    ? 'members forward requests to others that they cannot reach, until they declare those dead'
     : null;
 }
 
@@ -61,7 +61,7 @@ function afterAction({
   if (count('discarded') > 0)
     return { says: 'the checksum was wrong, so the receiver discarded the message', tone: 'good' };
   return count('flippedBits') === 0
-    ? { says: 'the bit flips when this member next passes on an accusation', tone: 'calm' }
+    ? { says: 'the bit flips when this member next gossips a suspicion or a death', tone: 'calm' }
     : null;
 }
 
@@ -74,6 +74,6 @@ export const narration: KindNarration<MemberState, MemberParams> = {
   impact: [
     { metric: 'dead', one: 'member counts as dead, for example', many: 'members count as dead, for example' },
     { metric: 'suspected', one: 'member is suspected', many: 'members are suspected' },
-    { metric: 'refutations', one: 'false accusation was refuted', many: 'false accusations were refuted' },
+    { metric: 'refutations', one: 'false positive was refuted', many: 'false positives were refuted' },
   ],
 };

@@ -25,7 +25,7 @@ export function summary(state: MemberState): NodeSummary {
     },
     chip: chipOf(state),
     meters: [
-      { label: 'believes dead', text: String(listed(state, 'dead').length) },
+      { label: 'marked dead', text: String(listed(state, 'dead').length) },
       { label: 'incarnation', text: String(state.durable.incarnation) },
     ],
   };
@@ -52,7 +52,7 @@ export function machines({ last, list }: MemberState): MachineView[] {
   return [
     {
       id: about,
-      title: `Standing of ${about}`,
+      title: `Status of ${about}`,
       chart: standingChart,
       mode,
       sinceUs: change?.atUs ?? 0,
@@ -66,15 +66,15 @@ const LOOKS: BoardFrame['looks'] = {
   s: { shape: 'block', tone: 'warn', says: 'suspected' },
   d: { shape: 'block', tone: 'bad', says: 'dead' },
   i: { shape: 'block', tone: 'muted', says: 'itself' },
-  p: { shape: 'dot', tone: 'calm', says: 'probe under way' },
-  x: { shape: 'cross', tone: 'bad', says: 'accuses: its own probe failed' },
+  p: { shape: 'dot', tone: 'calm', says: 'probe in flight' },
+  x: { shape: 'cross', tone: 'bad', says: 'suspects: its own probe failed' },
 };
 const RUMOUR: BoardFrame['looks'] = { r: { shape: 'block', tone: 'good', says: 'has heard the rumour' } };
 const UNKNOWN: BoardFrame['looks'] = { u: { shape: 'block', tone: 'muted', says: 'not in its list' } };
 
 function frameOf(columns: readonly string[], members: readonly Readonly<MemberState>[]): BoardFrame {
   return {
-    title: 'Who believes what',
+    title: 'Membership lists',
     note: 'A row is what one member believes about all others.',
     rowsAre: 'observer',
     columns,
@@ -83,7 +83,7 @@ function frameOf(columns: readonly string[], members: readonly Readonly<MemberSt
       ...(members.some(({ list }) => list.size < columns.length - 1) && UNKNOWN),
       ...(members.some(knowsRumour) && RUMOUR),
     },
-    counts: { letters: 'sd', title: 'doubts' },
+    counts: { letters: 'sd', title: 'suspects' },
   };
 }
 

@@ -25,8 +25,8 @@ function isDisturbed({ clips, nodes, links }: SeenWorld): boolean {
 
 export const invariant = defineInvariant<Memo>({
   id: 'all-agree',
-  title: 'A minute after the last fault all agree',
-  explain: 'When nothing has gone wrong for a minute, every list says correctly who runs and who does not.',
+  title: 'Lists converge a minute after the last fault',
+  explain: 'When nothing has gone wrong for a minute, every list says correctly which members are running.',
   on: ['input', 'node', 'mode', 'timer'],
   init: () => ({ dueUs: SETTLES_US, trail: createTrail() }),
   observe: (memo, entry, world) => {
@@ -41,8 +41,8 @@ export const invariant = defineInvariant<Memo>({
     if (wrong.length === 0) return;
     const [{ observer, about, runs }] = wrong;
     const first = runs
-      ? `${about} runs, but is not alive for ${observer}`
-      : `${about} is gone, but is not dead for ${observer}`;
+      ? `${about} is running, but is not marked alive at ${observer}`
+      : `${about} is gone, but is not marked dead at ${observer}`;
     memo.broken = `A minute after the last fault, ${first}. Wrong entries in all lists: ${wrong.length}.`;
     blame(memo.trail, world, pairOf(observer, about));
   },

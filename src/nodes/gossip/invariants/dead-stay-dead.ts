@@ -10,7 +10,7 @@ interface Memo {
 
 export const invariant = defineInvariant<Memo>({
   id: 'dead-stay-dead',
-  title: 'Old news revives nobody',
+  title: 'Stale updates revive nobody',
   explain: 'A member that is dead in a list comes back only with a higher incarnation.',
   on: ['mode', 'node'],
   init: () => ({ dead: new Map(), trail: createTrail() }),
@@ -24,10 +24,10 @@ export const invariant = defineInvariant<Memo>({
       memo.dead.set(entry.node, dead.set(about, incarnation));
       mark(memo.trail, world, pair);
     } else if (incarnation <= (dead.get(about) ?? -1)) {
-      memo.broken ||= `Old news made ${observer} believe in ${about} again, after it had forgotten that ${about} is dead.`;
+      memo.broken ||= `A stale update made ${observer} mark ${about} alive again, after it had forgotten that ${about} is dead.`;
       blame(memo.trail, world, pair);
     }
   },
   blames,
-  holds: () => 'No dead member has come back by old news.',
+  holds: () => 'No dead member has come back through a stale update.',
 });

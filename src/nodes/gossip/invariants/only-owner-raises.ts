@@ -12,7 +12,7 @@ export const invariant = defineInvariant<Memo>({
   id: 'only-owner-raises',
   title: 'Only its owner raises an incarnation',
   explain:
-    'No list has a higher incarnation of a member than that member has given itself. It could not refute an accusation with such a number.',
+    'No list has a higher incarnation of a member than that member has given itself. It could not refute a suspicion with such a number.',
   // A member logs each refutation.
   on: ['mode', 'node', 'log'],
   init: () => ({ highest: new Map() }),

@@ -10,7 +10,7 @@ export const invariant = defineInvariant<Memo>({
   id: 'time-to-refute',
   title: 'A running member gets time to refute',
   explain:
-    'Whoever declares a running member dead has suspected it for at least one period before, by its own clock.',
+    'Whoever declares a running member dead has suspected it for at least one probe interval before, by its own clock.',
   on: ['mode'],
   init: () => ({ open: new Map() }),
   observe: (memo, entry, world) => {

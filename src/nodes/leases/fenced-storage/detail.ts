@@ -32,7 +32,7 @@ type Write = StorageRequest & {
 };
 
 const LISTED = 12;
-const ENDS = { saved: undefined, lost: 'overwritten', overwrites: 'accepted', refused: 'refused' };
+const ENDS = { saved: undefined, lost: 'overwritten', overwrites: 'accepted', refused: 'rejected' };
 const STATES = { saved: 'settled', lost: 'gap', overwrites: 'harm', refused: 'waits' } as const;
 
 function objectOf({ node }: Storage): FencedObject | undefined {
@@ -133,15 +133,15 @@ function troubleOf(seen: Storage, last: Write | undefined): LabelledValue | unde
       says: hasLeaders(seen) ? 'times overwritten' : 'writes overwritten',
       stress: 'hurts',
     };
-  return refused > 0 ? { value: refused, says: 'refused: work to do again', stress: 'warns' } : undefined;
+  return refused > 0 ? { value: refused, says: 'rejected: work to redo', stress: 'warns' } : undefined;
 }
 
 function fenceOf({ params }: Storage, followed: Write | undefined): Pick<LogList, 'off' | 'below'> {
-  if (params.ignoresTokens) return { off: { name: 'No fence', says: 'tokens are not checked' } };
+  if (params.ignoresTokens) return { off: { name: 'No fencing', says: 'tokens are not checked' } };
   if (followed?.fate !== 'refused' || typeof followed.token !== 'number')
-    return { below: { text: 'Fence: it refuses old tokens|Fence', state: 'late' } };
+    return { below: { text: 'Fencing: rejects stale tokens|Fencing', state: 'late' } };
   const { token, fence } = followed;
-  return { below: { text: `Fence was at ${fence}: ${token} is too old|Fence at ${fence}`, state: 'good' } };
+  return { below: { text: `Fence was at ${fence}: ${token} is stale|Fence at ${fence}`, state: 'good' } };
 }
 
 function writes(seen: Storage): LogList {
@@ -197,7 +197,7 @@ function arrowOf({ from, token, value = 0, fence, isOld, fate }: Write, seen: St
       ? { ...sent, look: 'asks', note: 'with the lease' }
       : { ...sent, look: 'wrong', note: 'without a lease|no lease' };
   return isOld || fate === 'overwrites'
-    ? { ...sent, look: 'wrong', note: 'too old, but let in|too old' }
+    ? { ...sent, look: 'wrong', note: 'stale, but accepted|stale' }
     : { ...sent, look: 'asks' };
 }
 

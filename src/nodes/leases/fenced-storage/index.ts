@@ -19,7 +19,7 @@ const storageParams = {
   serviceTimeMs: { ...stationParams.serviceTimeMs, default: 5 },
   ignoresTokens: onOff({
     title: 'Ignore fencing tokens',
-    help: 'The storage accepts every write, even with an old token.',
+    help: 'The storage accepts every write, even with a stale token.',
     default: false,
     breaks: 'a client whose lock has expired overwrites newer data',
   }),
@@ -27,7 +27,7 @@ const storageParams = {
     title: 'Check tokens of writes only',
     help: 'The storage does not remember the token of a read.',
     default: false,
-    breaks: 'a client with an old token can write between the read and the write of the next lock holder',
+    breaks: 'a client with a stale token can write between the read and the write of the next lock holder',
     when: { param: 'ignoresTokens', is: [false] },
   }),
 };
@@ -102,7 +102,7 @@ function chipOf(
   const token = `token ${highest}`;
   return refused === null
     ? { text: token, tone: 'muted' }
-    : { text: `${token} · refused token ${refused}`, tone: 'good' };
+    : { text: `${token} · rejected token ${refused}`, tone: 'good' };
 }
 
 function summary(
@@ -133,7 +133,7 @@ export const kind = defineNode<typeof storageParams, FencedStorageState, Storage
   params: storageParams,
   metrics: {
     writes: counter('writes', 'writes accepted', 'more'),
-    fencedOff: counter('requests', 'requests refused because of an old token'),
+    fencedOff: counter('requests', 'requests rejected because of a stale token'),
     updatesLost: counter('updates', 'updates lost because another write overwrote them', 'less'),
   },
   traits: [workerPool(['read', 'write'], answer)],
@@ -157,8 +157,8 @@ export const kind = defineNode<typeof storageParams, FencedStorageState, Storage
       { metric: 'updatesLost', one: 'write was overwritten', many: 'writes were overwritten', stays: true },
       {
         metric: 'fencedOff',
-        one: 'write came with an old token and was refused',
-        many: 'writes came with an old token and were refused',
+        one: 'write came with a stale token and was rejected',
+        many: 'writes came with a stale token and were rejected',
       },
     ],
   },

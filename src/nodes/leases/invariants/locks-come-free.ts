@@ -9,8 +9,8 @@ const MARGIN_US = US_PER_S;
 /** The purpose of a time to live. */
 export const invariant = defineInvariant<{ locks: number; trail: Trail }>({
   id: 'locks-come-free',
-  title: 'Locks come free',
-  explain: 'A node that is down keeps a lock for at most the time to live of the lock and one second.',
+  title: 'Locks are eventually freed',
+  explain: 'A node that is down keeps a lock for at most the TTL of the lock and one second.',
   on: ['request'],
   init: () => ({ locks: 0, trail: createTrail() }),
   check: (memo, { nodes, nowUs }) => {
@@ -21,7 +21,7 @@ export const invariant = defineInvariant<{ locks: number; trail: Trail }>({
       for (const { owner } of table.locks.values()) {
         const holder = nodes.find(({ id }) => id === owner.split('#')[0]);
         if (holder !== undefined && isLongDead(holder, Math.max(holder.sinceUs, service.sinceUs), nowUs)) {
-          memo.broken ||= `${holder.id} is down, and its lock does not end.`;
+          memo.broken ||= `${holder.id} is down, and its lock does not expire.`;
           blameTimes(memo.trail, holder.sinceUs);
         }
       }

@@ -30,7 +30,7 @@ export const invariant = defineInvariant<Memo>({
     }
   },
   blames,
-  holds: ({ checks }) => `Looked ${counted(checks, 'time')}, and never found two.`,
+  holds: ({ checks }) => `Checked ${counted(checks, 'time')}, and never found two.`,
 });
 
 /** The nodes that trust a lease now, by the name of the lock. */

@@ -12,7 +12,7 @@ import type { CandidateState } from './state';
 
 type Candidate = Watched<{ ignoresClock: boolean; lockTimeoutMs: number; locks: string }>;
 
-const STALE = ['“I am still the leader”', '“I still lead”', '“I lead”'];
+const STALE = ['“I am still the leader”', '“Still leader”', '“I lead”'];
 
 /** The time since its first renewal that has got no grant, once that is overdue. */
 function silenceOf({ node, params, recent, nowUs }: Candidate): LeaseNote | undefined {
@@ -31,12 +31,12 @@ function silenceOf({ node, params, recent, nowUs }: Candidate): LeaseNote | unde
 function lease(seen: Candidate): Lease {
   const believed = stateOf(seen.node, LEASE_CANDIDATE)?.leasing.lease ?? null;
   const holds = seen.params.ignoresClock
-    ? ['“I lead”, with no end', '“I lead”']
+    ? ['“I lead”, with no expiry', '“I lead”']
     : ['“I lead until here”', '“I lead”'];
   return leaseOf(seen, {
     ...beliefsOf(seen, believed, { holds, stale: STALE, past: ['“I am the leader”', '“I lead”'] }),
     ...(believed && { note: silenceOf(seen) }),
-    ...(believed?.mode === 'asking' && { idle: 'does not lead' }),
+    ...(believed?.mode === 'asking' && { idle: 'not the leader' }),
   });
 }
 
@@ -77,7 +77,7 @@ function arrows(seen: Candidate): Arrow[] {
         text,
         look: 'asks',
         fate: 'lost',
-        note: 'no answer',
+        note: 'timed out',
         across: 0.56,
       },
     ];
@@ -91,7 +91,7 @@ export const detail = defineDetail<CandidateState, Candidate['params']>({
     said: NO_NUMBER,
     strip: params.ignoresClock
       ? { is: 'off', says: ['No clock check: a leader never steps down by itself', 'No clock check'] }
-      : { is: 'on', says: ['Clock check: a leader steps down before its lease ends', 'Clock check'] },
+      : { is: 'on', says: ['Clock check: a leader steps down before its lease expires', 'Clock check'] },
   }),
   lasting: { lease: leases },
   arrows,

@@ -153,11 +153,11 @@ function summary(
   const { mode, token } = leasing.lease;
   const leads = mode === 'holding';
   return {
-    headline: { value: done, unit: 'jobs', help: 'jobs this node has done as leader' },
+    headline: { value: done, unit: 'jobs', help: 'jobs this node has run as leader' },
     leads,
     chip: leads
-      ? { text: ignoresClock ? 'leads · ignores its clock' : 'leads', tone: ignoresClock ? 'warn' : 'good' }
-      : { text: mode === 'asking' ? 'follows' : 'rests', tone: 'muted' },
+      ? { text: ignoresClock ? 'leader · ignores its clock' : 'leader', tone: ignoresClock ? 'warn' : 'good' }
+      : { text: mode === 'asking' ? 'follower' : 'idle', tone: 'muted' },
     meters: [
       { label: 'token', text: token === null ? '–' : String(token) },
       { label: 'times elected', text: String(terms) },
@@ -174,10 +174,10 @@ export const kind = defineNode({
   metrics: {
     leaderlessMs: counter(
       'ms',
-      'time in which no running candidate believed that it leads; add it over all candidates',
+      'time in which no running candidate believed that it was leader; add it over all candidates',
       'less',
     ),
-    tooLate: counter('jobs', 'jobs that the storage refused because of an old token', 'less'),
+    tooLate: counter('jobs', 'jobs that the storage rejected because of a stale token', 'less'),
   },
   traits: [leaseHolder, timeout(STORAGE, 'storageTimeoutMs')],
   state: createState,
@@ -191,7 +191,7 @@ export const kind = defineNode({
   actions: {
     resign: {
       title: 'Step down',
-      help: 'Releases the lease, as in a planned shutdown. The node becomes a candidate again when the lease would have ended.',
+      help: 'Releases the lease, as in a planned shutdown. The node becomes a candidate again when the lease would have expired.',
       refuse: ({ leasing }: CandidateState) =>
         leasing.lease.mode === 'holding' ? null : 'The node is not the leader.',
       run: (ctx: CandidateContext, state: CandidateState) => {
@@ -215,9 +215,9 @@ export const kind = defineNode({
   }),
   narration: {
     explains: ({ me, it, isGone }) =>
-      isGone && it === me ? 'a new leader has to wait for the end of the old lease' : null,
-    spare: 'only the one that leads is needed',
-    leads: { mode: 'holding', says: 'leads' },
+      isGone && it === me ? 'a new leader has to wait until the old lease expires' : null,
+    spare: 'only the leader is needed',
+    leads: { mode: 'holding', says: 'is the leader' },
   },
   unaffectedBy: { slow: 'does no processing of its own' },
   roots: ['job'],

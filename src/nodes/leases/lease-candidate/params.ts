@@ -16,7 +16,7 @@ export const candidateParams = {
     title: 'Renew deadline',
     help: 'A leader steps down when its last renewal is this old by its own clock. The rest of the lease is a margin for clock errors.',
     default: 4000,
-    atMost: { param: 'ttlMs', why: 'it would still lead after its lease has ended' },
+    atMost: { param: 'ttlMs', why: 'it would still be leader after its lease has expired' },
   },
   renewMs: {
     ...renewMs,
@@ -27,15 +27,15 @@ export const candidateParams = {
   retryMs: {
     ...retryMs,
     title: 'Retry interval',
-    help: 'Time between two attempts to get the lease while another node has it. If too short, the store gets many requests; if too long, there is no leader for longer.',
+    help: 'Time between two attempts to acquire the lease while another node holds it. If too short, the store gets many requests; if too long, there is no leader for longer.',
     default: 1000,
   },
   lockTimeoutMs: {
     ...lockTimeoutMs,
     title: 'Store timeout',
-    help: 'How long the node waits for an answer of the lease store.',
+    help: 'How long the node waits for a response from the lease store.',
   },
-  storage: ref({ title: 'Storage', help: 'The storage on which the leader does its jobs.', restarts: true }),
+  storage: ref({ title: 'Storage', help: 'The storage on which the leader runs its jobs.', restarts: true }),
   everyMs: real({
     title: 'Job interval',
     help: 'Time from one job of the leader to the next.',
@@ -48,7 +48,7 @@ export const candidateParams = {
   }),
   storageTimeoutMs: real({
     title: 'Storage timeout',
-    help: 'How long the leader waits for the answer to a job.',
+    help: 'How long the leader waits for the response to a job.',
     unit: 'ms',
     min: 1,
     max: 60_000,
@@ -56,9 +56,9 @@ export const candidateParams = {
     logScale: true,
   }),
   ignoresClock: onOff({
-    title: 'Lead until told otherwise',
-    help: 'A leader that cannot renew its lease does not step down. It waits until the store says that another node leads.',
+    title: 'Ignore lease expiry',
+    help: 'A leader that cannot renew its lease does not step down. It waits until the store says that another node is leader.',
     default: false,
-    breaks: 'two nodes lead while the old leader cannot reach the store',
+    breaks: 'two nodes are leader while the old leader cannot reach the store',
   }),
 };

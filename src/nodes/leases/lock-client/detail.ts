@@ -35,7 +35,7 @@ function lease(seen: Watched): Lease {
   return leaseOf(seen, {
     ...beliefsOf(seen, state?.leasing.lease ?? null, WORDS),
     note: pauseOf(seen, state?.phase === 'stalled'),
-    ...(state?.phase === 'locking' && { idle: 'has asked for the lock' }),
+    ...(state?.phase === 'locking' && { idle: 'has requested the lock' }),
   });
 }
 

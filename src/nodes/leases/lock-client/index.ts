@@ -205,7 +205,7 @@ export const kind = defineNode({
   metrics: {
     waitMs: histogram('ms', 'time that an update waited for the lock', 'less'),
     stalls: counter('times', 'long pauses', 'less'),
-    tooLate: counter('requests', 'requests that the storage refused because of an old token', 'less'),
+    tooLate: counter('requests', 'requests that the storage rejected because of a stale token', 'less'),
   },
   traits: [leaseHolder, timeout(STORAGE, 'storageTimeoutMs')],
   state: createState,
@@ -219,7 +219,7 @@ export const kind = defineNode({
       title: 'Pause before its next write',
       help: 'The process pauses for the length of a long pause when it has the lock and is about to write.',
       refuse: ({ phase, stallsNext }: LockClientState) =>
-        phase === 'stalled' || stallsNext ? 'The process is paused or will pause already.' : null,
+        phase === 'stalled' || stallsNext ? 'The process is paused or is about to pause.' : null,
       run: (_ctx: ClientContext, state: LockClientState) => {
         state.stallsNext = true;
         return null;
@@ -240,7 +240,7 @@ export const kind = defineNode({
     events: {
       next: '{me} is ready for its next update',
       update: '{me} has computed its update',
-      wakes: '{me} wakes up from its stall',
+      wakes: '{me} wakes up from its pause',
       'gives up': '{me} has waited too long for the lock',
     },
   },

@@ -5,7 +5,7 @@ export const lockClientParams = {
   ...leaseParams,
   storage: ref({ title: 'Storage', help: 'The storage that contains the number to update.', restarts: true }),
   thinkMs: real({
-    title: 'Pause between updates',
+    title: 'Think time',
     help: 'Mean time from the end of an update to the next.',
     unit: 'ms',
     min: 0,
@@ -14,8 +14,8 @@ export const lockClientParams = {
     logScale: true,
   }),
   workMs: real({
-    title: 'Work under the lock',
-    help: 'Time between reading and writing. The lock does not protect work that takes longer than its time to live.',
+    title: 'Critical section time',
+    help: 'Time between reading and writing. The lock does not protect work that takes longer than its TTL.',
     unit: 'ms',
     min: 0,
     max: 600_000,
@@ -33,7 +33,7 @@ export const lockClientParams = {
   }),
   storageTimeoutMs: real({
     title: 'Storage timeout',
-    help: 'How long the client waits for the answer of the storage.',
+    help: 'How long the client waits for a response from the storage.',
     unit: 'ms',
     min: 1,
     max: 600_000,
@@ -47,7 +47,7 @@ export const lockClientParams = {
   }),
   stallRatio: real({
     title: 'Long pauses',
-    help: 'Share of updates in which the process pauses just before it writes, as in a garbage collection.',
+    help: 'Fraction of updates in which the process pauses just before it writes, as in a garbage collection.',
     unit: '',
     min: 0,
     max: 1,
@@ -55,7 +55,7 @@ export const lockClientParams = {
   }),
   stallMs: real({
     title: 'Length of a long pause',
-    help: 'How long the process pauses. A pause shorter than the time to live does no harm.',
+    help: 'How long the process pauses. A pause shorter than the TTL is harmless.',
     unit: 'ms',
     min: 0,
     max: 600_000,
@@ -63,14 +63,14 @@ export const lockClientParams = {
     logScale: true,
   }),
   freesBlindly: onOff({
-    title: 'Unlock without checking',
+    title: 'Unlock without owner check',
     help: 'The client deletes the lock after its work, even if another client has it now.',
     default: false,
     breaks: 'a late client deletes the lock of another client',
   }),
   sendsInstant: onOff({
-    title: 'Wrong time to live',
-    help: 'The client sends the Unix time at which the lock ends. The server expects a number of milliseconds.',
+    title: 'Timestamp as TTL',
+    help: 'The client sends the Unix time at which the lock expires. The server expects a number of milliseconds.',
     default: false,
     breaks: 'after a crash of its holder, a lock is never free again',
   }),

@@ -5,13 +5,13 @@ type Phase = LockClientState['phase'];
 
 /** The phase of the client in words, with its colour. */
 const CHIPS: Readonly<Record<Phase, { text: string; tone: Tone }>> = {
-  resting: { text: 'rests', tone: 'muted' },
+  resting: { text: 'idle', tone: 'muted' },
   stopped: { text: 'stopped', tone: 'muted' },
-  locking: { text: 'waits', tone: 'calm' },
-  reading: { text: 'has the lock', tone: 'good' },
-  working: { text: 'has the lock', tone: 'good' },
+  locking: { text: 'waiting', tone: 'calm' },
+  reading: { text: 'holds lock', tone: 'good' },
+  working: { text: 'holds lock', tone: 'good' },
   stalled: { text: 'paused', tone: 'bad' },
-  writing: { text: 'has the lock', tone: 'good' },
+  writing: { text: 'holds lock', tone: 'good' },
 };
 
 /** The steps of an update, in order. */
@@ -25,8 +25,8 @@ export function summary({ leasing, phase, read, done, note }: LockClientState): 
     chip: CHIPS[phase],
     leads: at > 0,
     meters: [
-      { label: 'token', text: phase === 'resting' || token === null ? '–' : String(token) },
-      { label: 'refused', text: { metric: 'tooLate', stat: 'rate' }, unit: '/s' },
+      { label: 'token', text: phase === 'idle' || token === null ? '–' : String(token) },
+      { label: 'rejected', text: { metric: 'tooLate', stat: 'rate' }, unit: '/s' },
     ],
     slots: {
       label: 'lock, read, work, write',

@@ -23,17 +23,17 @@ function lease(seen: Watched): Lease {
       fromUs,
       untilUs,
       says: [
-        ...(isRenewed && untilUs > nowUs ? [`${holder} has the ${noun}, and renews it`] : []),
-        `${holder} has the ${noun}`,
+        ...(isRenewed && untilUs > nowUs ? [`${holder} holds the ${noun}, and renews it`] : []),
+        `${holder} holds the ${noun}`,
         holder,
       ],
       ahead: [`${holder} holds it, ${left} left`, `${holder}: ${left} left`, `${left} left`, left],
-      ...(hasRunOut(one) && { end: 'ran out' }),
+      ...(hasRunOut(one) && { end: 'expired' }),
     };
   });
   const first = all.find((one) => hasRunOut(one) && one.untilUs > nowUs - CASE_SEC * secondUs);
   const followed = first && { atUs: first.untilUs, untilUs: first.untilUs };
-  return leaseOf(seen, { side: 'truth', spans, idle: 'nobody has it', followed });
+  return leaseOf(seen, { side: 'truth', spans, idle: 'nobody holds it', followed });
 }
 
 export const detail = defineDetail<LockServiceState, unknown>({

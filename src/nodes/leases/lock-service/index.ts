@@ -40,7 +40,7 @@ const lockServiceParams = {
   }),
   showsLease: onOff({
     title: 'Show as a lease',
-    help: 'The card speaks of the lease of a leader, and counts down the time that is left.',
+    help: 'The card shows the lock as a leader’s lease, and counts down the time that is left.',
     default: false,
   }),
 };
@@ -120,7 +120,7 @@ function leaseSummary({ locks }: LockTable, clockUs: number): NodeSummary {
     headline: {
       value: leftSec.toFixed(1),
       unit: 's left',
-      help: 'time until the lease ends, unless it is renewed',
+      help: 'time until the lease expires, unless it is renewed',
     },
     chip: lock ? { text: `held by ${nameOf(lock.owner)}`, tone: 'calm' } : { text: 'free', tone: 'warn' },
     meters: [{ label: 'token', text: lock ? String(lock.token) : '–' }],
@@ -142,7 +142,7 @@ function summary({ station, durable }: LockServiceState, params: ServiceContext[
     chip: held.length === 1 ? { text: `token ${lock.token}`, tone: 'good' } : { text: 'free', tone: 'muted' },
     meters: [
       busyMeter(station, params.workers),
-      { label: 'refused', text: { metric: 'denied', stat: 'rate' }, unit: '/s' },
+      { label: 'rejected', text: { metric: 'denied', stat: 'rate' }, unit: '/s' },
     ],
   };
 }
@@ -154,8 +154,8 @@ export const kind = defineNode({
   params: lockServiceParams,
   metrics: {
     held: gauge('locks', 'locks held by clients', 'neither', 'knowledge'),
-    granted: counter('locks', 'locks given to a new owner', 'more'),
-    denied: counter('questions', 'requests refused because another client has the lock', 'less'),
+    granted: counter('locks', 'locks granted to a new owner', 'more'),
+    denied: counter('questions', 'requests rejected because another client has the lock', 'less'),
     ranOut: counter('locks', 'locks that expired', 'less'),
   },
   // A probe gets its answer without the load.
@@ -170,7 +170,7 @@ export const kind = defineNode({
   onMessage: failEverything,
   actions: {
     expire: {
-      title: 'Free all locks',
+      title: 'Release all locks',
       help: 'Deletes all locks, as an operator could do. The clients that have them are not told.',
       refuse: ({ durable }: LockServiceState) => (durable.locks.size === 0 ? 'No client has a lock.' : null),
       run: (ctx: ServiceContext, { durable }: LockServiceState) => {
@@ -187,9 +187,9 @@ export const kind = defineNode({
   narration: {
     whileGone: ({ gone }) =>
       gone.params.showsLease === true
-        ? 'nobody can renew or take the lease. The leader steps down when its time is over, and then nobody leads'
+        ? 'nobody can renew or acquire the lease. The leader steps down at its renew deadline, and then there is no leader'
         : null,
-    missed: 'nobody can take or renew the lock, so whoever obeys it stops working',
+    missed: 'nobody can acquire or renew the lock, so whoever obeys it stops working',
     spare: 'a majority of the lock servers is enough',
   },
   inspect: ({ station, durable }: LockServiceState, _params, clockUs) => ({

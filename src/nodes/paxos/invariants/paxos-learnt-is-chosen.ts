@@ -6,7 +6,7 @@ import { chosenIn, countVote, createTally, serversIn, type Tally } from './suppo
 /** This holds because a server learns only from a quorum of votes, or from a server that has learnt. */
 export const invariant = defineInvariant<{ clusters: Map<string, Tally>; trail: Trail }>({
   id: 'paxos-learnt-is-chosen',
-  title: 'Servers learn only what was chosen',
+  title: 'Servers learn only chosen values',
   explain: 'A server applies a value only when it is the first that a quorum has voted for in that slot.',
   on: ['state'],
   init: () => ({ clusters: new Map<string, Tally>(), trail: createTrail() }),

@@ -111,7 +111,7 @@ export const kind = defineNode({
     propose: {
       title: 'Start a ballot',
       help: 'The server wants a word of its own in its first open slot. It starts higher ballots until that slot has a value.',
-      refuse: ({ id, role }) => (role === 'stopped' ? `${id} is no member of the cluster.` : null),
+      refuse: ({ id, role }) => (role === 'stopped' ? `${id} is not a member of the cluster.` : null),
       run: (ctx, state, arg) => {
         const own = WORDS[state.durable.members.indexOf(ctx.id) % WORDS.length];
         if (arg.length > LONGEST_WORD) return `A value has at most ${LONGEST_WORD} letters.`;
@@ -120,9 +120,9 @@ export const kind = defineNode({
       },
     },
     lead: {
-      title: 'Try to lead',
-      help: 'The patience of this server ends now, so it starts a ballot without a value of its own.',
-      refuse: ({ id, role }) => (role === 'stopped' ? `${id} is no member of the cluster.` : null),
+      title: 'Try to become leader',
+      help: 'The election timeout of this server expires now, so it starts a ballot without a value of its own.',
+      refuse: ({ id, role }) => (role === 'stopped' ? `${id} is not a member of the cluster.` : null),
       run: (ctx, state) => {
         happen(ctx, state, { type: 'patience' });
         return null;

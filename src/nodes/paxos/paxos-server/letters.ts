@@ -11,7 +11,7 @@ export const steps: StepDescriptions<Sent<PaxosMessages>> = {
   isProtocol: true,
   events: {
     ...DISK_EVENT,
-    patience: 'the patience of {me} runs out',
+    patience: 'the election timeout of {me} expires',
     heartbeat: 'it is time for the next heartbeat of {me}',
   },
   letter: (message) =>
@@ -26,7 +26,7 @@ function letterOf(said: PaxosMessage, from: string, to: string): MessageDescript
       return {
         title: 'Prepare',
         says: `${from} asks ${to} for its promise`,
-        arrives: reaches('the request for a promise', from, to),
+        arrives: reaches('the prepare request', from, to),
         fields: [ballot, ['from slot', said.from]],
       };
     case 'promise':
@@ -39,8 +39,8 @@ function letterOf(said: PaxosMessage, from: string, to: string): MessageDescript
     case 'accept':
       return {
         title: 'Accept',
-        says: `${from} asks ${to} to vote for ${quoted(said.value)}`,
-        arrives: reaches(`the request to vote for ${quoted(said.value)}`, from, to),
+        says: `${from} asks ${to} to accept ${quoted(said.value)}`,
+        arrives: reaches(`the request to accept ${quoted(said.value)}`, from, to),
         fields: [ballot, ['slot', said.slot], ['value', valueText(said.value)]],
       };
     case 'accepted':
@@ -52,9 +52,9 @@ function letterOf(said: PaxosMessage, from: string, to: string): MessageDescript
       };
     case 'refused':
       return {
-        title: 'Refusal',
+        title: 'Reject',
         says: `${from} tells ${to} of a higher ballot`,
-        arrives: reaches('word of a higher ballot', from, to),
+        arrives: reaches('notice of a higher ballot', from, to),
         fields: [ballot],
       };
     case 'heartbeat':

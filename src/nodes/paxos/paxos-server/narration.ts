@@ -20,15 +20,15 @@ function whileGone({ gone, nodes, count }: DowntimeContext): string | null {
   if (leader) {
     const { id, durable, takenOver } = leader.state;
     if (count(leader.node, 'ballotsWon') === 0) return null;
-    const leads = `{${id}} leads with ballot ${durable.own.round}`;
-    if (!takenOver) return `${leads}. It found no open vote that it had to take over`;
+    const leads = `{${id}} is leader with ballot ${durable.own.round}`;
+    if (!takenOver) return `${leads}. It found no open vote that it had to adopt`;
     return `${leads}. It saw a vote for “${valueText(takenOver.value)}” but not the result, so it had to propose that value again`;
   }
   const candidate = others.find(({ state }) => state.role === 'candidate')?.state;
   if (candidate) return asks(`{${candidate.id}}`, candidate);
   return others.length === 0
     ? null
-    : 'nobody leads: the others wait for a timeout, then one starts a higher ballot';
+    : 'there is no leader: the others wait for a timeout, then one starts a higher ballot';
 }
 
 function asks(who: string, state: Readonly<PaxosNodeState>): string {
@@ -46,7 +46,7 @@ function afterAction({
   if (count('wishesLost') > 0)
     return { says: 'another value had votes for that slot first, so that value is chosen', tone: 'calm' };
   const ballots = count('ballotsStarted');
-  if (ballots < 3) return { says: 'it asks for promises, and then for votes', tone: 'calm' };
+  if (ballots < 3) return { says: 'it sends prepare, and then accept', tone: 'calm' };
   return {
     says: `${counted(ballots, 'ballot has', 'ballots have')} started since, and no proposer has got a value through`,
     tone: 'warn',
@@ -54,7 +54,7 @@ function afterAction({
 }
 
 export const narration: KindNarration<PaxosNodeState> = {
-  leads: { mode: 'leader', says: 'leads' },
+  leads: { mode: 'leader', says: 'is the leader' },
   spare: 'the other servers still make a quorum',
   whileGone,
   afterAction,

@@ -18,7 +18,7 @@ export const params = {
     restarts: true,
   }),
   patienceMs: int({
-    title: 'Patience',
+    title: 'Election timeout',
     help: 'A server that sees no progress for this time starts a higher ballot.',
     unit: 'ms',
     min: 1,
@@ -29,8 +29,8 @@ export const params = {
     logScale: true,
   }),
   spreadMs: int({
-    title: 'Random extra patience',
-    help: 'Chance adds up to this time to each patience, so that two servers rarely start ballots together.',
+    title: 'Election timeout jitter',
+    help: 'A random time up to this is added to each election timeout, so that two servers rarely start ballots together.',
     unit: 'ms',
     min: 0,
     max: 60_000,
@@ -39,7 +39,7 @@ export const params = {
   }),
   heartbeatMs: int({
     title: 'Heartbeat interval',
-    help: 'The leader tells the others this often that it lives, and how far it has learnt.',
+    help: 'The leader tells the others this often that it is alive, and how far it has learnt.',
     unit: 'ms',
     min: 1,
     max: 60_000,
@@ -51,22 +51,22 @@ export const params = {
   diskMs: diskParam,
   promiseQuorum: int({
     ...quorum,
-    title: 'Promises needed',
-    help: 'A server leads when so many have promised its ballot. 0 means a majority. Safety needs this number and the votes needed to add up to more than all servers.',
+    title: 'Phase 1 quorum',
+    help: 'A server becomes leader when this many have promised its ballot. 0 means a majority. For safety, the quorums of phases 1 and 2 must add up to more than all servers.',
   }),
   voteQuorum: int({
     ...quorum,
-    title: 'Votes needed',
-    help: 'A value is chosen when so many have voted for it in one ballot. 0 means a majority.',
+    title: 'Phase 2 quorum',
+    help: 'A value is chosen when this many have voted for (accepted) it in one ballot. 0 means a majority.',
   }),
   forgetsPromise: onOff({
-    title: 'Forget the promise in a restart',
+    title: 'Forget the promise on restart',
     help: 'The promise is kept in memory only.',
     default: false,
     breaks: 'After a restart the server votes in a ballot that it had ruled out: two values can be chosen.',
   }),
   forgetsVotes: onOff({
-    title: 'Forget votes in a restart',
+    title: 'Forget votes on restart',
     help: 'Votes are kept in memory only.',
     default: false,
     breaks: 'After a restart the server hides a chosen value from the next ballot, which chooses another.',

@@ -40,7 +40,7 @@ export const sayAboutBallot: StepFormatter<Happened> = (happened, id) => {
   const gotPromise = factOf(happened, 'gotPromise');
   if (gotPromise) return { says: promisesCounted(happened, gotPromise, me) };
   const [gaveUp, promised] = [factOf(happened, 'gaveUp'), factOf(happened, 'promised')];
-  const stops = gaveUp?.was === 'leader' ? 'stops leading' : 'gives up its own ballot';
+  const stops = gaveUp?.was === 'leader' ? 'steps down' : 'abandons its own ballot';
   if (promised) return promises(promised, gaveUp ? `${me} ${stops}. It` : me);
   if (gaveUp)
     return { says: `${me} hears of the higher ${named(gaveUp.ballot)}, and ${stops}.`, notices: true };
@@ -95,13 +95,13 @@ function promisesCounted(happened: Happened, { has, needs, isBound }: Of<'gotPro
     newsOf(happened, 'proposed').length > 0
       ? ''
       : ' No promise reports an undecided vote, which it would have to repeat, so any value will do.';
-  return `${me} has the ${counted(needs, 'promise')} it needs, and leads.${waits}`;
+  return `${me} has the ${counted(needs, 'promise')} it needs, and is leader.${waits}`;
 }
 
 function refuses({ ballot, promised, slot }: Of<'refused'>, me: string): string {
   const what = slot === null ? 'promise' : `vote on ${slotsText(slot)} in`;
   const tie = ballot.round === promised.round ? ' Of equal numbers, the later name is higher.' : '';
-  return `${me} refuses to ${what} ${named(ballot)}: it has promised the higher ${named(promised)}.${tie}`;
+  return `${me} declines to ${what} ${named(ballot)}: it has promised the higher ${named(promised)}.${tie}`;
 }
 
 /** What is neither of a ballot's phase 1, nor of one slot. */
@@ -135,9 +135,9 @@ function aside(happened: Happened, me: string): ProtocolStep | null {
     return { says: `${me} learns from {${event.from}} ${what}.${wishWords(happened)}`, isMinor: !isNews };
   }
   if (heard)
-    return { says: `${me} hears that {${heard.ballot.by}} leads, and stays patient.`, isMinor: true };
+    return { says: `${me} hears that {${heard.ballot.by}} is leader, and resets its timeout.`, isMinor: true };
   return needless && event.type === 'message'
-    ? { says: `${me} no longer needs this answer from {${needless.from}}.`, isMinor: true }
+    ? { says: `${me} no longer needs this response from {${needless.from}}.`, isMinor: true }
     : null;
 }
 
@@ -221,7 +221,7 @@ function votesCounted(
 ): ProtocolStep {
   const of = slotsText(slot);
   if (voters.length > needs)
-    return { says: `${me} no longer needs this answer from {${voter}}.`, of, isMinor: true };
+    return { says: `${me} no longer needs this response from {${voter}}.`, of, isMinor: true };
   const from = `from ${linked(voters)}`;
   if (voters.length < needs)
     return { says: `${me} has ${ofNeeded(voters.length, needs, 'vote')} for ${quoted(value)}, ${from}.`, of };

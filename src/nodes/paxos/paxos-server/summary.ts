@@ -8,7 +8,7 @@ import { ballotText, slotsText, valueText } from '../words';
 import type { PaxosNodeState } from './state';
 
 const CHIPS: Readonly<Record<Role, { text: string; tone: Tone }>> = {
-  stopped: { text: 'no member', tone: 'muted' },
+  stopped: { text: 'non-member', tone: 'muted' },
   follower: { text: 'follower', tone: 'calm' },
   candidate: { text: 'candidate', tone: 'warn' },
   leader: { text: 'leader', tone: 'good' },
@@ -19,13 +19,13 @@ export const cluster: ClusterLabels = {
   leader: 'leader',
   roles: {
     follower: { look: 'follower', says: 'follower' },
-    candidate: { look: 'candidate', says: 'candidate: asks for promises' },
+    candidate: { look: 'candidate', says: 'candidate: in phase 1 (prepare)' },
     leader: { look: 'leader', says: 'leader' },
-    stopped: { look: 'stopped', says: 'no member' },
+    stopped: { look: 'stopped', says: 'non-member' },
   },
   arc: {
-    title: 'The arc is the time left to wait',
-    text: 'Each message from the leader fills it again. When it runs out, the server starts a higher ballot.',
+    title: 'The arc is the election timeout',
+    text: 'Each message from the leader resets it. When it expires, the server starts a higher ballot.',
   },
 };
 

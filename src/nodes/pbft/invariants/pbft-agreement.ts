@@ -32,7 +32,7 @@ function compare(memo: Memo, { firsts, certificates }: Cluster, now: Execution, 
     mark(memo.trail, world, seq);
   } else if (first.seq === seq && first.request.id !== now.request.id && memo.broken === '') {
     const [a, b] = [first, now].map(({ by, request }) => `${by} executed “${requestText(request)}”`);
-    memo.broken = `Two honest replicas differ at number ${seq}: ${a}, and ${b}.`;
+    memo.broken = `Two honest replicas differ at sequence number ${seq}: ${a}, and ${b}.`;
     certificates.brokenSeq = seq;
     blame(memo.trail, world, seq);
   }
@@ -50,7 +50,7 @@ const picture: Picture<Board, Memo> = {
 export const invariant = defineInvariant<Memo>({
   id: 'pbft-agreement',
   title: 'Honest replicas agree',
-  explain: 'All honest replicas execute the same request under each number.',
+  explain: 'All honest replicas execute the same request under each sequence number.',
   on: ['state'],
   init: () => ({ clusters: new Map<string, Cluster>(), trail: createTrail() }),
   check: (memo, world, only) => {
@@ -76,5 +76,5 @@ export const invariant = defineInvariant<Memo>({
   },
   blames,
   picture,
-  holds: () => 'Honest replicas have executed the same request under each number.',
+  holds: () => 'Honest replicas have executed the same request under each sequence number.',
 });

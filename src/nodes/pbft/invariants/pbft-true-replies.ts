@@ -21,8 +21,8 @@ function note({ computed }: Memo, { id, session }: Request, sum: number): void {
 /** This holds because one of f + 1 equal replies is from an honest replica. */
 export const invariant = defineInvariant<Memo>({
   id: 'pbft-true-replies',
-  title: 'No client believes a false reply',
-  explain: 'A client believes only a sum that the execution of its request has given.',
+  title: 'No client accepts a false reply',
+  explain: 'A client accepts only a sum that the execution of its request has given.',
   on: ['state'],
   init: () => ({ computed: new Map(), checked: new Map<string, number>() }),
   check: (memo, world, only) => {
@@ -35,8 +35,8 @@ export const invariant = defineInvariant<Memo>({
       memo.checked.set(node.id, request.id);
       const known = memo.computed.get(request.session);
       if (known?.id === request.id && known.sums.includes(sum)) continue;
-      memo.broken ||= `The client ${node.id} believed ${listed(from)} that the sum after “${requestText(request)}” is ${sum}, which is false.`;
+      memo.broken ||= `The client ${node.id} accepted from ${listed(from)} that the sum after “${requestText(request)}” is ${sum}, which is false.`;
     }
   },
-  holds: () => 'Every reply that a client has believed was true.',
+  holds: () => 'Every reply that a client has accepted was correct.',
 });

@@ -104,10 +104,10 @@ function summary(state: ClientState, { believesFirst }: ClientContext['params'])
   const { durable, view, waiting, last } = state;
   const primary = durable.replicas.length > 0 ? primaryOf(durable.replicas, view) : 'nobody';
   return {
-    headline: { value: { metric: 'answered', stat: 'rate' }, unit: '/s', help: 'requests answered' },
-    chip: { text: `asks ${primary}`, tone: 'muted' },
+    headline: { value: { metric: 'answered', stat: 'rate' }, unit: '/s', help: 'successful requests' },
+    chip: { text: `calls ${primary}`, tone: 'muted' },
     meters: [
-      { label: 'in progress', text: String(waiting) },
+      { label: 'in flight', text: String(waiting) },
       { label: 'replies needed', text: String(neededOf(state, believesFirst)) },
       { label: 'last sum', text: String(last?.sum ?? '–') },
     ],
@@ -134,7 +134,7 @@ const answers: Picture<
     const [voters, needs] = [durable.replicas.length, neededOf({ durable }, believesFirst)];
     return {
       title: 'Reply',
-      noun: ['equal reply', 'equal replies'],
+      noun: ['matching reply', 'matching replies'],
       from: [...from],
       needs,
       voters,
@@ -152,11 +152,11 @@ export const kind = defineNode({
   glyph: 'clients',
   params,
   metrics: {
-    answered: counter('requests', 'requests with a believed reply', 'more'),
-    retries: counter('requests', 'requests sent again to all replicas', 'less'),
+    answered: counter('requests', 'requests with an accepted reply', 'more'),
+    retries: counter('requests', 'requests retried to all replicas', 'less'),
     disputed: counter('requests', 'requests whose replies differed', 'less'),
     sent: counter('messages', 'messages that it has sent', 'less'),
-    inFlight: gauge('requests', 'requests without an answer', 'less', 'memory'),
+    inFlight: gauge('requests', 'pending requests', 'less', 'memory'),
   },
   traits: [timeout('primary', 'giveUpAfterMs'), { ...users(ask), timers: { think: askAnyway } }],
   disk: (ctx) => ({ replicas: [...ctx.members(ctx.params.to)] }),
@@ -175,7 +175,7 @@ export const kind = defineNode({
       help: 'Asks the replicas once to add an amount to the sum.',
       refuse: ({ open }) =>
         [...open.values()].some(({ user }) => user === BY_HAND)
-          ? 'The last request sent by hand has no answer yet.'
+          ? 'The last request sent by hand is still pending.'
           : null,
       run: (ctx, state) => {
         ask(ctx, state, BY_HAND);
@@ -195,7 +195,7 @@ export const kind = defineNode({
   narration: {
     explains: ({ state, count }) =>
       state && count('disputed') > 0
-        ? `clients wait for ${counted(neededOf(state, false), 'equal reply', 'equal replies')}`
+        ? `clients wait for ${counted(neededOf(state, false), 'matching reply', 'matching replies')}`
         : null,
   },
   pictures: [answers],

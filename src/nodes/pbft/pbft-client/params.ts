@@ -9,21 +9,21 @@ export const params = {
   timeoutMs: real({
     ...time,
     title: 'Client timeout',
-    help: 'After this time without an answer, the client sends its request to all replicas.',
+    help: 'After this time without a response, the client sends its request to all replicas.',
     default: 400,
     low: 'every request would go to all replicas many times.',
-    high: 'a silent primary would stay unnoticed for minutes.',
+    high: 'a silent primary would stay undetected for minutes.',
   }),
   giveUpAfterMs: real({
     ...time,
     title: 'Give up after',
-    help: 'At the first timeout after this time, the client gives the request up. It may still be executed.',
+    help: 'At the first timeout after this time, the client gives up on the request. It may still be executed.',
     default: 6000,
   }),
   believesFirst: onOff({
-    title: 'Believe the first reply',
-    help: 'The client does not wait for f + 1 equal replies.',
+    title: 'Accept the first reply',
+    help: 'The client does not wait for f + 1 matching replies.',
     default: false,
-    breaks: 'One fast liar deceives the client, although the replicas agree.',
+    breaks: 'One fast Byzantine replica deceives the client, although the replicas agree.',
   }),
 };

@@ -5,7 +5,7 @@ import { counted, linked, ofNeeded } from '../../serving/phrases';
 import { caseOf, quoted } from '../words';
 
 export const steps: StepDescriptions<never> = {
-  events: { think: '{me} begins its next request', timeout: 'the timeout of {me} runs out' },
+  events: { think: '{me} begins its next request', timeout: 'the timeout of {me} expires' },
 };
 
 export const sayAsked: StepFormatter<{ request: Request; primary: string }> = ({ request, primary }, me) => ({
@@ -15,7 +15,7 @@ export const sayAsked: StepFormatter<{ request: Request; primary: string }> = ({
 });
 
 export const sayRetry: StepFormatter<Request> = (request, me) => ({
-  says: `{${me}} has waited in vain for enough equal replies. It sends ${quoted(request)} to all replicas.`,
+  says: `{${me}} timed out waiting for enough matching replies. It sends ${quoted(request)} to all replicas.`,
   of: caseOf(request),
   notices: true,
 });
@@ -42,13 +42,13 @@ export const sayReply: StepFormatter<Replied> = ({ request, replies, from, sum, 
   const tells = `{${from}} replies that the sum is ${sum}.`;
   if (equal.length < needs)
     return {
-      says: `${tells} ${me} has ${ofNeeded(equal.length, needs, 'equal reply', 'equal replies')}.`,
+      says: `${tells} ${me} has ${ofNeeded(equal.length, needs, 'matching reply', 'matching replies')}.`,
       of,
       isMinor: isAgain,
     };
   const why =
     needs === 1
-      ? `${me} believes the first reply.`
-      : `${me} believes it: ${linked(equal)} agree, and it counts on at most ${counted(needs - 1, 'liar')}.`;
+      ? `${me} accepts the first reply.`
+      : `${me} accepts it: ${linked(equal)} agree, and it assumes at most ${counted(needs - 1, 'faulty replica')}.`;
   return { says: `${tells} ${why}`, of, ends: true };
 };

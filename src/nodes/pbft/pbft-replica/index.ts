@@ -63,16 +63,16 @@ export const kind = defineNode({
   params,
   metrics: {
     view: gauge('', 'the view that it is in, or wants', 'neither', 'disk'),
-    executed: gauge('', 'the last number that it has executed', 'more', 'disk'),
+    executed: gauge('', 'the last sequence number that it has executed', 'more', 'disk'),
     viewsBegun: counter('views', 'new views that it has begun as the primary', 'less'),
   },
   runMetrics: {
     replicaMessages: counter('messages', 'messages that replicas have sent', 'less'),
     catchUps: counter('checkpoints', 'checkpoints from which a replica has taken its state', 'less'),
-    equivocations: counter('numbers', 'numbers that a primary has given to two requests', 'less'),
+    equivocations: counter('numbers', 'sequence numbers that a primary has given to two requests', 'less'),
     rivalsCommitted: counter(
       'numbers',
-      'numbers under which a lying primary saw two requests committed',
+      'sequence numbers under which an equivocating primary saw two requests committed',
       'less',
     ),
     stalls: counter('requests', 'requests that a slow primary has held back', 'less'),
@@ -90,11 +90,11 @@ export const kind = defineNode({
   },
   actions: {
     lie: {
-      title: 'Lie once',
-      help: 'The primary gives its next number to two requests, each for half of the backups.',
+      title: 'Equivocate once',
+      help: 'The primary gives its next sequence number to two requests, each for half of the backups.',
       refuse: ({ id, role, durable, settings }) => {
-        if (role !== 'primary') return `${id} is not the primary, so it gives out no numbers.`;
-        if (settings.behaviour === 'silent') return `${id} is silent, so nobody would hear its lie.`;
+        if (role !== 'primary') return `${id} is not the primary, so it assigns no sequence numbers.`;
+        if (settings.behaviour === 'silent') return `${id} is silent, so it cannot equivocate.`;
         return durable.members.length < 3 ? `${id} needs two backups to tell them different things.` : null;
       },
       run: (ctx, state) => {

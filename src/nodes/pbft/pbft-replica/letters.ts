@@ -28,7 +28,7 @@ function isOfPbft(body: unknown): body is PbftMessage | Reply {
 export const steps: StepDescriptions<Sent<PbftMessages>> = {
   isProtocol: true,
   events: {
-    view: 'the view timer of {me} runs out',
+    view: 'the view timer of {me} expires',
     status: '{me} checks whether it has missed messages',
     slow: '{me} ends its stalling',
   },

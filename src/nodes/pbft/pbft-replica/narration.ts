@@ -23,25 +23,25 @@ function whileGone({ gone, nodes, count }: DowntimeContext): string | null {
   if (signers < needed)
     return `a request needs ${counted(needed, 'signature')}, and only ${signers} can come`;
   const next = peers.find((node) => node.up && node.mode === 'primary' && count(node, 'viewsBegun') > 0);
-  if (next) return `clients waited in vain, so the backups made {${next.id}} the primary`;
+  if (next) return `clients timed out, so the backups made {${next.id}} the primary`;
   const changing = others.filter(({ role }) => role === 'changing').map(({ id }) => id);
-  if (changing.length > 1) return `${linked(changing)} have waited in vain, and ask for the next primary`;
+  if (changing.length > 1) return `${linked(changing)} have timed out, and request a view change`;
   const { members, view } = first.durable;
   if (first.role === 'changing' || primaryOf(members, view) !== gone.id) return null;
-  return 'it was the primary, so requests get no number. Clients will turn to the backups, whose timers then start';
+  return 'it was the primary, so requests get no sequence number. Clients will turn to the backups, whose timers then start';
 }
 
 function untilBack({ gone }: DowntimeContext): string | null {
   const state = stateOf(gone, PBFT_REPLICA);
   if (state?.role === 'changing')
-    return `{${gone.id}} has asked for a new primary, and signs nothing until one begins`;
+    return `{${gone.id}} has requested a view change, and signs nothing until the new view`;
   return state && isBehind(state) ? `{${gone.id}} is behind, and has to catch up` : null;
 }
 
 function afterAction({ count }: NodeActionContext): ReturnType<NonNullable<KindNarration['afterAction']>> {
   if (count('equivocations') === 0)
-    return { says: 'it waits for two requests, to give both the same number', tone: 'calm' };
-  const lie = 'it gave one number to two requests';
+    return { says: 'it waits for two requests, to give both the same sequence number', tone: 'calm' };
+  const lie = 'it gave one sequence number to two requests';
   if (count('rivalsCommitted') > 0) return { says: `${lie}, and both got enough signatures`, tone: 'bad' };
   const safe = `${lie}. Honest replicas sign only one, so one of the two got too few signatures`;
   return { says: safe, tone: count('catchUps') > 0 ? 'good' : 'warn' };
@@ -50,8 +50,8 @@ function afterAction({ count }: NodeActionContext): ReturnType<NonNullable<KindN
 /** What a liar does to clients while it is the primary. */
 const AS_PRIMARY: Readonly<Partial<Record<Behaviour, string>>> = {
   silent: '{me} is the primary, and sends nothing',
-  equivocating: '{me} holds each request until it has a second one for the same number',
-  slow: '{me} proposes just before each view timeout ends, so nobody replaces it',
+  equivocating: '{me} holds each request until it has a second one for the same sequence number',
+  slow: '{me} proposes just before each view timeout expires, so nobody replaces it',
 };
 
 export const narration: KindNarration<ReplicaState> = {
@@ -60,8 +60,8 @@ export const narration: KindNarration<ReplicaState> = {
   impact: [
     {
       metric: 'equivocations',
-      one: 'number was given to two requests',
-      many: 'numbers were given to two requests',
+      one: 'sequence number was given to two requests',
+      many: 'sequence numbers were given to two requests',
     },
     { metric: 'stalls', one: 'request was held back', many: 'requests were held back' },
     { metric: 'falseReplies', one: 'false reply was sent', many: 'false replies were sent' },

@@ -41,7 +41,7 @@ const sayNumbered: StepFormatter<{ happened: Happened; fact: Of<'split' | 'numbe
     ids.length > 3 ? counted(ids.length, 'backup') : linked(ids) || 'nobody',
   );
   return {
-    says: `{${me}} lies. It tells ${first} that ${numberOf(proposal)} is ${what}, and ${second} that it is ${quoted(fact.rival.request)}. It sends commits for both.`,
+    says: `{${me}} equivocates. It tells ${first} that ${numberOf(proposal)} is ${what}, and ${second} that it is ${quoted(fact.rival.request)}. It sends commits for both.`,
     of,
     opens: true,
     notices: true,
@@ -76,7 +76,7 @@ function caseUnder(
 const HOLDS: Readonly<Record<Of<'held'>['why'], string>> = {
   logIsFull: 'its log is full until the next checkpoint',
   stalls: 'it stalls, until just before the view timeout',
-  wantsRival: 'for its lie it needs a second request',
+  wantsRival: 'to equivocate it needs a second request',
 };
 
 function waits(
@@ -105,7 +105,7 @@ function accepts(happened: Happened, { proposal, signed }: Of<'offered'>, me: st
     return signed.request.id === proposal.request.id
       ? null
       : {
-          says: `${me} refuses ${what} as ${number}: it has signed ${quoted(signed.request)} for that number.`,
+          says: `${me} rejects ${what} as ${number}: it has signed ${quoted(signed.request)} for that number.`,
         };
   const signs = `${me} signs ${what} as ${number}, ${andSends(happened, 'a prepare')}.`;
   if (hasReached(happened, 'prepared'))
@@ -130,7 +130,7 @@ function counts(
   if (signed.request.id !== proposal.request.id) {
     const own = quoted(signed.request);
     if (factsOf(happened, 'signedBoth').length > 0)
-      return { says: `${me} helps the lie: it has signed ${own} as ${number}, and now signs ${what} too.` };
+      return { says: `${me} colludes: it has signed ${own} as ${number}, and now signs ${what} too.` };
     return {
       says: `${me} does not count ${theirs}: that is for ${what}, and it has signed ${own} as ${number}.`,
       isMinor: vote === 'commit' || phase !== 'proposed',

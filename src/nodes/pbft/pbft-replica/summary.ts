@@ -18,7 +18,7 @@ import type { ReplicaState } from './state';
 type Chip = NonNullable<NodeSummary['chip']>;
 
 const ROLES: Readonly<Record<Role, Chip>> = {
-  stopped: { text: 'no member', tone: 'muted' },
+  stopped: { text: 'non-member', tone: 'muted' },
   backup: { text: 'backup', tone: 'calm' },
   changing: { text: 'view change', tone: 'warn' },
   primary: { text: 'primary', tone: 'good' },
@@ -26,8 +26,8 @@ const ROLES: Readonly<Record<Role, Chip>> = {
 
 const LIARS: Readonly<Record<Exclude<Behaviour, 'honest'>, string>> = {
   silent: 'silent',
-  equivocating: 'two-faced',
-  accomplice: 'accomplice',
+  equivocating: 'equivocates',
+  accomplice: 'colludes',
   'wrong-replies': 'false replies',
   slow: 'stalls',
 };
@@ -37,13 +37,13 @@ export const cluster: ClusterLabels = {
   leader: 'primary',
   roles: {
     backup: { look: 'follower', says: 'backup' },
-    changing: { look: 'candidate', says: 'view change: wants the next primary' },
+    changing: { look: 'candidate', says: 'view change: replacing the primary' },
     primary: { look: 'leader', says: 'primary' },
-    stopped: { look: 'stopped', says: 'no member' },
+    stopped: { look: 'stopped', says: 'non-member' },
   },
   arc: {
-    title: 'The arc is the view timeout',
-    text: 'It runs only while a client waits in vain. When it runs out, the replica asks for the next primary.',
+    title: 'The arc is the view change timeout',
+    text: 'It runs only while a client’s request is pending. When it expires, the replica requests a view change.',
   },
 };
 
@@ -68,7 +68,7 @@ function chipOf(state: ReplicaState): Chip {
 export function summary(state: ReplicaState): NodeSummary {
   const { view, store, stable } = state.durable;
   return {
-    headline: { value: store.seq, unit: 'executed', help: 'the last number that it has executed' },
+    headline: { value: store.seq, unit: 'executed', help: 'the last sequence number that it has executed' },
     chip: chipOf(state),
     leads: state.role === 'primary',
     meters: [

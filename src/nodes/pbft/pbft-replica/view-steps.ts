@@ -6,7 +6,7 @@ import { andSends, factsOf, hasNews, type Happened, type Of } from './happened';
 
 export const sayAboutView: StepFormatter<Happened> = (happened, id) => {
   const me = `{${id}}`;
-  if (happened.event.type === 'lie') return { says: `${me} will give its next number to two requests.` };
+  if (happened.event.type === 'lie') return { says: `${me} will give its next sequence number to two requests.` };
   const [entered, left] = [factsOf(happened, 'entered').at(-1), factsOf(happened, 'left').at(-1)];
   if (entered) return { says: enters(happened, entered, me) };
   if (left) return { says: leaves(happened, left, me), notices: true };
@@ -51,7 +51,7 @@ function leaves(happened: Happened, { from, hadBegun, view, why }: Of<'left'>, m
   const reason =
     why === 'timeout'
       ? `times out: ${timeout}`
-      : `hears that ${counted(others, 'replica wants', 'replicas want')} a new view, and at most ${liarsOf(replica)} can lie`;
+      : `hears that ${counted(others, 'replica wants', 'replicas want')} a new view, and at most ${liarsOf(replica)} can be faulty`;
   const primary = primaryOf(replica.durable.members, view);
   const next = `view ${view}, with ${primary === replica.id ? 'itself' : `{${primary}}`} as primary`;
   return `${me} ${reason}. It wants ${next}, ${andSends(happened, 'a view change')}.`;
@@ -64,7 +64,7 @@ function hearsOfChange(
 ): ProtocolStep {
   const { id, durable, changes } = replica;
   const hears = `${me} hears that {${by}} wants view ${view}`;
-  if (view > durable.view) return { says: `${hears}, but does not join: so few may all be liars.` };
+  if (view > durable.view) return { says: `${hears}, but does not join: so few may all be faulty.` };
   if (view < durable.view || !durable.isChanging || primaryOf(durable.members, view) !== id)
     return { says: `${hears}.`, isMinor: true };
   const has = [...changes.values()].filter((one) => one.view === view).length;

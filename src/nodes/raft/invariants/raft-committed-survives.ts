@@ -80,7 +80,7 @@ function missed(memo: Memo, world: SeenWorld, id: string, index: number): void {
   const members = membersNow(world);
   const holders = world.nodes.filter((node) => members.includes(node.id) && hasEntry(diskOf(node), entry));
   if (holders.length >= quorumOf(members.length, false)) return;
-  memo.broken = `${id} has given up ${entryText(entry)}, which was committed; of ${counted(members.length, 'member')} ${holders.length} still hold it.`;
+  memo.broken = `${id} has dropped ${entryText(entry)}, which was committed; of ${counted(members.length, 'member')} ${holders.length} still hold it.`;
   blameCommit(memo, index);
 }
 

@@ -24,9 +24,9 @@ interface Memo {
 /** This holds because the replicated state contains the last command of every session. */
 export const invariant = defineInvariant<Memo>({
   id: 'raft-exactly-once',
-  title: 'Commands take effect exactly once',
+  title: 'Commands are applied exactly once',
   explain:
-    'On every server, each command of its committed log has taken effect once, however often clients repeated it.',
+    'On every server, each command of its committed log has been applied once, however often clients retried it.',
   on: WHEN_SERVERS_CHANGE,
   init: () => ({
     committed: nothingCommitted(),
@@ -43,13 +43,13 @@ export const invariant = defineInvariant<Memo>({
       const wanted = logItem(memo.commands, server.commitIndex - 1);
       const { effects } = server.store;
       if (wanted !== undefined && effects !== wanted) {
-        memo.broken ||= `${server.id} let ${counted(effects, 'command')} take effect; its committed log has ${wanted} different ones.`;
+        memo.broken ||= `${server.id} applied ${counted(effects, 'command')}; its committed log has ${wanted} different ones.`;
         blameCommit(memo, server.commitIndex);
       }
     }
   },
   blames,
-  holds: ({ commands }) => `Commands: ${commands.items[commands.length - 1] ?? 0}. Each took effect once.`,
+  holds: ({ commands }) => `Commands: ${commands.items[commands.length - 1] ?? 0}. Each was applied once.`,
 });
 
 function countNext({ committed, serials, commands }: Memo): void {

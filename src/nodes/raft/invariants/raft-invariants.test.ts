@@ -29,13 +29,13 @@ describe('under random faults', () => {
   it.each([
     ['raft-election-safety', 'votesTwice', 1, /were elected in term/],
     ['raft-log-matching', 'votesTwice', 1, /has another entry/],
-    ['raft-leader-append-only', 'votesTwice', 130, /has given up entry/],
+    ['raft-leader-append-only', 'votesTwice', 130, /has dropped entry/],
     ['raft-leader-completeness', 'ignoresLogs', 1, /lacks entry .* which was committed/],
     ['raft-state-machine-safety', 'ignoresLogs', 1, /applied entry .* where entry .* was applied before/],
     ['raft-election-safety', 'halfIsEnough', 1, /were elected in term/],
     ['raft-state-machine-safety', 'halfIsEnough', 1, /was applied before/],
-    ['raft-committed-survives', 'losesDisk', 1, /has given up entry .* still hold it/],
-    ['raft-exactly-once', 'forgetsSessions', 1, /commands take effect/],
+    ['raft-committed-survives', 'losesDisk', 1, /has dropped entry .* still hold it/],
+    ['raft-exactly-once', 'forgetsSessions', 1, /applied \d+ commands/],
   ])('%s holds, and breaks with %s', { timeout: 60_000 }, (id, rule, from, words) => {
     const { seed, says } = searchSchedules(invariant(id), { [rule]: true }, { from, to: from + 30 });
     expect(says).toMatch(words);

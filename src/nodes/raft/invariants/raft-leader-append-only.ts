@@ -40,7 +40,7 @@ function look(memo: Memo, world: SeenWorld, { index }: SeenNode, server: RaftNod
   const isSame = before !== null && before.term === durable.term;
   if (isSame && before.last.index > durable.snapshot.index) {
     if (entryAt(durable, before.last.index) !== before.last) {
-      memo.broken ||= `${server.id} leads term ${durable.term} and has given up ${entryText(before.last)}.`;
+      memo.broken ||= `${server.id} is leader of term ${durable.term} and has dropped ${entryText(before.last)}.`;
       blame(memo.trail, world, index);
     }
   }

@@ -62,7 +62,7 @@ export const invariant = defineInvariant<Memo>({
 function lookAtLeader(memo: Memo, { id, durable }: RaftNodeState): void {
   const missing = lastBefore(memo, durable.term);
   if (missing !== null && !holds(durable, missing)) {
-    memo.broken ||= `${id} leads term ${durable.term} and lacks ${entryText(missing)}, which was committed.`;
+    memo.broken ||= `${id} is leader of term ${durable.term} and lacks ${entryText(missing)}, which was committed.`;
     blameCommit(memo, missing.index);
   }
 }

@@ -25,7 +25,7 @@ const TIMEOUTS = 10;
 /** The liveness guarantee of the protocol, as long as messages are faster than the timeouts. */
 export const invariant = defineInvariant<Memo>({
   id: 'raft-leader-in-time',
-  title: 'A leader in time',
+  title: 'A leader is elected in time',
   explain:
     'While a majority of the members is up and connected, there is a leader within ten times the longest election timeout.',
   on: ['mode', 'node', 'input', 'timer'],

@@ -61,7 +61,7 @@ export const invariant = defineInvariant<Memo>({
     while (memo.carriedOut < memo.committed.entries.length) carryOut(memo);
   },
   blames,
-  holds: ({ reads }) => `Reads answered: ${reads}. All were up to date.`,
+  holds: ({ reads }) => `Reads served: ${reads}. All were up to date.`,
 });
 
 function carryOut(memo: Memo): void {

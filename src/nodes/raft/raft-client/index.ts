@@ -140,10 +140,10 @@ function giveUp(ctx: ClientContext, state: ClientState, place: number): void {
 function summary(state: ClientState): NodeSummary {
   const { open, history } = state.durable;
   return {
-    headline: { value: { metric: 'answered', stat: 'rate' }, unit: '/s', help: 'operations answered' },
-    chip: { text: state.leader === '' ? 'looks for a leader' : `asks ${state.leader}`, tone: 'muted' },
+    headline: { value: { metric: 'answered', stat: 'rate' }, unit: '/s', help: 'successful operations' },
+    chip: { text: state.leader === '' ? 'seeks a leader' : `calls ${state.leader}`, tone: 'muted' },
     meters: [
-      { label: 'in progress', text: String(open.filter((one) => one !== null).length) },
+      { label: 'in flight', text: String(open.filter((one) => one !== null).length) },
       { label: 'done', text: String(history.length) },
       { label: 'retries', text: { metric: 'retries', stat: 'rate' }, unit: '/s' },
     ],
@@ -177,9 +177,9 @@ export const kind = defineNode({
   data: READS_AND_WRITES,
   params: raftClientParams,
   metrics: {
-    answered: counter('operations', 'operations with an answer', 'more'),
-    unknown: counter('operations', 'operations without an answer, whose result is unknown', 'less'),
-    retries: counter('attempts', 'repeated attempts', 'less'),
+    answered: counter('operations', 'operations that got a response', 'more'),
+    unknown: counter('operations', 'operations without a response, whose result is unknown', 'less'),
+    retries: counter('attempts', 'retries', 'less'),
     refusedSwaps: counter('operations', 'compare-and-set operations that found a different value'),
   },
   traits: [timeout('attempt', 'attemptTimeoutMs'), clientSessions(beginNext)],
@@ -205,7 +205,7 @@ export const kind = defineNode({
   pictures: [ownServer],
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   steps: {
-    events: { think: '{me} begins its next operation', retry: '{me} tries its operation again' },
+    events: { think: '{me} begins its next operation', retry: '{me} retries its operation' },
     letter: commandLetter,
   },
 });

@@ -12,7 +12,7 @@ export const raftClientParams = {
   ...sessionParams,
   casRatio: real({
     title: 'Compare-and-set operations',
-    help: 'Share of writes that happen only if the key still has the value that the client saw last.',
+    help: 'Fraction of writes that happen only if the key still has the value that the client saw last.',
     unit: '',
     min: 0,
     max: 1,
@@ -29,8 +29,8 @@ export const raftClientParams = {
     logScale: true,
   }),
   retryAfterMs: real({
-    title: 'Retry after',
-    help: 'Mean pause before the next attempt when a server knows no leader or did not answer.',
+    title: 'Retry backoff',
+    help: 'Mean pause before the next attempt when a server knows no leader or did not respond.',
     unit: 'ms',
     min: 1,
     max: 600_000,
@@ -40,7 +40,7 @@ export const raftClientParams = {
   }),
   giveUpAfterMs: real({
     title: 'Give up after',
-    help: 'After this time without an answer, the client starts a new session and never learns the result. 0 sets no limit.',
+    help: 'After this time without a response, the client starts a new session and never learns the result. 0 sets no limit.',
     unit: 'ms',
     min: 0,
     max: 600_000,

@@ -110,7 +110,7 @@ describe('a Raft client', () => {
   it('shows what it does', () => {
     const run = runCluster(BY_HAND, [ELECT, at(100, 'do', 'c1', 'write')], 500);
     const { params } = run.sim.model.nodes[5];
-    expect(kind.summary(run.client('c1'), params, new Map())).toMatchObject({ chip: { text: 'asks s1' } });
+    expect(kind.summary(run.client('c1'), params, new Map())).toMatchObject({ chip: { text: 'calls s1' } });
     expect(kind.inspect(run.client('c1'), params, 0)).toMatchObject({ asks: 's1', operations: 1 });
   });
 

@@ -37,13 +37,13 @@ function setTimer(ctx: RaftContext, state: RaftNodeState, afterMs: number): null
 
 const hasTimer = (state: RaftNodeState): string | null =>
   state.role === 'leader' || state.role === 'stopped'
-    ? `${state.id} is ${state.role === 'leader' ? 'the leader' : 'no member'}: it has no election timer.`
+    ? `${state.id} is ${state.role === 'leader' ? 'the leader' : 'not a member'}: it has no election timer.`
     : null;
 
 export const actions: Readonly<Record<string, Action>> = {
   forceTimeout: {
     title: 'Start an election',
-    help: 'The election timeout of this server ends now, so it becomes a candidate.',
+    help: 'The election timeout of this server expires now, so it becomes a candidate.',
     refuse: hasTimer,
     run: (ctx, state) => {
       happen(ctx, state, { type: 'election' });
@@ -52,7 +52,7 @@ export const actions: Readonly<Record<string, Action>> = {
   },
   alignTimer: {
     title: 'Align election timer',
-    help: 'The election timer of this server ends after the shortest timeout from now. If you do this on all servers, the votes split.',
+    help: 'The election timer of this server expires after the shortest timeout from now. If you do this on all servers, the votes split.',
     refuse: hasTimer,
     run: (ctx, state) => setTimer(ctx, state, ctx.params.electionTimeoutMinMs),
   },
@@ -69,7 +69,7 @@ export const actions: Readonly<Record<string, Action>> = {
   },
   lead: {
     title: 'Make leader',
-    help: 'The current leader sends all missing entries to this server and transfers the leadership.',
+    help: 'The current leader sends all missing entries to this server and transfers leadership.',
     refuse: (state) => (state.role === 'leader' ? `${state.id} is the leader already.` : null),
     run: (ctx, state) => wish(ctx, state, 'transfer', [ctx.id]),
   },

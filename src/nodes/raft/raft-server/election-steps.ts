@@ -28,7 +28,7 @@ export function stood(
     : `starts ${inTerm} as a candidate and votes for itself`;
   const after = !isPreVote && isSplit(nodes, me, term) ? ` ${SPLIT}` : '';
   if (!timeout)
-    return { says: `${isTransfer ? `The leader hands over to {${me}}. ` : ''}It ${does}.${after}` };
+    return { says: `${isTransfer ? `The leader transfers leadership to {${me}}. ` : ''}It ${does}.${after}` };
   const { failed } = timeout;
   if (!failed) {
     const isFirst =
@@ -43,7 +43,7 @@ export function stood(
 export function voted(verdict: VoteVerdict, me: string, nodes: readonly SeenNode[]): ProtocolStep {
   const { candidate, term, isPreVote, refusal, votedFor } = verdict;
   const [who, whom, inTerm] = [`{${me}}`, `{${candidate}}`, `in term ${term}`];
-  if (refusal !== null) return { says: `${who} refuses ${whom}: ${refusalWords(verdict, me)}.` };
+  if (refusal !== null) return { says: `${who} rejects ${whom}: ${refusalWords(verdict, me)}.` };
   if (isPreVote) return { says: `${who} would vote for ${whom} ${inTerm}: it hears from no leader either.` };
   if (votedFor === candidate) return { says: `${who} repeats its vote for ${whom} ${inTerm}.` };
   const split = isSplit(nodes, me, term) ? ` ${SPLIT}` : '';
@@ -87,7 +87,7 @@ export function won({ term, voters, noOp }: Of<'won'>, me: string): ProtocolStep
     others.length === 0
       ? 'its own vote'
       : `its own vote and ${others.length === 1 ? 'that' : 'those'} of ${linked(others)}`;
-  return { says: `It leads term ${term}, with ${by}.${noOp ? ' It appends a no-op.' : ''}` };
+  return { says: `It is leader of term ${term}, with ${by}.${noOp ? ' It appends a no-op.' : ''}` };
 }
 
 /**

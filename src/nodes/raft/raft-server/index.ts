@@ -105,7 +105,7 @@ export const kind = defineNode({
     redirects,
     refusedAppends: counter(
       'messages',
-      'entries or heartbeats refused because of an old term or a log mismatch',
+      'entries or heartbeats rejected because of a stale term or a log mismatch',
       'less',
     ),
     snapshots: counter('snapshots', 'snapshots created or received'),
@@ -129,7 +129,7 @@ export const kind = defineNode({
   dial,
   pictures: [log, member, election, clash],
   steps,
-  narration: { spare: 'a majority of the servers is enough', leads: { mode: 'leader', says: 'leads' } },
+  narration: { spare: 'a majority of the servers is enough', leads: { mode: 'leader', says: 'is the leader' } },
   unaffectedBy: ({ preVote, checkQuorum, reads, diskMs }) => {
     const faults: Record<string, string> = {};
     if (!preVote && !checkQuorum && reads !== 'lease')

@@ -11,7 +11,7 @@ export const steps: StepDescriptions<Sent<RaftMessages>> = {
   isProtocol: true,
   events: {
     ...DISK_EVENT,
-    election: 'the election timer of {me} runs out',
+    election: 'the election timer of {me} expires',
     heartbeat: 'it is time for the next heartbeat of {me}',
   },
   letter: (message) =>
@@ -43,9 +43,9 @@ function letterOf(said: RaftMessage, from: string, to: string): MessageDescripti
       return appendLetter(said, from, to);
     case 'appendReply':
       return {
-        title: 'Answer',
+        title: 'Response',
         says: `${from} tells ${to} that its log ${said.ok ? 'matches' : 'does not match'}`,
-        arrives: reaches(`word that the log ${said.ok ? 'matches' : 'does not match'}`, from, to),
+        arrives: reaches(`the response that the log ${said.ok ? 'matches' : 'does not match'}`, from, to),
         fields: [term, ['success', said.ok ? 'yes' : 'no'], ['index', said.index]],
       };
     case 'snapshot':
@@ -60,7 +60,7 @@ function letterOf(said: RaftMessage, from: string, to: string): MessageDescripti
     case 'wish':
       return {
         title: 'Request',
-        says: `${from} passes your request on to ${to}`,
+        says: `${from} forwards your request to ${to}`,
         fields: [[said.what, said.servers.join(', ')]],
       };
     default:

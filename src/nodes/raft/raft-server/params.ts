@@ -57,8 +57,8 @@ const optionParams = {
     default: false,
   }),
   noOp: onOff({
-    title: 'Empty entry first',
-    help: 'A new leader first adds an empty entry, so that it learns at once which entries are committed.',
+    title: 'No-op entry first',
+    help: 'A new leader first appends a no-op (an empty entry), so that it learns at once which entries are committed.',
     default: true,
   }),
   conflictHints: onOff({
@@ -68,7 +68,7 @@ const optionParams = {
   }),
   reads: choice({
     title: 'Reads',
-    help: 'What a leader does before it answers a read.',
+    help: 'What a leader does before it serves a read.',
     options: [
       {
         value: 'log',
@@ -78,17 +78,17 @@ const optionParams = {
       {
         value: 'readIndex',
         title: 'read index',
-        help: 'one round of heartbeats confirms the leader for all waiting reads',
+        help: 'one round of heartbeats confirms the leader for all pending reads',
       },
       {
         value: 'lease',
         title: 'lease',
-        help: 'the leader answers at once while its clock says that no other server can lead yet',
+        help: 'the leader responds at once while its clock says that no other server can be leader yet',
       },
       {
         value: 'local',
         title: 'local',
-        help: 'the leader answers at once, even if it has lost its leadership without knowing it',
+        help: 'the leader responds at once, even if it has lost its leadership without knowing it',
       },
     ],
     default: 'readIndex',
@@ -119,7 +119,7 @@ const optionParams = {
     options: [
       {
         value: 'joint',
-        title: 'joint',
+        title: 'joint consensus',
         help: 'for some time, decisions need both the old and the new majority',
       },
       {
@@ -186,21 +186,21 @@ const breakingParams = {
   }),
   putsOffForEveryone: onOff({
     title: 'Reset the timer on every vote request',
-    help: 'A server restarts its election timer whenever it is asked for a vote, even if it refuses.',
+    help: 'A server restarts its election timer whenever it is asked for a vote, even if it rejects it.',
     default: false,
     breaks: 'a server that cannot win can prevent all others from becoming candidates',
   }),
   changesTooEarly: onOff({
     title: 'Early membership change',
-    help: 'A new leader changes the members before it has committed an entry of its own term.',
+    help: 'A new leader changes the membership before it has committed an entry of its own term.',
     default: false,
     breaks: 'even single changes can create two majorities that do not overlap',
   }),
   forgetsSessions: onOff({
     title: 'Forget sessions',
-    help: 'A command that a client sends again is executed again.',
+    help: 'A command that a client retries is executed again.',
     default: false,
-    breaks: 'a repeated command can be executed twice',
+    breaks: 'a retried command can be executed twice',
   }),
 };
 

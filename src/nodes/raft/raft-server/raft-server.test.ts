@@ -215,7 +215,7 @@ describe('actions', () => {
       'There are no committed entries to compact.',
       's1 is the leader: it has no election timer.',
       's1 is the leader already.',
-      's4 is no member: it has no election timer.',
+      's4 is not a member: it has no election timer.',
       's4 is not a member.',
     ]);
   });

@@ -101,28 +101,28 @@ const CLAIMS: readonly [string, (scene: Scene, ...texts: string[]) => boolean][]
     (scene, whom, term) => whom === scene.from && Number(term) > scene.is.term && lead(scene) <= 0,
   ],
   [
-    String.raw`It refuses (\w+): it has voted for (\w+) in term (\d+)`,
+    String.raw`It rejects (\w+): it has voted for (\w+) in term (\d+)`,
     ({ is, from }, whom, other, term) =>
       same([whom, from], [other === 'itself' ? is.id : other, is.votedFor], [term, is.term]) &&
       is.votedFor !== from,
   ],
   [
-    String.raw`It refuses \w+: its log is longer\. It ends at entry (\d+), and that of \w+ at entry (\d+)`,
+    String.raw`It rejects \w+: its log is longer\. It ends at entry (\d+), and that of \w+ at entry (\d+)`,
     (scene, own, theirs) =>
       lead(scene) > 0 && same([own, scene.was.last], [theirs, Number(scene.body.lastIndex)]),
   ],
   [
-    String.raw`It refuses \w+: its log is newer\. It ends in term (\d+), and that of \w+ in term (\d+)`,
+    String.raw`It rejects \w+: its log is newer\. It ends in term (\d+), and that of \w+ in term (\d+)`,
     ({ was, body }, own, theirs) =>
       Number(own) > Number(theirs) && same([own, was.lastTerm], [theirs, Number(body.lastTerm)]),
   ],
   [
-    String.raw`It refuses \w+: it is in term (\d+) already, and the request is for term (\d+)`,
+    String.raw`It rejects \w+: it is in term (\d+) already, and the request is for term (\d+)`,
     ({ was, body }, own, asked) =>
       Number(own) >= Number(asked) && same([own, was.term], [asked, Number(body.term)]),
   ],
   [
-    String.raw`It refuses \w+: it still trusts the last leader`,
+    String.raw`It rejects \w+: it still trusts the last leader`,
     ({ was, is }) => was.term === is.term && was.votedFor === is.votedFor,
   ],
   [
@@ -131,9 +131,9 @@ const CLAIMS: readonly [string, (scene: Scene, ...texts: string[]) => boolean][]
       body.granted === (says === 'yes') &&
       same([voter, from], [has, was.votes.length + Number(body.granted)], [of, needs]),
   ],
-  [String.raw`It no longer needs this answer from (\w+)`, ({ from }, voter) => voter === from],
+  [String.raw`It no longer needs this response from (\w+)`, ({ from }, voter) => voter === from],
   [
-    String.raw`It leads term (\d+), with its own vote and \w+ of ([\w, ]+)`,
+    String.raw`It is leader of term (\d+), with its own vote and \w+ of ([\w, ]+)`,
     ({ is, needs }, term, voters) =>
       is.role === 'leader' &&
       same([term, is.term], [voters.split(/, | and /).join(), is.votes.slice(1).join()]) &&
@@ -141,7 +141,7 @@ const CLAIMS: readonly [string, (scene: Scene, ...texts: string[]) => boolean][]
   ],
   ['It appends a no-op', ({ was, is }) => is.last === was.last + 1 && is.texts[is.last] === 'no-op'],
   [
-    String.raw`It learns (?:of|that (\w+) leads) term (\d+)(, and steps down|, and gives up its election)?`,
+    String.raw`It learns (?:of|that (\w+) is leader of) term (\d+)(, and steps down|, and abandons its election)?`,
     ({ was, is }, leader = '', term, also = '') =>
       same([term, is.term], [leader, is.leader]) &&
       is.role === 'follower' &&
@@ -157,15 +157,15 @@ const CLAIMS: readonly [string, (scene: Scene, ...texts: string[]) => boolean][]
     ({ is }, leader) => leader === is.leader,
   ],
   [
-    String.raw`It refuses \w+: term (\d+) is over, and it is in term (\d+)`,
+    String.raw`It rejects \w+: term (\d+) is over, and it is in term (\d+)`,
     ({ is, body }, old, term) => Number(old) < is.term && same([old, Number(body.term)], [term, is.term]),
   ],
   [
-    String.raw`It refuses the entries of \w+: it lacks entry (\d+)`,
+    String.raw`It rejects the entries of \w+: it lacks entry (\d+)`,
     ({ is }, index) => Number(index) > is.last,
   ],
   [
-    String.raw`It refuses the entries of \w+: its entry (\d+) is of term (\d+), not of term (\d+)`,
+    String.raw`It rejects the entries of \w+: its entry (\d+) is of term (\d+), not of term (\d+)`,
     ({ is, body }, index, own, other) =>
       own !== other && same([own, is.terms[Number(index)]], [other, Number(body.prevTerm)]),
   ],
@@ -184,7 +184,7 @@ const CLAIMS: readonly [string, (scene: Scene, ...texts: string[]) => boolean][]
       (text ?? is.texts[is.last]) === is.texts[is.last],
   ],
   [
-    String.raw`It learns that (\w+) has entry (\d+), and counts (\d+) of the (\d+) copies it needs`,
+    String.raw`It learns that (\w+) has entry (\d+), and counts (\d+) of the (\d+) replicas it needs`,
     ({ is, needs }, follower, index, has, of) =>
       same([index, is.peers[follower].match], [of, needs]) &&
       same([has, 1 + Object.values(is.peers).filter(({ match }) => match >= Number(index)).length]),
@@ -198,7 +198,7 @@ const CLAIMS: readonly [string, (scene: Scene, ...texts: string[]) => boolean][]
     ({ is }, index) => is.commit < Number(index) && is.terms[Number(index)] < is.term,
   ],
   [
-    String.raw`It learns that the log of (\w+) differs\. It tries again from entry (\d+)`,
+    String.raw`It learns that the log of (\w+) differs\. It retries from entry (\d+)`,
     ({ is, body }, follower, next) =>
       body.ok === false && Math.max(Number(next), is.snapshot + 1) === is.peers[follower].next,
   ],
@@ -266,7 +266,7 @@ function problemsIn({ parts, inputs }: Schedule, used: Set<number>): string[] {
       if (
         isStop &&
         !hasChanged(scene) &&
-        !/refuses|has entry|tries again|would vote|repeats|times out/.test(heard[0].says)
+        !/rejects|has entry|retries|would vote|repeats|times out/.test(heard[0].says)
       )
         problems.push(`nothing changes in: ${heard[0].says}`);
     }

@@ -47,19 +47,19 @@ function sayFact(
     case 'counted':
       return counted(fact, id);
     case 'lateVote':
-      return { says: `${me} no longer needs this answer from {${fact.voter}}.`, isMinor: true };
+      return { says: `${me} no longer needs this response from {${fact.voter}}.`, isMinor: true };
     case 'won':
       return won(fact, id);
     case 'newTerm':
       return { says: `${me} learns of term ${fact.term}${givesUp(fact.was)}.` };
     case 'follows': {
       const was = facts.find((one) => one.type === 'newTerm')?.was ?? fact.was;
-      return { says: `${me} learns that {${fact.leader}} leads term ${fact.term}${givesUp(was)}.` };
+      return { says: `${me} learns that {${fact.leader}} is leader of term ${fact.term}${givesUp(was)}.` };
     }
     case 'quorumLost':
       return { says: `${me} has heard from no majority for too long, and steps down.`, notices: true };
     case 'removed':
-      return { says: `${me} is no member any more, and stops.` };
+      return { says: `${me} is no longer a member, and stops.` };
     default:
       return sayAboutLog(fact, me);
   }
@@ -67,7 +67,7 @@ function sayFact(
 
 function givesUp(was: string): string {
   if (was === 'leader') return ', and steps down';
-  return was === 'candidate' || was === 'preCandidate' ? ', and gives up its election' : '';
+  return was === 'candidate' || was === 'preCandidate' ? ', and abandons its election' : '';
 }
 
 function sayAboutLog(fact: Fact, me: string): ProtocolStep | null {
@@ -76,7 +76,7 @@ function sayAboutLog(fact: Fact, me: string): ProtocolStep | null {
       return { says: `${me} hears from {${fact.leader}}, and restarts its election timer.`, isMinor: true };
     case 'refusedOldTerm':
       return {
-        says: `${me} refuses {${fact.leader}}: term ${fact.term} is over, and it is in term ${fact.ownTerm}.`,
+        says: `${me} rejects {${fact.leader}}: term ${fact.term} is over, and it is in term ${fact.ownTerm}.`,
       };
     case 'refusedEntries': {
       const entry = `entry ${fact.index}`;
@@ -84,7 +84,7 @@ function sayAboutLog(fact: Fact, me: string): ProtocolStep | null {
         fact.ownTerm === null
           ? `it lacks ${entry}`
           : `its ${entry} is of term ${fact.ownTerm}, not of term ${fact.term}`;
-      return { says: `${me} refuses the entries of {${fact.leader}}: ${why}.` };
+      return { says: `${me} rejects the entries of {${fact.leader}}: ${why}.` };
     }
     case 'dropped': {
       const age = fact.isOlder ? 'an older' : 'another';
@@ -99,7 +99,7 @@ function sayAboutLog(fact: Fact, me: string): ProtocolStep | null {
       return confirmed(fact, me);
     case 'goesBack':
       return {
-        says: `${me} learns that the log of {${fact.follower}} differs. It tries again from entry ${fact.next}.`,
+        says: `${me} learns that the log of {${fact.follower}} differs. It retries from entry ${fact.next}.`,
       };
     case 'committed': {
       const entries = entriesFromTo(fact.from, fact.to);
@@ -123,6 +123,6 @@ function confirmed(fact: Extract<Fact, { type: 'confirmed' }>, me: string): Prot
   if (fact.isCommitted) return { says: `${confirms}, which is committed already.`, isMinor: true };
   if (fact.isOfOldTerm)
     return { says: `${confirms}. A majority has it, but a leader may commit only an entry of its own term.` };
-  const copies = needs === null ? `${has} copies` : ofNeeded(has, needs, 'copy', 'copies');
+  const copies = needs === null ? `${has} replicas` : ofNeeded(has, needs, 'replica', 'replicas');
   return { says: `${confirms}, and counts ${copies}.` };
 }

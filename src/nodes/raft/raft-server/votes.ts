@@ -153,7 +153,7 @@ function shownVoter(voter: Voter, round: Round, isHeld: boolean): VoterView {
     const why = compared({ index: lastIndex(disk), term: lastTerm(disk) }, request.end);
     return { id, answers, instead: { says: 'is being asked', why, isAsked: true } };
   }
-  if (state.role === 'stopped') return { id, answers, instead: { says: 'no member', why: '' } };
+  if (state.role === 'stopped') return { id, answers, instead: { says: 'non-member', why: '' } };
   const isBehind = isHeld && disk.term < round.term - (round.isPreVote ? 1 : 0);
   const leads = state.role === 'leader';
   const why = leads || isBehind ? `${leads ? 'leads' : 'still in'} term ${disk.term}` : '';
@@ -216,7 +216,7 @@ function noteOf(
 ): ElectionPicture['note'] {
   const first = counts.at(0);
   if (!first)
-    return { says: 'Nobody asks for votes. A leader needs the votes of a majority.', isAlarm: false };
+    return { says: 'Nobody requests votes. A leader needs the votes of a majority.', isAlarm: false };
   if (isSplit && !isOver) return { says: 'The vote is split', isAlarm: true };
   const coming = first.seats.filter(
     ({ id, state }) =>

@@ -11,8 +11,8 @@ import {
 
 export const invariant = defineInvariant<Deliveries & { checked: Map<string, number> }>({
   id: 'zab-committed-survives',
-  title: 'Committed changes survive',
-  explain: 'Every new leader has all changes that any server has applied in earlier epochs.',
+  title: 'Committed transactions survive',
+  explain: 'Every new leader has all transactions that any server has applied in earlier epochs.',
   on: ['state', 'node'],
   init: () => ({ ...noDeliveries(), checked: new Map() }),
   check: (memo, world, only) => {
@@ -23,10 +23,10 @@ export const invariant = defineInvariant<Deliveries & { checked: Map<string, num
       memo.checked.set(id, memory.currentEpoch);
       const lost = missedBy(memo, server);
       if (!lost) continue;
-      memo.broken ||= `The committed ${named(lost)} is lost: ${id} leads epoch ${memory.currentEpoch} without it.`;
+      memo.broken ||= `The committed ${named(lost)} is lost: ${id} is leader of epoch ${memory.currentEpoch} without it.`;
       blame(memo.trail, world, lost.zxid);
     }
   },
   blames,
-  holds: ({ committed }) => `Changes committed: ${committed.length}. None is lost.`,
+  holds: ({ committed }) => `Transactions committed: ${committed.length}. None is lost.`,
 });

@@ -17,7 +17,7 @@ export const invariant = defineInvariant<Memo>({
   id: 'zab-primary-integrity',
   title: 'A leader catches up first',
   explain:
-    'Primary integrity: before its first proposal, a leader has applied every change of earlier epochs that will ever be applied.',
+    'Primary integrity: before its first proposal, a leader has applied every transaction of earlier epochs that will ever be applied.',
   on: ['state', 'node'],
   init: () => ({ ...noDeliveries(), epoch: 0 }),
   check: (memo, world, only) => {
@@ -39,5 +39,5 @@ export const invariant = defineInvariant<Memo>({
     }
   },
   blames,
-  holds: () => 'Every leader had applied all earlier changes before its first proposal.',
+  holds: () => 'Every leader had applied all earlier transactions before its first proposal.',
 });

@@ -5,9 +5,9 @@ import { followDeliveries, named, noDeliveries, type Deliveries } from './suppor
 
 export const invariant = defineInvariant<Deliveries>({
   id: 'zab-primary-order',
-  title: 'Changes keep their leader’s order',
+  title: 'Transactions keep their leader’s order',
   explain:
-    'Primary order: a server applies the changes of one leader in their order and without a gap, and those of older epochs first.',
+    'Primary order: a server applies the transactions of one leader in their order and without a gap, and those of older epochs first.',
   on: ['state', 'node'],
   init: noDeliveries,
   check: (memo, world, only) => {
@@ -22,5 +22,5 @@ export const invariant = defineInvariant<Deliveries>({
     });
   },
   blames,
-  holds: ({ committed }) => `Changes applied: ${committed.length}, without a gap.`,
+  holds: ({ committed }) => `Transactions applied: ${committed.length}, without a gap.`,
 });

@@ -26,10 +26,10 @@ const picture: Picture<Matrix, Memo> = {
       columns: all.map(([id]) => ({ title: `client ${id}` })),
       rows: [
         { title: 'Reads', cells: cells('reads', 'calm') },
-        { title: 'Old reads', help: 'missed a confirmed write: allowed', cells: cells('old', 'warn') },
+        { title: 'Stale reads', help: 'missed an acknowledged write: allowed', cells: cells('old', 'warn') },
         {
           title: 'Steps back',
-          help: 'older than its last answer: forbidden',
+          help: 'older than its last response: forbidden',
           cells: cells('backwards', 'bad'),
         },
       ],
@@ -41,7 +41,7 @@ export const invariant = defineInvariant<Memo>({
   id: 'zab-sessions-go-forward',
   title: 'A session never goes back',
   explain:
-    'A read may be old. But no answer is older than an earlier answer to the same session, at any server.',
+    'A read may be stale. But no response is older than an earlier response to the same session, at any server.',
   on: ['request', 'reply'],
   init: () => ({
     sessions: new Map(),
@@ -62,7 +62,7 @@ export const invariant = defineInvariant<Memo>({
       judge(memo, world, message, call.payload.body as CommandBody, message.body);
   },
   blames,
-  holds: () => 'No session has got an answer that was older than its last one.',
+  holds: () => 'No session has got a response that was older than its last one.',
   picture,
 });
 
@@ -90,7 +90,7 @@ function judge(
   } else if (ok) memo.written.set(operation.key, Math.max(index, memo.written.get(operation.key) ?? 0));
   if (index < known.seen) {
     counts.backwards++;
-    memo.broken ||= `${to} went back in time: it had seen change ${zxidText(known.seen)}, and ${from} answered from change ${zxidText(index)}.`;
+    memo.broken ||= `${to} went back in time: it had seen txn ${zxidText(known.seen)}, and ${from} responded from txn ${zxidText(index)}.`;
     blame(memo.trail, world, session);
   }
   known.seen = index;

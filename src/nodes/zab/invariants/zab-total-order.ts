@@ -4,8 +4,8 @@ import { followDeliveries, named, noDeliveries, type Deliveries } from './suppor
 
 export const invariant = defineInvariant<Deliveries>({
   id: 'zab-total-order',
-  title: 'All servers apply the same changes',
-  explain: 'Total order: at each position of the log, all servers apply the same change.',
+  title: 'All servers apply the same transactions',
+  explain: 'Total order: at each position of the log, all servers apply the same transaction.',
   on: ['state', 'node'],
   init: noDeliveries,
   check: (memo, world, only) => {
@@ -17,5 +17,5 @@ export const invariant = defineInvariant<Deliveries>({
     });
   },
   blames,
-  holds: ({ committed }) => `Changes applied: ${committed.length}, in one order.`,
+  holds: ({ committed }) => `Transactions applied: ${committed.length}, in one order.`,
 });

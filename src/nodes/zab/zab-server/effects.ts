@@ -81,7 +81,7 @@ function carryOut(
     case 'truncated':
       ctx.count('truncated', effect.changes);
       ctx.log(
-        `${ctx.id} drops ${effect.changes === 1 ? 'a change' : counted(effect.changes, 'change')} that its new leader does not have`,
+        `${ctx.id} drops ${effect.changes === 1 ? 'a transaction' : counted(effect.changes, 'transaction')} that its new leader does not have`,
       );
       break;
     case 'gap':

@@ -58,19 +58,19 @@ function isOutdone({ server }: Happened, nodes: readonly SeenNode[]): boolean {
 function troubleText({ why, leader }: Of<'looks'>, isTimeout: boolean): string {
   switch (why) {
     case 'silence':
-      return isTimeout ? `hears nothing from {${leader}} and times out` : `takes {${leader}} for dead`;
+      return isTimeout ? `hears nothing from {${leader}} and times out` : `considers {${leader}} dead`;
     case 'gap':
       return `has missed a message from {${leader}}`;
     case 'closed':
       return `has lost its connection to {${leader}}`;
     case 'majorityLost':
-      return 'has lost its majority, and stops leading';
+      return 'has lost its majority, and steps down';
     case 'tooLate':
       return 'has won no majority in time, and gives up';
     case 'newerFollower':
       return 'meets a server that is ahead of it, and gives up';
     case 'counterFull':
-      return 'has used all numbers of its epoch, and stops leading';
+      return 'has used all zxids of its epoch, and steps down';
     default:
       return 'starts';
   }
@@ -82,5 +82,5 @@ function whyBetter({ from, to }: Of<'changedVote'>, me: string): string {
     return `the log of ${better} is of epoch ${to.currentEpoch}, and ${worse} only of epoch ${from.currentEpoch}`;
   if (to.zxid !== from.zxid)
     return `the log of ${better} is newer. That ends at ${zxidText(to.zxid)}, and ${worse} ${endText(from.zxid)}`;
-  return `the log of ${better} is as new as ${worse}, and a tie goes to the higher server number`;
+  return `the log of ${better} is as new as ${worse}, and a tie goes to the higher server id`;
 }

@@ -25,12 +25,12 @@ export function resultText({ key, result }: Change): string {
   return result.ok ? `${keyName(key)}=${String(result.value)}` : `${keyName(key)} stays`;
 }
 
-/** `change 1:7`, `changes 1:7 to 2:3`. */
+/** `txn 1.7`, `txns 1.7 to 2.3`. */
 export function changesText(changes: readonly Change[]): string {
   const [first, last] = [changes[0], changes[changes.length - 1]].map(({ zxid }) => zxidText(zxid));
   return changes.length === 1
-    ? `change ${first}`
-    : `changes ${first} ${changes.length === 2 ? 'and' : 'to'} ${last}`;
+    ? `txn ${first}`
+    : `txns ${first} ${changes.length === 2 ? 'and' : 'to'} ${last}`;
 }
 
 /** What a log does: `ends at 1.7`. */

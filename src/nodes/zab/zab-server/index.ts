@@ -62,14 +62,14 @@ export const kind = defineNode({
     elections: counter('elections', 'times this server began to look for a leader', 'less'),
     leaders: counter('epochs', 'epochs that this server opened as their leader'),
     broadcastMessages: counter('messages', 'proposals, acknowledgements and commits sent', 'less'),
-    differencesSent: counter('times', 'followers that were sent the changes that they lacked'),
+    differencesSent: counter('times', 'followers that were sent the transactions that they lacked'),
     snapshotsSent: counter('snapshots', 'followers that were sent a snapshot', 'less'),
-    truncated: counter('changes', 'changes dropped because a new leader did not have them', 'less'),
+    truncated: counter('changes', 'transactions dropped because a new leader did not have them', 'less'),
     gaps: counter('connections', 'connections closed because a message was missing', 'less'),
-    clientsAhead: counter('requests', 'requests refused because their client had seen newer changes', 'less'),
+    clientsAhead: counter('requests', 'requests rejected because their client had seen newer transactions', 'less'),
     epoch: gauge('', 'current epoch of this server', 'neither', 'disk'),
-    delivered: gauge('changes', 'committed changes that this server has applied', 'more', 'knowledge'),
-    writeMs: histogram('ms', 'time from the arrival of a write to its answer', 'less'),
+    delivered: gauge('changes', 'committed transactions that this server has applied', 'more', 'knowledge'),
+    writeMs: histogram('ms', 'time from the arrival of a write to its response', 'less'),
   },
   runMetrics: { conflicts, serverMessages },
   // The members are set up once. A server that comes later is none of them.
@@ -93,7 +93,7 @@ export const kind = defineNode({
   actions: {
     forceTimeout: {
       title: 'Look for a leader',
-      help: 'This follower takes its leader for dead now.',
+      help: 'This follower considers its leader dead now.',
       refuse: ({ id, upstream }) => (upstream ? null : `${id} follows no leader.`),
       run: (ctx, state) => {
         happen(ctx, state, { type: 'silence' });

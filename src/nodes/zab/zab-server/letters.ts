@@ -23,8 +23,8 @@ export const steps: StepDescriptions<Sent<ZabMessages>> = {
   isProtocol: true,
   events: {
     ...DISK_EVENT,
-    tick: 'it is time for {me} to call the others again',
-    silence: '{me} has waited long enough for its leader',
+    tick: 'it is time for {me} to contact the others again',
+    silence: '{me} times out waiting for its leader',
     settle: '{me} ends its wait for a better vote',
   },
   letter: (message) =>
@@ -89,14 +89,14 @@ function packetLetter(
         fields: [
           ['epoch', said.epoch],
           [snapshot ? 'snapshot to' : 'keep up to', zxidText(keep)],
-          ['new changes', changes.length],
+          ['new txns', changes.length],
         ],
       };
     }
     case 'proposal':
       return {
         title: 'Proposal',
-        says: `${from} proposes a change to ${to}`,
+        says: `${from} proposes a transaction to ${to}`,
         fields: [
           ['zxid', zxidText(said.change.zxid)],
           ['change', resultText(said.change)],
@@ -105,7 +105,7 @@ function packetLetter(
     case 'request':
       return {
         title: 'Request',
-        says: `${from} passes a client’s write on to ${to}`,
+        says: `${from} forwards a client’s write to ${to}`,
         fields: [['session', said.request.session]],
       };
     case 'ping':
@@ -126,6 +126,6 @@ function packetLetter(
 const NOTICES = {
   ackNewLeader: ['AckNewLeader', 'it has stored the log'],
   upToDate: ['UpToDate', 'it may serve clients'],
-  ack: ['Ack', 'it has the change on disk'],
-  commit: ['Commit', 'the change is committed'],
+  ack: ['Ack', 'it has the transaction on disk'],
+  commit: ['Commit', 'the transaction is committed'],
 } as const;

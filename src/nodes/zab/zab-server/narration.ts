@@ -20,11 +20,11 @@ function whileGone({ gone, nodes }: DowntimeContext): string | null {
     .flatMap((node) => stateOf(node, ZAB_SERVER) ?? []);
   if (others.some(({ role }) => role === 'leader')) return null;
   if (!isMajority({ durable }, others.length))
-    return 'the others are no majority, so they cannot elect a leader';
+    return 'the others are not a majority, so they cannot elect a leader';
   const elected = others.find(({ leading }) => leading !== null);
-  if (elected) return `{${elected.id}} is elected, but takes no write until a majority has its log`;
+  if (elected) return `{${elected.id}} is elected, but accepts no write until a majority has its log`;
   const waiting = others.find(({ upstream }) => upstream?.to === gone.id);
-  if (!waiting) return 'the others elect a new leader, and answer no client meanwhile';
+  if (!waiting) return 'the others elect a new leader, and serve no client meanwhile';
   if (isKilled(gone)) return 'its connections are closed, and its followers have not heard of that yet';
   const seconds = (waiting.settings.silentTicks * waiting.settings.tickUs) / US_PER_S;
   return `no write is committed without the leader. Its followers notice only after ${seconds} s of silence`;
@@ -33,12 +33,12 @@ function whileGone({ gone, nodes }: DowntimeContext): string | null {
 function whenBack({ gone, count }: DowntimeContext): string | null {
   const dropped = count(gone, 'truncated');
   if (dropped === 0) return null;
-  return `{${gone.id}} dropped ${dropped === 1 ? 'a change' : counted(dropped, 'change')} that the new leader does not have`;
+  return `{${gone.id}} dropped ${dropped === 1 ? 'a transaction' : counted(dropped, 'transaction')} that the new leader does not have`;
 }
 
 export const narration: KindNarration = {
   spare: 'a majority of the servers is enough',
-  leads: { mode: 'leader', says: 'leads' },
+  leads: { mode: 'leader', says: 'is the leader' },
   impact: [
     {
       metric: 'gaps',

@@ -64,10 +64,10 @@ function leaderStep(happened: Happened, me: string): ProtocolStep | null {
   const [epoch, needs] = [`epoch ${leading.epoch}`, majorityOf(happened)];
   const peers = leading.peers.filter(({ phase }) => phase !== 'closed');
   if (factOf(happened, 'opened')) {
-    const all = deliveredZxid === 0 ? '' : ` All changes up to ${zxidText(deliveredZxid)} are committed.`;
+    const all = deliveredZxid === 0 ? '' : ` All txns up to ${zxidText(deliveredZxid)} are committed.`;
     // A change that was open under the old leader has no further step.
     return {
-      says: `${me} knows that a majority has its log. It leads ${epoch} now, and takes writes.${all}`,
+      says: `${me} knows that a majority has its log. It is leader of ${epoch} now, and accepts writes.${all}`,
       ends: true,
     };
   }
@@ -78,7 +78,7 @@ function leaderStep(happened: Happened, me: string): ProtocolStep | null {
     return {
       says: `${elected}${elected ? 'It' : me} has a majority connected, and proposes ${epoch}: one above all that they have accepted.`,
     };
-  if (elected) return { says: `${elected}It takes no write until a majority has its log.` };
+  if (elected) return { says: `${elected}It accepts no write until a majority has its log.` };
   const lost = happened.facts.filter((fact) => fact.type === 'lostFollower');
   if (lost.length > 0) {
     const why = lost.length > 1 ? 'they were silent for too long' : LOSSES[lost[0].why];
@@ -101,12 +101,12 @@ function leaderStep(happened: Happened, me: string): ProtocolStep | null {
   const has = Number(leading.hasStored) + peers.filter(({ phase }) => phase === 'synced').length;
   if (confirmed.isLate) return { says: stored, isMinor: true };
   return {
-    says: `${stored} ${me} ${has < needs ? `has ${ofNeeded(has, needs, 'copy', 'copies')}` : 'waits for its own disk'}.`,
+    says: `${stored} ${me} ${has < needs ? `has ${ofNeeded(has, needs, 'ack', 'acks')}` : 'waits for its own disk'}.`,
   };
 }
 
 function caseOf(zxid: number): string {
-  return `change ${zxidText(zxid)}`;
+  return `txn ${zxidText(zxid)}`;
 }
 
 const sayAboutChange: StepFormatter<Happened> = (happened, id) => {
@@ -136,7 +136,7 @@ const sayAboutChange: StepFormatter<Happened> = (happened, id) => {
   const [of, needs] = [caseOf(zxid), majorityOf(happened)];
   const acks = `{${from}} acknowledges ${of}.`;
   if (zxid <= deliveredZxid || holders.length >= needs) return { says: acks, of, isMinor: true };
-  return { says: `${acks} ${me} has ${ofNeeded(holders.length, needs, 'copy', 'copies')}.`, of };
+  return { says: `${acks} ${me} has ${ofNeeded(holders.length, needs, 'ack', 'acks')}.`, of };
 };
 
 const sayCommitted: StepFormatter<Of<'committed'>> = ({ zxid, holders }, me) => ({

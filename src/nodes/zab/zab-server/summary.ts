@@ -27,7 +27,7 @@ export const cluster: ClusterLabels = {
   epoch: 'epoch',
   leader: 'leader',
   roles: {
-    outside: { look: 'stopped', says: 'no member' },
+    outside: { look: 'stopped', says: 'non-member' },
     looking: { look: 'candidate', says: 'election' },
     joining: { look: 'preCandidate', says: 'discovery and synchronisation' },
     catchingUp: { look: 'preCandidate', says: 'discovery and synchronisation' },
@@ -37,8 +37,8 @@ export const cluster: ClusterLabels = {
     leader: { look: 'leader', says: 'leader' },
   },
   arc: {
-    title: 'The arc is the time left to wait',
-    text: 'Each message from the leader fills it again. When it runs out, the server looks for a new leader.',
+    title: 'The arc is the election timeout',
+    text: 'Each message from the leader resets it. When it expires, the server looks for a new leader.',
   },
 };
 
@@ -70,7 +70,7 @@ export function summary(state: ZabNodeState): NodeSummary {
     leads: role === 'leader',
     meters,
     slots: {
-      label: `the last ${counted(shown, 'change')}`,
+      label: `the last ${counted(shown, 'txn')}`,
       tones: Array.from({ length: shown }, (_, i) => (length - shown + i < delivered ? 'good' : 'muted')),
       hidden: length - shown,
     },
@@ -105,7 +105,7 @@ export function dial({ upstream, leading, timer, timerUs }: ZabNodeState): Dial 
 }
 
 function changeText({ zxid, key, result }: Change): string {
-  const what = result.ok ? `key ${key} = ${String(result.value)}` : 'a refused compare-and-set';
+  const what = result.ok ? `key ${key} = ${String(result.value)}` : 'a rejected compare-and-set';
   return `${what} (zxid ${zxidText(zxid)})`;
 }
 

@@ -40,13 +40,13 @@ export function electionOf(world: SeenWorld, ids: readonly string[]): ElectionPi
       return { id, answers: [], instead: { says: '', why: hasLed ? `led epoch ${epoch}` : '' } };
     }),
     counts,
-    note: { says: first ? majorityText(first) : 'No running server stands for leader.', isAlarm: false },
+    note: { says: first ? majorityText(first) : 'No running server is a candidate.', isAlarm: false },
   };
 }
 
 function voterOf(server: Server, round: number): VoterView {
   const { id, role, vote } = server;
-  if (role === 'outside') return { id, answers: [], instead: { says: 'no member', why: '' } };
+  if (role === 'outside') return { id, answers: [], instead: { says: 'non-member', why: '' } };
   if (server.round === round) {
     const why = role === 'looking' ? reasonOf(server) : inThePast(reasonOf(server));
     return { id, answers: [{ isYes: true, to: [vote.leader], why }], instead: null };

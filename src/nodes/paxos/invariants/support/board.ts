@@ -82,7 +82,7 @@ function verdictOf(
   const has = asking?.promisers.length ?? 0;
   if (ballot && !poll && has < promiseQuorum)
     return {
-      text: `${ballot.by} has only ${counted(has, 'promise')}, and needs ${promiseQuorum} to lead.`,
+      text: `${ballot.by} has only ${counted(has, 'promise')}, and needs ${promiseQuorum} to be leader.`,
       tone: 'warn',
     };
   const bound = lines.find((line) => line.poll?.boundBy);
@@ -193,7 +193,7 @@ function electionRow(
     inFull: { name: 'election', by: `ballot ${ballot.round} by ${ballot.by}`, remark },
     marks: [members.map(letterOf).join('')],
     framed: [],
-    edge: { text: 'elected', detail: `${promisers.length} answered, ${promiseQuorum} needed`, tone: 'calm' },
+    edge: { text: 'elected', detail: `${promisers.length} promised, ${promiseQuorum} needed`, tone: 'calm' },
   };
 }
 
@@ -215,7 +215,7 @@ function rowOf(ballots: Ballots, line: Line, lines: readonly Line[]): BoardRow {
     (one) => binding && one.poll && one.slot === slot && isSame(one.ballot, binding),
   );
   const isOld = slot <= ballots.newestSlot - ROWS && wanted === '' && !binding;
-  const why = wanted === '' ? (binding ? ', taken over' : '') : `, ${value ? 'wanted' : 'wants'} ${wanted}`;
+  const why = wanted === '' ? (binding ? ', adopted' : '') : `, ${value ? 'wanted' : 'wants'} ${wanted}`;
   return {
     name: String(ballot.round),
     of: slotsText(slot),
@@ -251,7 +251,7 @@ function edgeOf(
     if (winner) {
       const isTie = winner.round === ballot.round;
       const detail = isTie ? `a tie: ${winner.by} wins by its name` : `ballot ${winner.round} is higher`;
-      return { text: 'overtaken', detail, tone: 'muted' };
+      return { text: 'preempted', detail, tone: 'muted' };
     }
     const detail = count < promiseQuorum ? `needs ${promiseQuorum}` : 'no votes';
     return { text: `${count} promised`, detail, tone: count < promiseQuorum ? 'warn' : 'muted' };

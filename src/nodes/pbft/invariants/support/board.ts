@@ -12,10 +12,10 @@ const OLDER = 16;
 const LETTERS: Readonly<Record<Phase, string>> = { empty: ' ', proposed: 's', prepared: 'p', committed: 'c' };
 const LOOKS: Readonly<Record<string, BoardLook>> = {
   s: { shape: 'ring', says: 'has signed', word: 'signed' },
-  p: { shape: 'dot', says: 'prepared: sees enough signatures, and confirms', word: 'confirmed' },
-  c: { shape: 'tick', says: 'committed: sees enough confirm', word: 'committed' },
+  p: { shape: 'dot', says: 'prepared: has a quorum, and sends commit', word: 'prepared' },
+  c: { shape: 'tick', says: 'committed: has a commit quorum', word: 'committed' },
 };
-const LIE: BoardLook = { shape: 'bar', tone: 'bad', says: 'lie: signed both', word: 'signed both' };
+const LIE: BoardLook = { shape: 'bar', tone: 'bad', says: 'faulty: signed both', word: 'signed both' };
 
 export function drawBoard(all: Certificates): BoardPicture {
   const rowsOf = (rivals: Certificate[]): BoardRow[] => rivals.map((one) => rowOf(all, one, rivals));
@@ -26,7 +26,7 @@ export function drawBoard(all: Certificates): BoardPicture {
   return {
     frame: {
       title: 'Signatures',
-      note: `A request counts when ${all.quorum} of the ${counted(all.members.length, 'replica')} sign it, and then confirm it.`,
+      note: `A request commits when ${all.quorum} of the ${counted(all.members.length, 'replica')} sign it, and then send commit.`,
       isUnsafe: 2 * all.quorum - all.members.length <= all.liars,
       verdict: verdictOf(all, shown),
       rowsAre: 'no.',
@@ -58,7 +58,7 @@ function breachOf({ byNumber, brokenSeq }: Certificates): string {
   });
   return sides.length === 2
     ? `number ${brokenSeq} is ${sides.join(', but ')}`
-    : `two requests got through as number ${brokenSeq}`;
+    : `two requests committed as number ${brokenSeq}`;
 }
 
 function verdictOf(all: Certificates, shown: readonly Certificate[][]): BoardFrame['verdict'] {
@@ -66,7 +66,7 @@ function verdictOf(all: Certificates, shown: readonly Certificate[][]): BoardFra
   if (brokenSeq > 0) return { text: `Honest replicas disagree: ${breachOf(all)}.`, tone: 'bad' };
   if (silent.length > 0 && members.length - silent.length < quorum)
     return {
-      text: `${listed(silent)} ${silent.length === 1 ? 'is' : 'are'} silent. Each round needs ${quorum} replicas. So does a change of the primary.`,
+      text: `${listed(silent)} ${silent.length === 1 ? 'is' : 'are'} silent. Each phase needs ${quorum} replicas. So does a view change.`,
       tone: 'warn',
     };
   const rivals = shown.find((some) => some.length > 1);
@@ -75,7 +75,7 @@ function verdictOf(all: Certificates, shown: readonly Certificate[][]): BoardFra
     const enough = `Only one got ${quorum} signatures.`;
     if (view === other.view)
       return {
-        text: `The lie fails: ${primaryOf(members, view)} gave number ${seq} to two requests. ${enough}`,
+        text: `Equivocation fails: ${primaryOf(members, view)} gave number ${seq} to two requests. ${enough}`,
         tone: 'good',
       };
   }
@@ -149,7 +149,7 @@ function edgeOf(
   const confirmers = signers.filter((id) => phases.get(id) !== 'proposed');
   const isStuck = (done: readonly string[]): boolean =>
     members.filter((id) => done.includes(id) || !silent.includes(id)).length < quorum;
-  const [signed, confirmed] = [`${signers.length} signed`, `${confirmers.length} confirmed`];
+  const [signed, confirmed] = [`${signers.length} signed`, `${confirmers.length} prepared`];
   const needs = `needs ${quorum}`;
   const stuck = ({ length }: readonly string[], did: string) =>
     ({ text: 'stuck', detail: `${length} ${did}, ${needs}`, tone: 'warn' }) as const;
@@ -158,14 +158,14 @@ function edgeOf(
       ? stuck(signers, 'signed')
       : { text: signed, detail: needs, tone: rivals.length > 1 ? 'warn' : 'calm' };
   const isBroken = proposal.seq === brokenSeq;
-  const passed = signers.some((id) => silent.includes(id)) ? 'signed before silence' : 'passed both rounds';
+  const passed = signers.some((id) => silent.includes(id)) ? 'signed before silence' : 'passed both phases';
   if ([...phases.values()].includes('committed'))
     return isBroken
-      ? { text: 'committed', detail: 'and so is its rival', tone: 'bad' }
+      ? { text: 'committed', detail: 'so is the other one', tone: 'bad' }
       : { text: 'committed', detail: passed, tone: 'good' };
   const tone = isBroken ? 'bad' : 'calm';
-  if (isStuck(confirmers) && !isBroken) return stuck(confirmers, 'confirmed');
-  if (confirmers.length === 0) return { text: signed, detail: `now ${quorum} must confirm`, tone };
+  if (isStuck(confirmers) && !isBroken) return stuck(confirmers, 'prepared');
+  if (confirmers.length === 0) return { text: signed, detail: `now ${quorum} must prepare`, tone };
   return {
     text: confirmed,
     detail: confirmers.length < quorum ? needs : `nobody has heard ${quorum} yet`,

@@ -64,5 +64,5 @@ export function missedBy(
 }
 
 export function named({ zxid }: Pick<Change, 'zxid'>): string {
-  return `change ${zxidText(zxid)}`;
+  return `txn ${zxidText(zxid)}`;
 }
