@@ -91,7 +91,7 @@
       }
     };
     request.onerror = function () {
-      say('The page cannot start: the server does not answer.', true);
+      say('The page cannot start: the server does not respond.', true);
     };
     request.open('GET', address);
     request.send();

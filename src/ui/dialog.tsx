@@ -27,7 +27,7 @@ export function Dialog({
         <Radix.Content className={styles.dialog} data-wide={isWide} aria-describedby={undefined}>
           <header className={styles.head}>
             <Radix.Title className={styles.title}>{title}</Radix.Title>
-            <Radix.Close className={styles.close} aria-label="Close">
+            <Radix.Close className={styles.close} aria-label="Close" title="Close">
               <X size={16} aria-hidden="true" />
             </Radix.Close>
           </header>

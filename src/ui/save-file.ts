@@ -40,6 +40,6 @@ export async function pngOf({
   const blob = await new Promise<Blob | null>((resolve) => {
     canvas.toBlob(resolve, 'image/png');
   });
-  if (!blob) throw new Error('The picture could not be encoded.');
+  if (!blob) throw new Error('The image could not be encoded.');
   return blob;
 }

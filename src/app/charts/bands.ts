@@ -23,7 +23,7 @@ export function titleOf({ input: { action, target, args }, words }: Clip, { node
   const spec = node && params[node.kind]?.[param];
   const [value] = args;
   if (spec && value !== undefined) return `${name ?? ''}: ${spec.title} → ${valueText(spec, value)}`;
-  if (action === 'isolate') return `${target} cut off`;
+  if (action === 'isolate') return `${target} isolated`;
   const title = action === 'do' ? node?.actions.find((one) => one.name === value)?.title : undefined;
   return title ? `${target}: ${title}` : words;
 }

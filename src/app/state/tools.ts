@@ -6,7 +6,7 @@ export type ToolId = (typeof TOOLS)[number];
 
 export const TOOL_TITLES: Readonly<Record<ToolId, string>> = {
   story: 'Story',
-  controls: 'Knobs',
+  controls: 'Settings',
   more: 'More',
   inspect: 'Inspect',
   code: 'Code',

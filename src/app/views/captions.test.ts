@@ -99,7 +99,7 @@ describe('Paxos', () => {
       expect(elections.map(({ edge }) => edge?.text)).toEqual(['elected']);
       const [election] = elections;
       expect(countOf(election, /[prn]/g)).toBeGreaterThanOrEqual(3);
-      const taken = rows.find(({ inFull, of }) => inFull?.remark === 'taken over' && of === election.of);
+      const taken = rows.find(({ inFull, of }) => inFull?.remark === 'adopted' && of === election.of);
       if (taken) expect(election.words?.r).toContain(`I voted ${taken.values?.[0].text ?? ''}|`);
       expect(election.feeds).toBe(taken ? 'r' : 'n');
       expect(countOf(election, /r/g) > 0).toBe(taken !== undefined);
@@ -136,7 +136,7 @@ describe('a bulkhead', () => {
         const readers = seats.filter((seat) => seat?.text === 'reader').length;
         expect(taken).toBe(seats.filter(Boolean).length);
         if (seats.includes(null)) expect(readers).toBeLessThanOrEqual(8);
-        if (/refuse/.test(note?.words[0] ?? '') || (typeof wall === 'object' && wall.refused))
+        if (/refuse|reject/.test(note?.words[0] ?? '') || (typeof wall === 'object' && wall.refused))
           expect(readers).toBeGreaterThanOrEqual(8);
       }
       expect(all.some(({ wall }) => typeof wall === 'object' && wall.refused)).toBe(true);

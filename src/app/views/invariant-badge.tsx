@@ -19,7 +19,7 @@ interface ViolationMoment {
 /** Seeks to the event that violated an invariant and highlights its causal chain. A notification offers to go back. */
 async function showViolation({ brokenAtUs, brokenAtEvent }: ViolationMoment): Promise<void> {
   const { us } = useLab.getState().position;
-  notify('This is the moment at which the promise broke.', 'calm', {
+  notify('This is the moment at which the invariant was violated.', 'calm', {
     title: `Back to ${formatSince(us)}`,
     run: () => void controller.seek(us),
   });
@@ -48,13 +48,13 @@ export function InvariantBadge() {
       <button
         type="button"
         className={styles.badge}
-        title={`${titleOf(firstViolation.id)}: ${firstViolation.says} Click to see how it broke.`}
+        title={`${titleOf(firstViolation.id)}: ${firstViolation.says} Click to see how it was violated.`}
         onClick={() => void showViolation(firstViolation)}
         {...hoverHandlers({ event: firstViolation.brokenAtEvent })}
       >
         {mark}{' '}
         <span>
-          Promise broken
+          Invariant violated
           <span>
             {/* A lesson step's chart shows when the damage was done. The check may detect it later. */}
             {step === null && ` at ${formatSince(firstViolation.brokenAtUs)}`}: {labelOf(firstViolation.id)}
@@ -69,7 +69,7 @@ export function InvariantBadge() {
         <button type="button" className={styles.badge}>
           {mark}{' '}
           <span>
-            Promises broken
+            Invariants violated
             <span>
               : {labelOf(firstViolation.id)}, and {broken.length - 1} more
             </span>
@@ -80,7 +80,7 @@ export function InvariantBadge() {
       align="end"
       groups={() => [
         {
-          title: 'See how it broke',
+          title: 'See how it was violated',
           items: broken.map((one) => ({
             id: one.id,
             title: `${lesson?.broken?.[one.id] ?? titleOf(one.id)}, ${formatSince(one.brokenAtUs)}`,

@@ -27,7 +27,7 @@ export function ViewButtons({ all, others, open, opening, toggle, showDefault: s
     <div className={styles.views} role="group" aria-label="Views">
       {!opening && (
         <button type="button" className={styles.view} onClick={showFirst}>
-          <ArrowLeft size={14} aria-hidden="true" /> First picture
+          <ArrowLeft size={14} aria-hidden="true" /> Overview
         </button>
       )}
       {offered

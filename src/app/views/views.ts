@@ -9,7 +9,10 @@ const modules = import.meta.glob<ComponentType<object>>('./*/index.tsx', { impor
 
 const TITLES: Readonly<Record<string, string>> = {
   topology: 'Topology',
-  'space-time': 'Space-time',
+  'space-time': 'Sequence diagram',
+  statechart: 'State machine',
+  twin: 'Side by side',
+  'side-by-side': 'Compare systems',
   'sql-bench': 'SQL bench',
 };
 

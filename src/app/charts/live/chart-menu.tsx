@@ -31,7 +31,8 @@ export function ChartMenu({ chart, frame }: { chart: Chart; frame: Frame }) {
         <button
           type="button"
           className={styles.menuButton}
-          aria-label={`More of ${`${chart.node ?? ''} ${chart.title}`.trim()}`}
+          title="Chart options: download, zoom"
+          aria-label={`Options for ${`${chart.node ?? ''} ${chart.title}`.trim()}`}
         >
           <Ellipsis size={14} aria-hidden="true" />
         </button>
@@ -42,7 +43,7 @@ export function ChartMenu({ chart, frame }: { chart: Chart; frame: Frame }) {
           title: chart.help,
           items: [
             { id: 'csv', title: 'Download the points (CSV)', run: download('CSV') },
-            { id: 'png', title: 'Download a picture (PNG)', run: download('PNG') },
+            { id: 'png', title: 'Download an image (PNG)', run: download('PNG') },
           ],
         },
         {

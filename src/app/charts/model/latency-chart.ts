@@ -53,7 +53,7 @@ function waitingSeries(input: SignalInput): Series[] {
   const anchors = points.filter(({ value }) => value > 0).reverse();
   if (anchors.length === 0) return [];
   return [
-    { id: 'waiting', ink: 'warn', points, stroke: 2, dash: '0.1 5', label: { text: 'waiting', anchors } },
+    { id: 'waiting', ink: 'warn', points, stroke: 2, dash: '0.1 5', label: { text: 'pending', anchors } },
   ];
 }
 
@@ -80,7 +80,7 @@ function p50Series({ data, atUs }: SignalInput): Series[] {
 }
 
 function p99Caption({ data: { now }, lab }: SignalInput): string {
-  if (Number.isNaN(now.p99Ms)) return now.errors > 0 ? 'no p99: only errors' : 'no p99: none ended';
+  if (Number.isNaN(now.p99Ms)) return now.errors > 0 ? 'no p99: only errors' : 'no p99: none completed';
   const { timedOut } = now.errorsBy;
   return !lab.waits && timedOut > 0.01 * (timedOut + now.throughput) ? 'p99, with timeouts' : 'p99';
 }
@@ -99,7 +99,7 @@ export function latencyChart(input: SignalInput): Chart {
   );
   const isWaiting = !present && isStuckNow(input);
   const reading: Reading = isWaiting
-    ? { number: format(now.waitingMs), words: 'longest wait', ink: 'warn' }
+    ? { number: format(now.waitingMs), words: 'oldest pending', ink: 'warn' }
     : {
         number: format(now.p99Ms),
         words: p99Caption(input),
@@ -112,7 +112,7 @@ export function latencyChart(input: SignalInput): Chart {
     id: 'latency',
     title: 'Latency',
     subtitle: windowSubtitle(input, isWaiting ? p99 : lab.waits?.title, false),
-    help: 'p99 is the time within which 99 % of the requests ended, and p50 is the median. Successes, fallbacks and timeouts count; other errors do not. “Waiting” is the age of the oldest request in flight.',
+    help: 'p99 is the time within which 99 % of the requests completed, and p50 is the median. Successes, fallbacks and timeouts count; other errors do not. The amber dotted line, “pending”, is the age of the oldest request in flight.',
     readings: [reading],
     series,
     top,

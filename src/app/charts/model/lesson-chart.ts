@@ -82,7 +82,7 @@ function curvesInFreePlay({ data, other, atUs, frame }: LessonInput, figure: Cou
 
 function subtitleOf({ stat }: Counted, { member, sinceUs }: LessonChartData, { forecast }: Frame): string {
   const when = forecast === undefined ? 'now' : 'forecast';
-  if (stat === 'last') return member ? `${when}, at the fullest server` : when;
+  if (stat === 'last') return member ? `${when}, at the busiest server` : when;
   return `${stat === 'count' ? 'total ' : ''}since ${formatTime(sinceUs)}`;
 }
 
@@ -150,7 +150,7 @@ export function lessonChart(input: LessonInput): Chart {
     id: 'lesson',
     title: title.charAt(0).toUpperCase() + title.slice(1),
     subtitle: recovery ? 'now' : subtitleOf(figure, data, frame),
-    help: 'What this lab is about. A total counts from the first fault or change.',
+    help: 'The key metric of this lab. A total counts from the first fault or change.',
     isLesson: true,
     readings: readings.sort((a, b) => (b.value ?? 0) - (a.value ?? 0) || 0),
     series,

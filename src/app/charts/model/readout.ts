@@ -49,6 +49,9 @@ export function readoutAt(row: Row, lab: LabSignals, pointed: Chart, us: number)
           [`p99, ${other.name}`, latency(compared.p99Ms)],
         ]
       : [];
+  // Explains the amber dotted line of the latency chart.
+  const pending: Readout['rows'] =
+    one.waitingMs > (one.p99Ms || 0) ? [['oldest pending request', latency(one.waitingMs)]] : [];
   const ofSignals: Readout['rows'] = [
     ...rate('offered', one.offered, true),
     ...rate('ok', one.ok, true),
@@ -57,6 +60,7 @@ export function readoutAt(row: Row, lab: LabSignals, pointed: Chart, us: number)
     ['error rate', formatRatio(one.errorRate)],
     ['p50', latency(one.p50Ms)],
     ['p99', latency(one.p99Ms)],
+    ...pending,
     ...(signals.hasCache ? [['hit ratio', formatRatio(one.hitRatio)] as [string, string]] : []),
     ['in flight', formatRate(one.inFlight)],
     ...ofOther,

@@ -39,7 +39,7 @@ function outcomeSpecs({ subject: { figure } }: RowConfig): ChartSpec[] {
       id: 'lesson-outcomes',
       title,
       unit: '/s',
-      help: 'What went well, beside the figure of the lesson.',
+      help: 'What succeeded, beside the key metric of the lesson.',
       series,
     },
   ];

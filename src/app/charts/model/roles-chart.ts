@@ -117,7 +117,7 @@ export function rolesChart(input: RolesInput): Chart {
     id: 'lesson',
     title: `${leader.charAt(0).toUpperCase()}${leader.slice(1)} and ${epoch}`,
     subtitle: `total since ${formatTime(sinceUs)}`,
-    help: `A thick bar is a ${leader}, a thinner one takes part in an election, and a line follows. Each ${epoch} has a colour. A server that is cut off may still hold the role.`,
+    help: `A thick bar is a ${leader}, a thinner one takes part in an election, and a line is a follower. Each ${epoch} has a colour. An isolated server may still hold the role.`,
     isLesson: true,
     readings: [
       {

@@ -168,7 +168,7 @@ export function throughputChart(input: SignalInput): Chart {
   const readings: Reading[] = [
     {
       number: formatRate(throughput),
-      words: present || errors > 0 ? 'req/s' : throughput > 0 ? 'req/s, no errors' : 'req/s, none ended',
+      words: present || errors > 0 ? 'req/s' : throughput > 0 ? 'req/s, no errors' : 'req/s, none completed',
       ink: readingInk(
         input,
         errors > 0 || clearlyExceeds(count, baselineCount) || clearlyExceeds(baselineCount, count),
@@ -183,7 +183,8 @@ export function throughputChart(input: SignalInput): Chart {
     id: 'throughput',
     title: 'Throughput',
     subtitle: windowSubtitle(input, lab.successes ?? data.whose.join(', '), true),
-    help: 'Requests that succeed per second, fallbacks included. A request counts when it ends. The error rate is the share of errors among all that ended.',
+    help: 'Successful requests per second, fallbacks included. A request counts when it completes. The error rate ' +
+'is the fraction of completed requests that are errors.',
     readings,
     series,
     top,
@@ -215,7 +216,7 @@ export function hitRatioChart(input: SignalInput): Chart {
     id: 'hit-ratio',
     title: 'Hit ratio',
     subtitle: windowSubtitle(input, lab.hits?.of, true),
-    help: 'The share of cache lookups that are hits.',
+    help: 'The fraction of cache lookups that are hits.',
     readings: [
       {
         number: formatRatio(ratio),
@@ -241,7 +242,7 @@ export function inFlightChart(input: SignalInput): Chart {
     id: 'in-flight',
     title: 'In flight',
     subtitle: `at ${formatTime(atUs)}`,
-    help: 'Requests that have begun and not ended.',
+    help: 'Requests that have started and not completed.',
     readings: [{ number: formatRate(data.now.inFlight), words: 'requests', ink: 'ink', before }],
     series,
     top,

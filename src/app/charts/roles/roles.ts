@@ -49,7 +49,7 @@ const FAILOVER: Family = {
   key: [
     ['leader', 'primary: a colour for each term'],
     ['candidate', 'warming up'],
-    ['preCandidate', 'takes no writes: fenced, or handing over'],
+    ['preCandidate', 'accepts no writes: fenced, or handing over'],
     ['follower', 'replica'],
   ],
   elects: false,

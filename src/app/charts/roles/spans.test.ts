@@ -171,9 +171,9 @@ describe('elections', () => {
     ]);
     expect(elections.map(describeElection)).toEqual([
       'Term 1: s1 won',
-      'Term 2: s2 and s3 stood, the votes were split',
-      'Term 3: s3 stood and did not win',
-      'Term 4: s2 stood',
+      'Term 2: s2 and s3 started an election, the votes were split',
+      'Term 3: s3 started an election and did not win',
+      'Term 4: s2 started an election',
     ]);
     expect(elections[1].atUs).toBe(100_000);
   });
@@ -185,8 +185,8 @@ describe('elections', () => {
 
   it('of several candidates the winner is named', () => {
     const marks = [stand(1, 's1', 1), stand(2, 's2', 1), turns(3, 's2', 'candidate', 'leader', 1)];
-    expect(electionsOf(marks).map(describeElection)).toEqual(['Term 1: s1 and s2 stood, s2 won']);
+    expect(electionsOf(marks).map(describeElection)).toEqual(['Term 1: s1 and s2 started an election, s2 won']);
     const three = [stand(0, 's3', 1), ...marks];
-    expect(electionsOf(three).map(describeElection)).toEqual(['Term 1: s3, s1 and s2 stood, s2 won']);
+    expect(electionsOf(three).map(describeElection)).toEqual(['Term 1: s3, s1 and s2 started an election, s2 won']);
   });
 });

@@ -89,7 +89,7 @@ function NodeButtons({ id }: { id: string }) {
       ? {
           title: 'Restart',
           Icon: Power,
-          help: 'It starts again from what is on its disk.',
+          help: 'The node restarts from the state on its disk.',
           run: inputHandler('restart', id),
         }
       : { title: 'Crash', Icon: Zap, help: CRASH_HELP, run: inputHandler('crash', id) },
@@ -113,7 +113,7 @@ function NodeButtons({ id }: { id: string }) {
         },
     summary.isolated
       ? { title: 'Reconnect', Icon: Link2, run: inputHandler('heal', id) }
-      : { title: 'Cut off', Icon: Unplug, run: inputHandler('isolate', id) },
+      : { title: 'Isolate', Icon: Unplug, run: inputHandler('isolate', id) },
     { title: 'Why?', Icon: CircleQuestionMark, run: () => void askWhy({ about: 'node', node: id }) },
   ];
   return <ButtonBar about={id} choices={choices} onMore={menuOpenerFor({ kind: 'node', id })} />;
@@ -140,8 +140,8 @@ function LinkButtons({ from, to }: { from: string; to: string }) {
     const choices = [50, 200, 1000].map((ms) => choose(`+${ms} ms`, 'latency', ms * 1000));
     return (
       <ButtonBar
-        about="How much later do messages arrive?"
-        question="Later by"
+        about="How much latency is added?"
+        question="Add latency"
         choices={choices}
         onBack={back}
       />
@@ -150,7 +150,7 @@ function LinkButtons({ from, to }: { from: string; to: string }) {
   if (open === 'lose') {
     const choices = [5, 20, 50].map((percent) => choose(`${percent} %`, 'loss', percent / 100));
     return (
-      <ButtonBar about="How many messages are lost?" question="How many?" choices={choices} onBack={back} />
+      <ButtonBar about="What fraction of messages is lost?" question="Loss rate" choices={choices} onBack={back} />
     );
   }
   return (
@@ -166,7 +166,7 @@ function LinkButtons({ from, to }: { from: string; to: string }) {
           },
         },
         {
-          title: 'Lose some',
+          title: 'Drop some',
           Icon: MailX,
           run: () => {
             setOpen('lose');
@@ -200,7 +200,7 @@ export function ButtonBar({ about, label = about, choices, question, onMore, onB
   return (
     <div className={styles.bar} data-action-bar role="toolbar" aria-label={label}>
       {onBack && (
-        <button type="button" className={styles.icon} aria-label="Back" onClick={onBack}>
+        <button type="button" className={styles.icon} aria-label="Back" title="Back" onClick={onBack}>
           <ChevronLeft size={16} aria-hidden="true" />
         </button>
       )}
@@ -239,6 +239,7 @@ export function ButtonBar({ about, label = about, choices, question, onMore, onB
           type="button"
           className={styles.icon}
           aria-label={`More actions: ${about}`}
+          title="More actions"
           aria-haspopup="menu"
           onClick={onMore}
         >

@@ -21,7 +21,8 @@ export function Backdrop({ picture: { frames, headings = [] } }: { picture: Diag
               <button
                 type="button"
                 className={classes(styles.fold, 'nopan')}
-                aria-label={`Fold ${frame.group}`}
+                aria-label={`Collapse ${frame.group}`}
+                title="Collapse the group"
                 onClick={() => {
                   select(null);
                 }}

@@ -65,7 +65,7 @@ it('leaves a state that does not fit to the tip', () => {
     false,
   ]);
   expect(tooltipOf('Service', server, state)).toBe(
-    'Service: refuses when full. Its number: answers per second.',
+    'Service: refuses when full. Its metric: answers per second.',
   );
 });
 

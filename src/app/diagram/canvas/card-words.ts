@@ -52,11 +52,11 @@ export function stuckRequestCount({ signals }: SummaryView): number {
 export function statusOf(summary: SummaryView, fault: string): [text: string, tone: Tone] {
   if (summary.life === 'down') return [summary.died === '' ? downLabel(summary) : summary.died, 'muted'];
   if (summary.paused) return ['paused', 'chosen'];
-  if (summary.isolated) return ['cut off', 'chosen'];
+  if (summary.isolated) return ['isolated', 'chosen'];
   if (summary.slow > 1) return [`slow ×${formatNumber(summary.slow)}`, 'chosen'];
   if (fault !== '') return [fault, 'chosen'];
   if (stuckRequestCount(summary) > 0) return [`${formatRate(stuckRequestCount(summary))} in flight`, 'warn'];
-  if (summary.getsOld) return ['old answers', 'warn'];
+  if (summary.getsOld) return ['stale reads', 'warn'];
   if (summary.signals && summary.leads === undefined) return [windowLabel(summary.signals), 'muted'];
   if (summary.chip) return [summary.chip.text, summary.chip.tone];
   const [meter] = summary.meters;
@@ -112,5 +112,5 @@ export function needsSmallerFont({ id, level, width }: CardSpace, value: string,
 export function tooltipOf(title: string, summary: SummaryView, state: string): string {
   if (summary.life === 'down') return `${title}: ${state}.`;
   if (summary.signals) return `${title}. Throughput and error rate of the ${windowLabel(summary.signals)}.`;
-  return `${title}${state === '' ? '' : `: ${state}`}. Its number: ${summary.headline.help}.`;
+  return `${title}${state === '' ? '' : `: ${state}`}. Its metric: ${summary.headline.help}.`;
 }

@@ -6,7 +6,7 @@ import type { Box } from './geometry';
 import { PartitionLines } from './partition';
 
 const SketchLayer = lazyComponent(
-  'The picture of faults',
+  'The diagram of faults',
   async () => (await import('../sketch/layer')).SketchLayer,
   {
     waiting: null,

@@ -18,19 +18,19 @@ function aggregateHeadline(summaries: readonly SummaryView[], first: SummaryView
   const lookups = sum(summaries.map(({ headline }) => headline.lookups ?? 0));
   if (lookups > 0) {
     const hits = sum(summaries.map(({ headline }) => Number(headline.value) * (headline.lookups ?? 0) || 0));
-    return { value: hits / lookups, unit, help: `${help}, of all members together` };
+    return { value: hits / lookups, unit, help: `${help}, summed over all members` };
   }
   if (unit.startsWith('%'))
-    return { value: sum(values) / values.length, unit, help: `${help}, as the mean of all members` };
+    return { value: sum(values) / values.length, unit, help: `${help}, averaged over all members` };
   if (/^m?s\b/.test(unit))
     return { value: Math.max(...values), unit, help: `${help}, of the slowest member` };
-  return { value: sum(parts), unit, help: `${help}, of all members together` };
+  return { value: sum(parts), unit, help: `${help}, summed over all members` };
 }
 
 function faultOf({ life, paused, isolated, slow }: SummaryView): string {
   if (life === 'down') return 'down';
   if (paused) return 'paused';
-  if (isolated) return 'cut off';
+  if (isolated) return 'isolated';
   return slow > 1 ? 'slow' : '';
 }
 

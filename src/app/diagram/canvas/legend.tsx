@@ -8,10 +8,10 @@ import styles from './legend.module.css';
 
 const MESSAGES: readonly (readonly [MarkName, string])[] = [
   ['request', 'request'],
-  ['reply', 'reply'],
-  ['failure', 'reply with an error'],
-  ['refusal', 'refusal: the message bounces off the node'],
-  ['probe', 'health probe'],
+  ['reply', 'response'],
+  ['failure', 'error response'],
+  ['refusal', 'rejection: the message bounces off the node'],
+  ['probe', 'health check'],
   ['loss', 'message lost here'],
   ['timeout', 'timeout: the sender stopped waiting'],
 ];
@@ -38,7 +38,7 @@ export function Legend() {
       <hr className={styles.rule} />
       <Row mark={<path d="M1 8h14" stroke="var(--link)" strokeWidth="1.5" />}>link, hardly used</Row>
       <Row mark={<path d="M1 8h14" stroke="var(--link)" strokeWidth="5" />}>
-        link, about 100 messages a second
+        link, about 100 msg/s
       </Row>
       <Row mark={<path d="M1 8h4m6 0h4M6 6l4 4m0-4-4 4" stroke="var(--you)" strokeWidth="2" />}>
         cut by you
@@ -52,10 +52,10 @@ export function Legend() {
           </>
         }
       >
-        on a card: places, taken and free. Their tip says what for
+        on a card: slots, busy and free. Their tooltip says what they hold
       </Row>
       <Row mark={<rect x="4.5" y="4.5" width="7" height="7" fill="none" stroke="var(--acc)" />}>
-        in the chart: a request without an answer yet
+        in the chart: a pending request
       </Row>
       <hr className={styles.rule} />
       <Row
@@ -68,8 +68,7 @@ export function Legend() {
         a bundle of 50 messages in flight
       </Row>
       <Row mark={<path d="M1 8h14" stroke="var(--acc)" strokeWidth="4" />}>
-        flow: too many messages to draw. The number is their rate, without replies and control messages such
-        as polls
+        flow: too many messages to draw. The number is their rate, without responses and control messages such as polls
       </Row>
       {hasHelpers && (
         <Row
@@ -86,7 +85,7 @@ export function Legend() {
             />
           }
         >
-          the driver or the managed service of a database: no server of yours
+          the driver or the managed service of a database: not one of your servers
         </Row>
       )}
     </PopoverButton>

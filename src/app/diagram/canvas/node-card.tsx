@@ -37,7 +37,7 @@ import { useCardSummary, useSide } from './side';
 import { placeTag } from './tag-place';
 
 const NodeDetail = lazyComponent(
-  'The inside of the node',
+  'The internals of the node',
   async () => (await import('./node-detail')).NodeDetail,
   {
     waiting: null,
@@ -64,11 +64,11 @@ const MAX_LINE_HEIGHT = 80;
 const ROLES = {
   driver: {
     tag: 'driver, not a server',
-    tip: 'No server of yours: it stands for the database driver inside each caller.',
+    tip: 'Not one of your servers: it stands for the database driver inside each caller.',
   },
   'managed service': {
     tag: 'managed service',
-    tip: 'No server of yours: it stands for the provider that looks after the database.',
+    tip: 'Not one of your servers: it stands for the provider that manages the database.',
   },
 };
 
@@ -196,7 +196,7 @@ function Handles() {
 
 /** The expand or collapse button in a card's corner. The key `O` does the same, so it is not a tab stop. */
 function ExpandButton({ id, isOpened }: { id: string; isOpened: boolean }) {
-  const label = `${isOpened ? 'Hide' : 'Show'} the inside`;
+  const label = `${isOpened ? 'Hide' : 'Show'} internals`;
   const Icon = isOpened ? Minimize2 : Maximize2;
   return (
     <button

@@ -156,7 +156,7 @@ function PartitionLine({ target, boxes, isNamed }: PartitionLineProps) {
           transform={`translate(${(line.x1 + line.x2) / 2} ${(line.y1 + line.y2) / 2})`}
         >
           <rect x="-66" y="-13" width="132" height="26" rx="13" />
-          <text y="4.5">network is split</text>
+          <text y="4.5">network partition</text>
         </g>
       )}
       <line

@@ -6,11 +6,11 @@ import { toggleCard } from './open-cards';
 
 export function openCardCommand({ selection, opened }: LabState): Command {
   const node = opened?.nodes.find(({ id }) => selection?.kind === 'node' && id === selection.id);
-  const lacks = node?.hasDetail ? null : 'This node has no inside to show.';
+  const lacks = node?.hasDetail ? null : 'This node has no internals to show.';
   return {
     id: 'open card',
     group: 'System',
-    title: 'Open or close the card',
+    title: 'Expand or collapse the card',
     shortcut: shortcutOf('open card'),
     context: node?.id,
     keywords: ['inside', 'expand'],

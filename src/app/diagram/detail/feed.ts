@@ -28,10 +28,10 @@ export function useDetailsPolling(cards: DetailsRequest['cards']): void {
     if (areRenderersLoaded(details)) show();
     else
       void loadAndRun(
-        'An instrument',
+        'A widget',
         () => loadRenderers(details),
         show,
-        'An instrument could not be drawn.',
+        'A widget could not be drawn.',
       );
     return () => {
       isNewest = false;

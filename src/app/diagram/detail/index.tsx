@@ -134,7 +134,7 @@ export function Wires({ cards, scene, room }: WiresProps) {
         <Drawing marks={drawWires({ wires: shown, arrows: followed }, links, scene, room)} />
       </svg>
       {followed.length > 0 && (
-        <ol className="visually-hidden" aria-label="Messages of the followed case">
+        <ol className="visually-hidden" aria-label="Messages of the traced example">
           {followed.map((arrow, i) => (
             <li key={i}>{describeArrow(arrow)}</li>
           ))}

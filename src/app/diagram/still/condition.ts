@@ -8,7 +8,7 @@ import { polyline } from './part';
 
 const HATCH = { pitch: 12, paint: { stroke: 'line', thick: 2 } } as const;
 export const WALL: Paint = { stroke: 'you', thick: 3 };
-export const PARTITION_LABEL = 'network is split';
+export const PARTITION_LABEL = 'network partition';
 const DOWN: Paint = { stroke: 'you', dash: [6, 5] };
 
 /** Diagonal hatching in a rounded box. */

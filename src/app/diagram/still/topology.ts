@@ -176,7 +176,7 @@ function diamondLegend({ details }: DiagramSnapshot, marks: readonly Mark[]): Ma
     { sign: diamond(ORIGIN, false, 6), says: 'failed' },
     {
       sign: diamond(ORIGIN, true, 6),
-      says: why === undefined ? 'refused' : `not tried again: ${why} was left`,
+      says: why === undefined ? 'rejected' : `not retried: ${why} was left`,
     },
   ];
   const styleKeyOf = (mark?: Mark): string =>
@@ -215,6 +215,6 @@ export function drawTopology(
   return {
     marks: [...marks, ...diamondLegend(snapshot, marks)],
     lacks: cards.reduce((sum, { lacks = 0 }) => sum + lacks, 0),
-    says: [...(walls.length > 0 ? [`The ${PARTITION_LABEL}`] : []), ...says],
+    says: [...(walls.length > 0 ? [`A ${PARTITION_LABEL}`] : []), ...says],
   };
 }

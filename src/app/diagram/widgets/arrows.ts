@@ -258,9 +258,9 @@ export function drawArrows(arrows: readonly ArrowView[], cards: readonly Card[])
 }
 
 const FATES = {
-  'on-its-way': ' It is on its way.',
+  'on-its-way': ' It is in flight.',
   lost: ' It is lost.',
-  'turned-back': ' It is turned back.',
+  'turned-back': ' It is rejected.',
 };
 
 /** Describes an arrow for screen readers. */

@@ -130,7 +130,7 @@ async function visit() {
   return { ...page, said, work, save, restore, fileOf };
 }
 
-const THINGS = '1 system, 1 challenge, 1 exercise, 1 guide draft, 2 kept runs, 1 layout and your progress';
+const THINGS = '1 system, 1 challenge, 1 exercise, 1 guide draft, 2 recent runs, 1 layout and your progress';
 const timeless = (file: string): object => ({ ...(JSON.parse(file) as object), savedAtMs: 0 });
 const entries = (): Map<string, unknown> =>
   new Map(
@@ -148,7 +148,7 @@ describe('a backup', () => {
       new RegExp(`^Saved ${THINGS} in faultline-[\\d-]{10}.backup.json. Drop that file`),
     );
     wipe();
-    expect(await page.restore(file)).toBe(`Brought back ${THINGS}.`);
+    expect(await page.restore(file)).toBe(`Restored ${THINGS}.`);
     expect(entries()).toEqual(before);
     expect(timeless(await page.save())).toEqual(timeless(file));
     const once = all();
@@ -163,7 +163,7 @@ describe('a backup', () => {
     expect(page.said()).toMatch(/^Nothing was saved\. The browser’s database could not be read/);
     page.saveSystem({ id: 'shop', scenario });
     await page.save();
-    expect(page.said()).toMatch(/^Saved 1 system in .* so kept runs may be missing/);
+    expect(page.said()).toMatch(/^Saved 1 system in .* so recent runs may be missing/);
     expect(page.useLab.getState().notices.at(-1)?.tone).toBe('warn');
   });
 
@@ -249,7 +249,7 @@ describe('a backup', () => {
     for (room = 0; /has no room/.test(await page.restore(file)); room = ++writes)
       expect(all()).toEqual(before);
     expect(writes).toBeGreaterThan(8);
-    expect(page.said()).toMatch(/^Brought back/);
+    expect(page.said()).toMatch(/^Restored/);
   });
 
   it('has the work that a full storage has refused, and names what it cannot read', async () => {

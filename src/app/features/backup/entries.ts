@@ -22,7 +22,7 @@ import {
 } from './merges';
 
 export type WorkCategory =
-  'system' | 'challenge' | 'exercise' | 'guide draft' | 'kept run' | 'layout' | 'progress';
+  'system' | 'challenge' | 'exercise' | 'guide draft' | 'recent run' | 'layout' | 'progress';
 
 interface EntryKind {
   name: RegExp;

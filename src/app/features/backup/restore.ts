@@ -62,7 +62,7 @@ async function restore(backup: Backup): Promise<Checked<Restored>> {
   if (failure === null)
     return {
       ok: true,
-      value: { items: [...items, ...runs.map(({ id }): BackupItem => ['kept run', id])], conflicts },
+      value: { items: [...items, ...runs.map(({ id }): BackupItem => ['recent run', id])], conflicts },
     };
   if (databaseRuns) await Promise.all(runs.map(({ id }) => deleteDraft(id)));
   return storageError(failure);
@@ -93,7 +93,7 @@ async function restoreAndNotify(file: File): Promise<void> {
       : '';
   const says =
     items.length > 0
-      ? `Brought back ${describeItems(items)}${conflictNote}.`
+      ? `Restored ${describeItems(items)}${conflictNote}.`
       : `This browser already has all that is in ${file.name}.`;
   if (items.some(([thing]) => thing === 'system')) openRestoredSystem();
   if (items.length > 0) requestPersistence();

@@ -14,7 +14,7 @@ import { storedRuns } from './runs';
 import { NOTICE_TOPIC, describeItems, type BackupItem } from './words';
 
 const NO_DATABASE =
-  'The browser’s database could not be read, so kept runs may be missing: reload the page, and save again.';
+  'The browser’s database could not be read, so recent runs may be missing: reload the page, and save again.';
 
 const blobOf = (backup: Backup): Blob =>
   new Blob([`${JSON.stringify(backup, null, 2)}\n`], { type: 'application/json' });
@@ -46,7 +46,7 @@ function itemsOf({ stored, runs, progress: { done, answers, marks, rounds } }: B
   const hasProgress = [done, answers, marks, rounds].some((part) => Object.keys(part).length > 0);
   return [
     ...Object.keys(stored).map((name): BackupItem => [entryKindOf(name)?.category ?? 'progress', name]),
-    ...runs.map((_, i): BackupItem => ['kept run', String(i)]),
+    ...runs.map((_, i): BackupItem => ['recent run', String(i)]),
     ...(hasProgress ? [['progress', ''] as const] : []),
   ];
 }
@@ -60,7 +60,7 @@ export async function saveBackup(): Promise<void> {
   if (contents !== '') saveBlob(blobOf(backup), name);
   const nothing = hasDatabase ? 'This browser has no work to save yet.' : 'Nothing was saved.';
   const says =
-    contents === '' ? nothing : `Saved ${contents} in ${name}. Drop that file on the page to bring it back.`;
+    contents === '' ? nothing : `Saved ${contents} in ${name}. Drop that file on the page to restore it.`;
   const warnings = [
     ...(leftOut > 0 ? [`Left out as unreadable or too large: ${counted(leftOut, 'item')}.`] : []),
     ...(hasDatabase ? [] : [NO_DATABASE]),

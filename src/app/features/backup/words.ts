@@ -9,7 +9,7 @@ const ORDER: readonly WorkCategory[] = [
   'challenge',
   'exercise',
   'guide draft',
-  'kept run',
+  'recent run',
   'layout',
   'progress',
 ];

@@ -210,7 +210,7 @@ describe('finding commands', () => {
   });
 
   it('finds by other words and by letters that are left out', () => {
-    expect(found('zoom')).toContain('Show everything');
+    expect(found('zoom')).toContain('Fit to screen');
     expect(found('lose clints')[0]).toBe('Lose 20 % clients ↔ s1');
     expect(found('qwxz')).toEqual([]);
     expect(found('spike clints')[0]).toBe('Spike ×10 for 5 s clients');
@@ -229,6 +229,33 @@ describe('finding commands', () => {
       expect(found('draw partition')[0]).toBe('Draw partition');
     },
   );
+
+  it.each([
+    ['state machine', 'Show State machine'],
+    ['xstate', 'Show State machine'],
+    ['Statechart', 'Show State machine'],
+    ['sequence diagram', 'Show Sequence diagram'],
+    ['space-time', 'Show Sequence diagram'],
+    ['settings', 'Show Settings'],
+    ['knobs', 'Show Settings'],
+    ['latency', 'Show More charts'],
+    ['throughput', 'Show More charts'],
+    ['kill s1', 'Kill the process s1'],
+    ['cut off s1', 'Isolate s1'],
+    ['network partition', 'Choose partition sides'],
+    ['reset', 'Start over'],
+    ['twin', 'Side by side: two runs'],
+    ['first picture', 'Show Overview'],
+  ])('finds a command by its usual or its former name: %s', (text, title) => {
+    const state = stateWith({ lab: { ...LAB, views: ['statechart', 'space-time'] } });
+    const [first] = findCommands(allCommands(state, nobody), text).flatMap(({ commands }) => commands);
+    expect(`${first.title} ${first.context ?? ''}`.trim()).toBe(title);
+  });
+
+  it('says that a lab lacks the view that was searched for', () => {
+    const [group] = findCommands(allCommands(stateWith(), nobody), 'xstate');
+    expect(group.commands[0]).toMatchObject({ refusal: 'This lab does not have this view.' });
+  });
 
   it('leaves out what matches by chance', () => {
     expect(found('crash s1')).not.toContain('Stop the traffic for 5 s clients');

@@ -41,6 +41,7 @@ import { shortcutOf } from '../../state/actions/keys';
 import { pickScenarioFile } from './pick-file';
 import { timeToolCommands } from './time-commands';
 import { failureSearchCommands } from './failure-search-commands';
+import { viewCommands } from './view-commands';
 
 type CommandOptions = Omit<Command, 'id' | 'group' | 'title' | 'run'>;
 
@@ -67,10 +68,10 @@ export function keyCommands(state: LabState): Command[] {
     ...digitCommands(state),
     ...compareCommands(state),
     ...whyCommands(state).filter(({ shortcut }) => shortcut !== undefined),
-    make('fit', 'Show everything', requestFit),
+    make('fit', 'Fit to screen', requestFit),
     make('palette', 'All commands', togglePalette),
     make('stage', 'Present', enterStage),
-    make('help', 'Keys', openHelp),
+    make('help', 'Keyboard shortcuts', openHelp),
     make('leave', 'Leave', () => {
       if (usePartitionTool.getState().armed) disarmPartition();
       else if (!closeChain()) select(null);
@@ -101,6 +102,7 @@ export function allCommands(state: LabState, details: ReadonlyMap<string, NodeDe
     ...shareCommands(),
     ...whyCommands(state),
     ...exportCommands(state),
+    ...viewCommands(state),
     ...pageCommands(),
     ...labCommands(state),
     ...selectCommands(state),
@@ -137,12 +139,12 @@ function timeCommands({ life, speed }: LabState): Command[] {
     make('previous step', 'Previous step', step('step', true), { keywords: ['step back'] }),
     make('next event', 'Next event', step('event'), { keywords: ['step forward'] }),
     make('previous event', 'Previous event', step('event', true), { keywords: ['step back'] }),
-    make('next meaningful', 'Next meaningful event', step('meaningful'), { keywords: ['step forward'] }),
-    make('previous meaningful', 'Previous meaningful event', step('meaningful', true), {
+    make('next meaningful', 'Next key event', step('meaningful'), { keywords: ['step forward'] }),
+    make('previous meaningful', 'Previous key event', step('meaningful', true), {
       keywords: ['step back'],
     }),
     make('start', 'To the start', () => void controller.seek(0), { keywords: ['beginning'] }),
-    make('live', 'Live: to the newest moment', () => void controller.goLive()),
+    make('live', 'Live: to the latest moment', () => void controller.goLive()),
     make('restart', 'Start over', () => void startOver(), {
       keywords: ['restart the run from the beginning'],
     }),
@@ -286,8 +288,8 @@ function experimentCommands({ lab, trial }: LabState): Command[] {
   const whileRunning = trial
     ? [
         make('leave experiment', 'Back to my run', () => void leaveExperiment()),
-        make('skip to verdict', 'Skip to the verdict', () => void skipToVerdict(), {
-          refusal: trial.verdict ? 'There is a verdict already.' : null,
+        make('skip to verdict', 'Skip to the result', () => void skipToVerdict(), {
+          refusal: trial.verdict ? 'There is a result already.' : null,
         }),
       ]
     : [];
@@ -311,7 +313,7 @@ function presetCommands({ lab }: LabState): Command[] {
 }
 
 const PANELS: readonly (readonly [SheetId, string])[] = [
-  ['controls', 'Knobs'],
+  ['controls', 'Settings'],
   ['inspect', 'Inspect'],
   ['story', 'Story'],
   ['code', 'Code'],
@@ -342,13 +344,13 @@ function pageCommands(): Command[] {
           else if (id !== 'labs') closeTool(id);
         }),
     ),
-    make('fit', 'Show everything', requestFit, { keywords: ['fit view', 'zoom'] }),
+    make('fit', 'Fit to screen', requestFit, { keywords: ['fit view', 'zoom'] }),
     make('theme', currentTheme() === 'dark' ? 'Light theme' : 'Dark theme', toggleTheme, {
       keywords: ['colours', 'mode'],
     }),
     make('stage', 'Present', enterStage, { keywords: ['stage', 'talk', 'full screen'] }),
-    make('help', 'Keys', openHelp, { keywords: ['shortcuts', 'help', 'keyboard'] }),
-    make('single keys', singleKeys ? 'Switch single keys off' : 'Switch single keys on', () => {
+    make('help', 'Keyboard shortcuts', openHelp, { keywords: ['shortcuts', 'help', 'keyboard'] }),
+    make('single keys', singleKeys ? 'Turn single-key shortcuts off' : 'Turn single-key shortcuts on', () => {
       usePrefs.setState({ singleKeys: !singleKeys });
     }),
     make('file', 'Open scenario file or recording…', pickScenarioFile, {

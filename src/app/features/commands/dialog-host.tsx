@@ -17,7 +17,7 @@ function lazyDialog(title: string, load: () => Promise<ComponentType<object>>, w
 }
 
 const Palette = lazyDialog('Commands', async () => (await import('./palette')).Palette, <TypeAhead />);
-const Help = lazyDialog('Keys', async () => (await import('./help')).Help);
+const Help = lazyDialog('Keyboard shortcuts', async () => (await import('./help')).Help);
 const GuideMaker = lazyDialog('Make a guide', async () => (await import('../guide/maker')).GuideMaker);
 const ChallengeMaker = lazyDialog(
   'Make a challenge of this',
@@ -29,10 +29,10 @@ const ShareDialog = lazyDialog(
   async () => (await import('../share/share-dialog')).ShareDialog,
 );
 const KeptRuns = lazyDialog(
-  'Your kept runs',
+  'Recent runs',
   async () => (await import('../share/kept-runs')).SavedRunsDialog,
 );
-const Film = lazyDialog('Save a film', async () => (await import('../film/film-dialog')).FilmDialog);
+const Film = lazyDialog('Save a video', async () => (await import('../film/film-dialog')).FilmDialog);
 const Report = lazyDialog(
   'Break it for me',
   async () => (await import('../resilience/report-dialog')).ReportDialog,

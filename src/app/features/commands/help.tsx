@@ -15,10 +15,10 @@ export function Help() {
   const id = useId();
   const singleKeys = usePrefs((prefs) => prefs.singleKeys);
   return (
-    <Dialog title="Keys" onClose={closeDialogs}>
+    <Dialog title="Keyboard shortcuts" onClose={closeDialogs}>
       <div className={styles.switch}>
         <label htmlFor={id}>
-          Single keys
+          Single-key shortcuts
           <span className={styles.help}>Keys without a modifier run commands, except while you type.</span>
         </label>
         <Switch

@@ -48,11 +48,11 @@ export function timeToolCommands(state: LabState): Command[] {
     ...branchCommands(state),
     make(
       'adaptive',
-      state.adaptive ? 'Switch adaptive pace off' : 'Switch adaptive pace on',
+      state.adaptive ? 'Switch adaptive speed off' : 'Switch adaptive speed on',
       () => {
         useLab.setState({ adaptive: !state.adaptive });
       },
-      { help: 'Slow while much happens, fast while little happens', keywords: ['speed'] },
+      { help: 'Slows down when much happens, speeds up when little does', keywords: ['speed'] },
     ),
   ];
 }
@@ -75,10 +75,10 @@ function untilCommands({ selection, opened }: LabState): Command[] {
   const until = (id: string, words: string, ...[condition]: [Parameters<typeof runUntil>[0]]): Command =>
     make(`until ${id}`, `Run until ${words}`, () => void runUntil(condition, words));
   return [
-    until('mode', 'the next change of mode', { kind: 'event', what: 'mode' }),
+    until('mode', 'the next state transition', { kind: 'event', what: 'mode' }),
     until('loss', 'a message is lost', { kind: 'event', what: 'loss' }),
-    ...(hasInvariants ? [until('broken', 'a promise is broken', { kind: 'broken', invariant: null })] : []),
-    ...(node === null ? [] : [until('message', `${node} gets a message`, { kind: 'message', node })]),
+    ...(hasInvariants ? [until('broken', 'an invariant is violated', { kind: 'broken', invariant: null })] : []),
+    ...(node === null ? [] : [until('message', `${node} receives a message`, { kind: 'message', node })]),
   ];
 }
 

@@ -49,8 +49,7 @@ export function FailureSearchDialog() {
         }}
       >
         <p className={styles.lead}>
-          Runs many seeds with random faults and the current knobs. When the outcome occurs, unneeded faults
-          are removed, and the run opens one second before it.
+          Runs many seeds with random faults and the current settings. When the outcome occurs, unneeded faults are removed, and the run opens one second before it.
         </p>
         <fieldset className={styles.outcomes} disabled={busy}>
           <legend>Look for</legend>
@@ -72,9 +71,9 @@ export function FailureSearchDialog() {
           ))}
         </fieldset>
         <fieldset className={styles.limits} disabled={busy}>
-          <legend className={styles.hidden}>How far</legend>
-          <CountField label="Runs at most" value={runs} max={MAX_RUNS} onChange={setRuns} />
-          <CountField label="Faults at most" value={maxFaults} max={MAX_FAULTS} onChange={setMaxFaults} />
+          <legend className={styles.hidden}>Limits</legend>
+          <CountField label="Max runs" value={runs} max={MAX_RUNS} onChange={setRuns} />
+          <CountField label="Max faults" value={maxFaults} max={MAX_FAULTS} onChange={setMaxFaults} />
           <span className={styles.count}>
             <label htmlFor={healedId}>All healed in time</label>
             <Switch id={healedId} checked={healed} onChange={setHealed} />

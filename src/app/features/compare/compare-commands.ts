@@ -11,12 +11,12 @@ const GROUP = 'Compare';
 /** The commands for comparing runs that are available now. */
 export function compareCommands(state: LabState): Command[] {
   const { baseline, overlay, trial } = state;
-  const busyReason = trial ? 'An experiment is under way: go back to your run first.' : null;
+  const busyReason = trial ? 'An experiment is running: go back to your run first.' : null;
   const noBaselineReason = baseline ? null : 'No run is pinned.';
   const systems = state.lab?.sideBySide?.systems.map(({ title }) => title);
   const sideBySide = systems && {
     id: 'side by side',
-    title: `Side by side: ${systems.join(', ')}`,
+    title: `Compare systems: ${systems.join(', ')}`,
     help: 'The same clients and the same faults on each of them.',
     run: openSideBySide,
   };
@@ -25,33 +25,33 @@ export function compareCommands(state: LabState): Command[] {
     {
       id: 'pin',
       title: baseline ? 'Pin this run as baseline instead' : 'Pin as baseline',
-      help: 'It stays as a dashed line in every chart. Turn a knob to repeat the run with the new value.',
+      help: 'It stays as a dashed line in every chart. Change a setting to repeat the run with the new value.',
       refusal: busyReason,
       run: () => void pin(),
     },
     {
       id: 'twin',
-      title: 'Twin: two runs side by side',
-      help: 'The same seed and faults, but other knobs.',
+      title: 'Side by side: two runs',
+      help: 'The same seed and faults, but different settings.',
       refusal: busyReason,
       run: () => void openTwin(),
     },
     {
       id: 'comparison',
       title: 'Comparison, with many seeds',
-      help: 'The change of every figure, and whether many seeds confirm it.',
+      help: 'The change of every metric, and whether many seeds confirm it.',
       run: openComparison,
     },
     {
       id: 'sweep',
-      title: 'Sweep one or two knobs',
+      title: 'Sweep one or two settings',
       help: 'Runs many values and seeds in the background.',
       run: openSweep,
     },
     {
       id: 'parting',
       title: 'Go to the first difference between the two runs',
-      refusal: (baseline ?? overlay) ? null : 'There is no run beside this one.',
+      refusal: (baseline ?? overlay) ? null : 'There is no comparison run.',
       run: () => void goToDivergence(divergenceUs(state)),
     },
     {

@@ -24,11 +24,11 @@ function choice(id: string, title: string, save: (exports: Exports) => Promise<v
 export const EXPORTS: readonly ExportChoice[] = [
   choice('export topology svg', 'Topology as SVG', (to) => to.exportTopology('svg')),
   choice('export topology png', 'Topology as PNG', (to) => to.exportTopology('png')),
-  choice('export space-time svg', 'Space-time as SVG', (to) => to.exportSpaceTime('svg')),
-  choice('export space-time png', 'Space-time as PNG', (to) => to.exportSpaceTime('png')),
+  choice('export space-time svg', 'Sequence diagram as SVG', (to) => to.exportSpaceTime('svg')),
+  choice('export space-time png', 'Sequence diagram as PNG', (to) => to.exportSpaceTime('png')),
   choice('export shiviz', 'Trace as a ShiViz log', (to) => to.exportShiviz()),
   choice('export metrics', 'Metrics as CSV', (to) => to.exportMetrics()),
-  { id: 'export film', title: 'Film as GIF or video…', run: openVideoExport },
+  { id: 'export film', title: 'Video or GIF…', run: openVideoExport },
 ];
 
 /** Tells whether a lab has the view that an export needs. */

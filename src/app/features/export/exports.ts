@@ -101,7 +101,7 @@ export async function exportSpaceTime(format: 'svg' | 'png'): Promise<void> {
   const { width, height } = useSpaceTime.getState();
   const lens = currentViewport();
   if (width === 0 || !useSpaceTime.getState().data) {
-    notify('Open the space-time view first: only a visible view can be saved.');
+    notify('Open the sequence diagram first: only a visible view can be saved.');
     return;
   }
   const pen = new SvgPen(createTextMeasurer());
@@ -134,7 +134,7 @@ export async function exportShiviz(): Promise<void> {
 function describeSavedLog({ events, isCut, fromUs, toUs }: ShivizLog): string {
   const saved = `Saved ${formatNumber(events)} events, from ${formatMoment(fromUs)} to ${formatMoment(toUs)}.`;
   if (!isCut) return saved;
-  return `${saved} Later events were left out, because ShiViz cannot show more. Choose another range in the space-time view.`;
+  return `${saved} Later events were left out, because ShiViz cannot show more. Choose another range in the sequence diagram.`;
 }
 
 /** Exports the standard metrics (`signals`) and all charts of the lab as one CSV table, from the start until now. */

@@ -86,7 +86,7 @@ export function videoEncoder(pen: CanvasRenderingContext2D): Encoder {
       const frame = await new Promise<Blob | null>((done) => {
         pen.canvas.toBlob(done);
       });
-      if (!frame) throw new Error('The browser gives no picture.');
+      if (!frame) throw new Error('The browser returns no image.');
       frames.push(frame);
     },
     finish: async (shouldContinue) => {

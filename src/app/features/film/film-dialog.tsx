@@ -69,7 +69,7 @@ export function FilmDialog() {
     { fromSec: parseAmount(form.from, 's'), toSec: parseAmount(form.to, 's'), speed },
     endSec,
   );
-  const refusal = !times.ok ? times.problem : done === null ? null : 'The film is being drawn.';
+  const refusal = !times.ok ? times.problem : done === null ? null : 'The video is being rendered.';
   const save = async (encode: typeof gifEncoder): Promise<void> => {
     if (!times.ok || !canvas.current || !subject) return;
     const dialog = useDialogs.getState();
@@ -84,13 +84,13 @@ export function FilmDialog() {
       encode,
       shouldContinue,
     ).catch(() => false);
-    setStatus(isSaved ? 'The film is saved.' : 'The film could not be made. Try a shorter stretch.');
+    setStatus(isSaved ? 'The video is saved.' : 'The video could not be made. Try a shorter time range.');
     setProgress(null);
   };
   return (
-    <Dialog title="Save a film" onClose={closeDialogs}>
+    <Dialog title="Save a video" onClose={closeDialogs}>
       <p>
-        The film shows the picture that is open and the line, for a stretch of simulated time.
+        The video shows the open diagram and the narration, for a range of simulated time.
         {leavesOut && ' It leaves out views that compare runs.'}
       </p>
       <div className={styles.row}>
@@ -116,7 +116,7 @@ export function FilmDialog() {
             Save video
           </Button>
         )}
-        {done !== null && <progress aria-label="Pictures drawn" value={done} />}
+        {done !== null && <progress aria-label="Frames rendered" value={done} />}
       </div>
       <canvas
         ref={canvas}

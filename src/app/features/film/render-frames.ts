@@ -46,7 +46,7 @@ async function waitUntilSettled(root: HTMLElement, quietRounds: number): Promise
   observer.observe(root, { subtree: true, childList: true, attributes: true, characterData: true });
   try {
     for (let round = 0; quiet < quietRounds; round++) {
-      if (round > MAX_ROUNDS) throw new Error('The picture does not come to rest.');
+      if (round > MAX_ROUNDS) throw new Error('The diagram does not settle.');
       const requestsBefore = controller.settledRequests;
       quiet++;
       await new Promise(requestAnimationFrame);

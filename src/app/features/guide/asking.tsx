@@ -21,7 +21,7 @@ function Prediction({ guide, index, stop: { question, task, clock } }: AtStop) {
   // In an outage the target is not outlined: that colour marks the trigger, which has not happened yet.
   usePreviewTarget(clock === undefined ? (input?.target ?? null) : null);
   const hasNodes = question?.answers.some(({ node }) => node !== undefined) === true;
-  const alternativeHint = input?.action === 'set' ? 'Or do it under Knobs.' : 'Or do it in the picture.';
+  const alternativeHint = input?.action === 'set' ? 'Or do it under Settings.' : 'Or do it in the diagram.';
   return (
     <div className={styles.column} role="group" aria-label={question ? 'Prediction' : 'Task'}>
       <h3 className={styles.asks}>{question?.asks ?? 'Your turn'}</h3>
@@ -43,7 +43,7 @@ function Prediction({ guide, index, stop: { question, task, clock } }: AtStop) {
       {!question && <p className={styles.hint}>{alternativeHint}</p>}
       {!task && (
         <p className={styles.hint}>
-          {hasNodes ? 'Or click it in the picture.' : 'Make a guess. The run will show the answer.'}
+          {hasNodes ? 'Or click it in the diagram.' : 'Make a guess. The run will show the answer.'}
         </p>
       )}
     </div>

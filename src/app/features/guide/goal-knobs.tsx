@@ -73,8 +73,8 @@ function KnobList({
       {knobs.length > MAX_WITHOUT_SEARCH && (
         <input
           type="search"
-          placeholder="Search knobs"
-          aria-label="Search knobs"
+          placeholder="Search settings"
+          aria-label="Search settings"
           value={search}
           onChange={({ target }) => {
             setSearch(target.value);
@@ -114,7 +114,7 @@ function KnobList({
           </div>
         );
       })}
-      {shown.length === 0 && <p className={styles.hint}>No knob matches “{search}”.</p>}
+      {shown.length === 0 && <p className={styles.hint}>No setting matches “{search}”.</p>}
       <div className={classes(styles.sending, styles.stuck)}>
         <div className={styles.buttons}>
           <Button
@@ -133,11 +133,11 @@ function KnobList({
                 set(NONE);
               }}
             >
-              <Undo2 size={14} aria-hidden="true" /> Turn all back
+              <Undo2 size={14} aria-hidden="true" /> Reset all
             </Button>
           )}
           <span className={problem === null ? styles.hint : styles.problem} role="status">
-            {problem ?? `${counted(count, 'knob')} turned`}
+            {problem ?? `${counted(count, 'setting')} changed`}
           </span>
         </div>
       </div>

@@ -49,12 +49,12 @@ export function GoalPrompt({ guide, index, stop, goal }: AtStop & { goal: Goal }
           />
         )}
         <p className={styles.text}>
-          {before && `With no knob turned: ${before}.`}
-          {before && !shown && ' At least half of the good answers must stay.'}
+          {before && `With no setting changed: ${before}.`}
+          {before && !shown && ' At least half of the successful requests must remain.'}
           {!isTrying &&
             submitted?.isMet &&
             !shown?.isMet &&
-            ' Your earlier try has met the goal, and it counts.'}
+            ' Your earlier attempt has met the goal, and it counts.'}
         </p>
       </div>
       <Button
@@ -63,10 +63,10 @@ export function GoalPrompt({ guide, index, stop, goal }: AtStop & { goal: Goal }
           setDialogOpen(true);
         }}
       >
-        <SlidersHorizontal size={18} aria-hidden="true" /> {shown ? 'Try other knobs…' : 'Turn knobs…'}
+        <SlidersHorizontal size={18} aria-hidden="true" /> {shown ? 'Try other settings…' : 'Change settings…'}
       </Button>
       {isDialogOpen && (
-        <Dialog title="Turn knobs" onClose={close}>
+        <Dialog title="Change settings" onClose={close}>
           <GoalKnobs onTry={close} />
         </Dialog>
       )}
@@ -78,8 +78,8 @@ function Progress({ fromSec, toSec }: { fromSec: number; toSec: number }) {
   const sec = useLab(({ position }) => position.us / US_PER_S);
   return (
     <p className={styles.way} aria-live="off">
-      <progress aria-label="The way to the verdict" max={toSec - fromSec} value={sec - fromSec} />
-      The same run, with your knobs
+      <progress aria-label="Progress to the result" max={toSec - fromSec} value={sec - fromSec} />
+      The same run, with your settings
     </p>
   );
 }

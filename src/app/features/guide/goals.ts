@@ -9,8 +9,8 @@ import { figureWords, type Judged } from '../../../scenario/guide-goal';
 import type { Knobs } from '../../state/guide';
 
 const FAILED_REQUESTS: Aim = { says: 'requests failed', metric: '*', stat: 'failed' };
-const P95_LATENCY: Aim = { says: 'ms response time (p95)', metric: 'responseTimeMs', stat: 'p95' };
-const SUCCESSFUL_REQUESTS: Aim = { says: 'good answers', metric: 'throughputPerSec', stat: 'count' };
+const P95_LATENCY: Aim = { says: 'ms latency (p95)', metric: 'responseTimeMs', stat: 'p95' };
+const SUCCESSFUL_REQUESTS: Aim = { says: 'successful requests', metric: 'throughputPerSec', stat: 'count' };
 
 /** The lesson's impact metric, unless the standard aims (failed requests, latency) already cover it. */
 function impactAimsOf(lesson: Lesson | null): Aim[] {
@@ -68,7 +68,7 @@ export function suggestGoals(aims: readonly Aim[], figures: Judged['figures']): 
     ...own.filter(({ aims: [aim] }) => aim?.stat === 'broken'),
     // Failed requests have no latency, so failures are bounded too: otherwise failing fast would meet the goal.
     {
-      title: 'Fast answers',
+      title: 'Low latency',
       aims: [
         { ...P95_LATENCY, atMost: round(0.75 * time) },
         { ...FAILED_REQUESTS, atMost: failed },
@@ -76,7 +76,7 @@ export function suggestGoals(aims: readonly Aim[], figures: Judged['figures']): 
       isMissed: time > 0,
     },
     {
-      title: 'More good answers',
+      title: 'Higher throughput',
       aims: [{ ...SUCCESSFUL_REQUESTS, atLeast: Math.ceil(1.1 * answers) + 1 }],
       isMissed: true,
     },

@@ -36,7 +36,7 @@ export function GuideCard() {
   if (phase !== 'astray') return <Card guide={guide} index={index} stop={stop} />;
   return (
     <section className={styles.astray} aria-label="Guide">
-      <p>You are trying your own idea. The guide waits at stop {index + 1}.</p>
+      <p>You are trying your own idea. The guide waits at slide {index + 1}.</p>
       <Button look="primary" onClick={() => void goToStop(index)}>
         Back to the guide
       </Button>
@@ -128,7 +128,7 @@ function PlayingText({ guide, index, stop }: AtStop) {
       {guessed && <p className={styles.text}>Your guess: {guessed.text}</p>}
       <p className={styles.way} aria-live="off">
         <progress
-          aria-label="The way to the next stop"
+          aria-label="The way to the next slide"
           max={Math.max(1, toUs - fromUs)}
           value={us - fromUs}
         />

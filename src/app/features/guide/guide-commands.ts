@@ -19,8 +19,8 @@ export function guideCommands({ labId }: LabState): Command[] {
     shortcut: shortcutOf(id),
   });
   const moves = [
-    make('next stop', 'Next stop', () => void withGuides((code) => code.nextStop())),
-    make('previous stop', 'Previous stop', () => void withGuides((code) => code.previousStop())),
+    make('next stop', 'Next slide', () => void withGuides((code) => code.nextStop())),
+    make('previous stop', 'Previous slide', () => void withGuides((code) => code.previousStop())),
     make(
       'leave guide',
       'Leave the guide',

@@ -80,14 +80,14 @@ describe('an own guide', () => {
   it.each([
     [{ version: 2 }, 'version'],
     [{ more: 1 }, 'more of the guide is not a known field'],
-    [{ stops: [] }, 'at least one stop'],
+    [{ stops: [] }, 'at least one slide'],
     [{ stops: Array.from({ length: 61 }, () => stop) }, 'at most 60 stops'],
     [{ stops: [{ ...stop, caption: ' ' }] }, 'stops.0.caption of the guide must not be empty'],
     [{ stops: [{ ...stop, atSec: 1e9 }] }, 'at most 3600'],
-    [{ stops: [{ ...stop, atSec: 2 }, stop] }, 'Stop 1 is later than the next'],
+    [{ stops: [{ ...stop, atSec: 2 }, stop] }, 'Slide 1 is later than the next'],
     [
       { stops: [{ ...stop, task: { says: 'A', does: 'crash s1' } }] },
-      'a later stop of the same run must follow',
+      'a later slide of the same run must follow',
     ],
     [{ stops: [{ ...stop, run: { inputs: ['1s melt s1'] } }] }, 'no known action'],
     [{ stops: asking({ node: 's1', up: 'yes' }) }, 'up of the guide must be true or false'],
@@ -100,7 +100,7 @@ describe('an own guide', () => {
           },
         ],
       },
-      'fromSec is not before the stop',
+      'fromSec is not before the slide',
     ],
     [{ stops: asking(null) }, 'when.0 of the guide must be'],
   ])('is refused with cause and place: %#', (change, cause) => {

@@ -183,9 +183,9 @@ export function stopProblem(
   offered: readonly SuggestedQuestion[] | undefined,
   number: number,
 ): string | undefined {
-  const stop = `stop ${number}`;
+  const stop = `slide ${number}`;
   if (goal?.aims.length === 0) return `Choose the goal of ${stop}.`;
-  if (goal?.knobs?.length === 0) return `Tick at least one knob for the goal of ${stop}.`;
+  if (goal?.knobs?.length === 0) return `Tick at least one setting for the goal of ${stop}.`;
   if (!question) return undefined;
   if ([question.asks, ...question.answers.map(({ text }) => text)].some((text) => text.trim() === ''))
     return `Write the question of ${stop}, and each of its answers.`;

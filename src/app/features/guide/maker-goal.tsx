@@ -90,7 +90,7 @@ export function GoalForm({
   return (
     <>
       <select
-        aria-label={`Goal at stop ${index + 1}`}
+        aria-label={`Goal at slide ${index + 1}`}
         value={offers.findIndex(({ aims }) => isSameMetric(aims[0], goal?.aims[0]))}
         onChange={({ target }) => {
           const aims = offers[Number(target.value)]?.aims;
@@ -118,7 +118,7 @@ export function GoalForm({
           {baseline?.at === at && (
             <div className={styles.offer} role="status">
               <p>
-                With no knob turned, from {formatSince(fromUs)} to {formatSince(us)}:{' '}
+                With no setting changed, from {formatSince(fromUs)} to {formatSince(us)}:{' '}
                 <b>
                   {judgedWords(
                     { ...goal, fromSec: 0 },
@@ -204,17 +204,17 @@ function AllowedKnobs({ at, goal: { knobs, most }, set }: PartProps) {
     <>
       <div className={styles.pair}>
         <select
-          aria-label="Knobs that students may turn"
+          aria-label="Settings that students may change"
           value={knobs ? 'some' : 'any'}
           onChange={({ target }) => {
             set({ knobs: target.value === 'some' ? [] : undefined });
           }}
         >
-          <option value="any">Students may turn any knob</option>
-          <option value="some">Only the knobs that I tick</option>
+          <option value="any">Students may change any setting</option>
+          <option value="some">Only the settings that I tick</option>
         </select>
         <select
-          aria-label="Number of knobs that students may turn"
+          aria-label="Number of settings that students may change"
           value={most ?? 0}
           onChange={({ target }) => {
             set({ most: Number(target.value) || undefined });
@@ -248,8 +248,8 @@ function AllowedKnobs({ at, goal: { knobs, most }, set }: PartProps) {
       <details>
         <summary>Students cannot remove the fault or the traffic</summary>
         <p className={styles.hint}>
-          Each try has your inputs, and must keep at least half of the good answers.{' '}
-          {fixed.length > 0 && `These knobs are locked: ${fixed.map(knobLabel).join(', ')}.`}
+          Each attempt has your faults, and must keep at least half of the successful requests.{' '}
+          {fixed.length > 0 && `These settings are locked: ${fixed.map(knobLabel).join(', ')}.`}
         </p>
       </details>
     </>
@@ -296,7 +296,7 @@ function SolvabilityCheck({ at, goal, set }: PartProps) {
   if (!best || turned.length === 0)
     return (
       <p className={styles.problem}>
-        No knob was found that helps. Choose another goal, or allow more knobs.
+        No setting was found that helps. Choose another goal, or allow more settings.
       </p>
     );
   const words = `${turned.join(', ')}: ${judgedWords({ ...goal, fromSec: 0 }, best.judged)}.`;
@@ -315,7 +315,7 @@ function SolvabilityCheck({ at, goal, set }: PartProps) {
   return (
     <>
       <p>
-        <b className={styles.problem}>No solution was found.</b> The best try was {words}
+        <b className={styles.problem}>No solution was found.</b> The best attempt was {words}
       </p>
       <Button
         onClick={() => {

@@ -23,7 +23,7 @@ export function StopRow(props: StopRowProps) {
     <li className={classes(styles.stop, input && styles.input)}>
       {index >= 0 && (
         <label>
-          <b>Stop {number}</b> at {formatMoment(us)}: caption
+          <b>Slide {number}</b> at {formatMoment(us)}: caption
           <input
             value={choice.caption ?? bookmark?.note ?? ''}
             placeholder="What happens here?"
@@ -51,7 +51,7 @@ export function StopRow(props: StopRowProps) {
       )}
       {input && choice.task !== undefined && (
         <input
-          aria-label={`Words of the task at stop ${number}`}
+          aria-label={`Words of the task at slide ${number}`}
           value={choice.task}
           maxLength={GUIDE_LIMITS.caption}
           onChange={({ target }) => {
@@ -65,7 +65,7 @@ export function StopRow(props: StopRowProps) {
         <details>
           <summary>Notes for a speaker{choice.notes ? ' (written)' : ''}</summary>
           <textarea
-            aria-label={`Notes for a speaker at stop ${number}`}
+            aria-label={`Notes for a speaker at slide ${number}`}
             rows={3}
             value={choice.notes ?? ''}
             maxLength={GUIDE_LIMITS.notes}
@@ -90,7 +90,7 @@ function Prediction({ index, offered, choice: { question, right }, choose }: Sto
   return (
     <>
       <select
-        aria-label={`Prediction at stop ${index + 1}`}
+        aria-label={`Prediction at slide ${index + 1}`}
         value={isOwn ? 'own' : chosen < 0 && question ? 'other' : chosen}
         onChange={({ target: { value } }) => {
           const one = offered?.[Number(value)];
@@ -125,12 +125,12 @@ function Prediction({ index, offered, choice: { question, right }, choose }: Sto
       {question && !isOwn && (
         <>
           <p className={styles.hint} role="status">
-            The answer of the run at the next stop:{' '}
+            The answer of the run at the next slide:{' '}
             <b>{currentAnswer === undefined ? (offered ? 'none' : '…') : textOf(currentAnswer)}</b>
           </p>
           {currentAnswer !== undefined && right !== undefined && currentAnswer !== right && (
             <p className={styles.problem} role="alert">
-              The answer was “{textOf(right)}” when you chose this question. The stops have changed since.
+              The answer was “{textOf(right)}” when you chose this question. The slides have changed since.
             </p>
           )}
           <details>

@@ -114,7 +114,7 @@ export async function openGuidePath(path: string): Promise<void> {
       'warn',
     );
   else if (!sent || read.value.mark !== guideFingerprint(guide))
-    notify('The answers in the link do not fit this guide, so it opens at its first stop.', 'bad');
+    notify('The answers in the link do not fit this guide, so it opens at its first slide.', 'bad');
   else {
     await goToStop(guide.stops.length - 1);
     if (await applyWork(guide, sent)) useGuide.setState({ sender: read.value, showsResult: true });

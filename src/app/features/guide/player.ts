@@ -145,7 +145,7 @@ export function tryGoal(knobs: Knobs): Promise<void> {
       };
       const spec = { ...setup, knobs: { ...setup.knobs, ...knobs }, log };
       if (
-        !(await controller.open({ spec, at, playing: false, name: 'The try' })) ||
+        !(await controller.open({ spec, at, playing: false, name: 'The attempt' })) ||
         startGeneration !== generation
       )
         return;

@@ -59,7 +59,7 @@ export function verdictsOf(guide: Guide, work: GradedWork): GuideVerdict[] {
     else if (task) verdicts.push({ about: task.says, outcome: 'skipped', says: 'Left to the guide.' });
     const [judged, knobs = {}] = [work.judged[i], work.tries[i]];
     if (goal && judged) {
-      const says = `${verdictWords(goal, judged)} Knobs: ${describeKnobs(knobs) || 'none'}.`;
+      const says = `${verdictWords(goal, judged)} Settings: ${describeKnobs(knobs) || 'none'}.`;
       verdicts.push({ about: goal.says, outcome: judged.isMet ? 'good' : 'bad', says });
     } else if (goal) verdicts.push({ about: goal.says, outcome: 'skipped', says: 'Not tried.' });
     return onCall ? [...verdicts, responsesVerdict(onCall, work)] : verdicts;

@@ -33,9 +33,9 @@ export async function addStopsForGoal(): Promise<number | undefined> {
   const us = Math.max(position.us, lastUs + Math.round(FAULT_PLAY_SEC * lab.scenario.pace * US_PER_S));
   if (first && first.atUs > 0 && stops.length === 0) {
     await controller.seek(first.atUs - 1);
-    await addBookmark('The trouble begins here. Watch what follows.');
+    await addBookmark('The fault begins here. Watch what follows.');
   }
   await controller.runUntil(us);
-  await addBookmark('That was the trouble. Can you do better?');
+  await addBookmark('That was the fault. Can you do better?');
   return us;
 }

@@ -63,6 +63,7 @@ export function LessonButton({ staysInLab = false }: { staysInLab?: boolean }) {
       className={line.break}
       data-main-button
       aria-busy={isBusy}
+      title={hasLeftLesson ? 'Resets the run to this step of the lesson, without your changes' : undefined}
       onClick={ignoreDoubleClick(() => void playLessonStep(index))}
       onPointerEnter={() => {
         setHovered(true);
@@ -72,7 +73,7 @@ export function LessonButton({ staysInLab = false }: { staysInLab?: boolean }) {
       }}
     >
       <Icon size={18} aria-hidden="true" />{' '}
-      {hasLeftLesson ? `Back to “${stepTitles(lesson)[next] ?? ''}”` : title}
+      {hasLeftLesson ? `Reset to “${stepTitles(lesson)[next] ?? ''}”` : title}
     </Button>
   );
 }

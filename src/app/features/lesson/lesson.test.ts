@@ -113,7 +113,7 @@ describe('a visitor', () => {
     controller.play();
     await animate(30);
     expect([state().life, state().position.us]).toEqual(['paused', toldUs]);
-    expect(line()).toMatch(/^api is well again.* \d+ requests failed\.$/);
+    expect(line()).toMatch(/^api has recovered.* \d+ requests failed\.$/);
     await done(controller.act({ action: 'crash', target: 'api', args: [] }));
     expect([index(), line(), state().life]).toEqual([undefined, '', 'running']);
     expect((await press(0)).toldUs).toBe(toldUs);
@@ -138,7 +138,7 @@ describe('a visitor', () => {
     if ('impact' in lesson) store.enterLesson(lab, { ...lesson, cure: { ...lesson.cure, knobs: {} } }, true);
     await seek((await press(1)).toldUs);
     expect(line()).toMatch(
-      /: (\d+) without a budget, \1 with it\. At this moment the cure does not help much\.$/,
+      /: (\d+) without a budget, \1 with it\. At this moment the fix does not help much\.$/,
     );
   });
 

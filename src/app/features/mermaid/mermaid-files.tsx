@@ -35,7 +35,7 @@ export function openMermaid(text: string): string | null {
   } else {
     openSystem(scenario, { isEditing: true });
     afterRunCloses(() =>
-      notify(['Each box names its part. Guessed numbers are marked.', ...notes].join(' ')),
+      notify(['Each box names its component. Guessed numbers are marked.', ...notes].join(' ')),
     );
   }
   return null;
@@ -44,5 +44,5 @@ export function openMermaid(text: string): string | null {
 export function saveMermaid(scenario: Scenario): void {
   const name = `${fileStem(OWN_LAB, scenario)}.mmd`;
   saveBlob(new Blob([toMermaid(kinds, scenario)], { type: 'text/plain' }), name);
-  notify(`Saved ${name}. It has the parts and links, and no settings.`);
+  notify(`Saved ${name}. It has the components and links, and no settings.`);
 }

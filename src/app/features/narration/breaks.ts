@@ -15,14 +15,14 @@ export async function runUntilFaultCondition(when: Lab['firstBreakWhen']): Promi
 export function faultTitleOf({ action, target, args }: Break): string {
   const factor = typeof args[0] === 'number' ? ` ×${args[0]}` : '';
   const titles: Readonly<Record<string, string>> = {
-    isolate: `Cut off ${target}`,
+    isolate: `Isolate ${target}`,
     spike: `Spike${factor}`,
     slow: `Slow ${target}${factor}`,
-    loss: 'Lose some messages',
+    loss: 'Drop some messages',
     latency: 'Delay messages',
-    duplicate: 'Send some twice',
+    duplicate: 'Duplicate messages',
     reorder: 'Reorder messages',
-    partition: 'Split the network',
+    partition: 'Partition the network',
     cut: `Cut ${target.replace('<->', ' ↔ ').replace('->', ' → ')}`,
   };
   return titles[action] ?? `${action.charAt(0).toUpperCase()}${action.slice(1)} ${target}`;

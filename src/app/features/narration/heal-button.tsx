@@ -29,6 +29,6 @@ function healTitleOf(state: LabState): string {
   const [first, second] = activeFaults(state);
   if (!first || second) return 'Heal all';
   const { action, target } = first.input;
-  if (action === 'cut' || action === 'partition') return 'Heal the cut';
+  if (action === 'cut' || action === 'partition') return 'Heal the partition';
   return Object.hasOwn(state.summaries, target) ? `Heal ${target}` : 'Heal the link';
 }

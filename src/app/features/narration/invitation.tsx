@@ -42,7 +42,7 @@ export function OwnSystemIntro() {
   if (failing) return <NarrationText parts={failing} isBad />;
   return (
     <>
-      {title}. <span className={styles.try}>Click a part to break it.</span>
+      {title}. <span className={styles.try}>Click a component to break it.</span>
     </>
   );
 }

@@ -10,7 +10,7 @@ export function Sources({ outage }: { outage: Outage }) {
   return (
     <span className="outage-sources">
       <a href={outage.source} target="_blank" rel="noreferrer">
-        The report <ExternalLink size="1em" aria-hidden="true" />
+        The postmortem <ExternalLink size="1em" aria-hidden="true" />
       </a>
       <OmissionsButton outage={outage}>What is left out</OmissionsButton>
     </span>
@@ -76,7 +76,7 @@ export function OmissionList({ outage }: { outage: Outage }) {
 export function FixLabLinks({ outage, target }: { outage: Outage; target?: '_blank' }) {
   return (
     <p className="outage-cures">
-      Learn the cure:{' '}
+      Learn the fix:{' '}
       {entriesOf(outage.cures).map(({ id, title }, i) => (
         <Fragment key={id}>
           {i > 0 && ', '}

@@ -14,7 +14,7 @@ it('names the first input of the trigger, its last one, and the first of an act'
   expect(Object.fromEntries(markerLabelsOf(guide, inputs, true))).toEqual({
     at4: 'Trigger',
     at10: 'Trigger ends',
-    at20: 'Your act',
+    at20: 'Your action',
   });
   expect(markerLabelsOf(guide, inputs, false).get('at20')).toBe('What they did');
 });
@@ -42,7 +42,7 @@ it('names the steps of the fix, but not in an act of the visitor', () => {
   const named = { ...guide, stops: guide.stops.map((stop) => (stop.onCall ? { ...stop, ...call } : stop)) };
   const inputs = [20_100_000, 25_000_000, 30_000_000].map((atUs, i) => ({ id: `i${i}`, atUs }));
   expect(Object.fromEntries(markerLabelsOf(named, inputs, false))).toEqual({ i0: 'Pause', i2: 'Grow' });
-  expect(Object.fromEntries(markerLabelsOf(named, inputs, true))).toEqual({ i0: 'Your act' });
+  expect(Object.fromEntries(markerLabelsOf(named, inputs, true))).toEqual({ i0: 'Your action' });
 });
 
 it('ends the axis behind the call, and then at the end of the longest run', () => {

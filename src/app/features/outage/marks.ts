@@ -38,7 +38,7 @@ export function markerLabelsOf(
   const named = [
     [first, 'Trigger'],
     [between(first ? first.atUs + 1 : trigger, triggerEnd).at(-1), stops.at(1)?.mark ?? 'Trigger ends'],
-    [between(call, Infinity).at(0), isUserResponse ? 'Your act' : 'What they did'],
+    [between(call, Infinity).at(0), isUserResponse ? 'Your action' : 'What they did'],
     ...steps.map(({ atUs, name }) => [between(atUs, atUs + 1).at(0), name] as const),
   ] as const;
   return new Map(named.flatMap(([input, name]) => (input ? [[input.id, name]] : [])));

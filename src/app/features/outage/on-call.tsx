@@ -101,7 +101,7 @@ function BeforeAndAfter({ chart, figures }: Pick<ActOutcome, 'figures'> & { char
   const spec = useLab(({ lab }) => lab?.charts.find(({ id }) => id === chart));
   const isMean = spec?.series.some(({ stat }) => stat === 'rate');
   return (
-    <ul className="outage-figures" aria-label="Before and after the act">
+    <ul className="outage-figures" aria-label="Before and after the action">
       {spec && (
         <li>
           {spec.title}
@@ -141,10 +141,10 @@ export function OnCallChoices({ index, stop: { question, look }, onCall }: Props
   if (!state.act || !outcome) return <ResponseButtons {...onCall} />;
   const inReport = onCall.acts[state.act.index]?.inReport;
   return (
-    <div className="outage-column" role="group" aria-label="After the act">
+    <div className="outage-column" role="group" aria-label="After the action">
       <BeforeAndAfter chart={look?.chart} figures={outcome.figures} />
       <p className="outage-report">
-        <b>{inReport === undefined ? 'Not in the report' : 'From the report'}</b> {inReport ?? NOT_IN_REPORT}
+        <b>{inReport === undefined ? 'Not in the postmortem' : 'From the postmortem'}</b> {inReport ?? NOT_IN_REPORT}
       </p>
       <Button
         className="outage-rewind"
@@ -161,7 +161,7 @@ function ResponseButtons({ acts, over }: OnCall) {
   const { acts: tried = [], right, act: playing } = useGuide();
   const ending = right[ENDING];
   return (
-    <div className={classes('outage-column', playing && 'outage-playing')} role="group" aria-label="Acts">
+    <div className={classes('outage-column', playing && 'outage-playing')} role="group" aria-label="Actions">
       <h3 className="outage-asks">
         Your goal: <span>{over.map(({ says }) => says).join(', ')}.</span>
       </h3>

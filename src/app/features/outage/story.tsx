@@ -143,7 +143,7 @@ export function OutageSlide({ isEnd = false }: { isEnd?: boolean }) {
       <OmissionList outage={outage} />
       <FixLabLinks outage={outage} />
       <p>
-        The report:{' '}
+        The postmortem:{' '}
         <a href={outage.source} target="_blank" rel="noreferrer">
           {outage.source}
         </a>

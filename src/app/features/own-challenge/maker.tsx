@@ -153,10 +153,10 @@ function Form({ made, first }: { made: Made; first: Challenge }) {
         inside.
         {!made.inputs.every(isRepeatable) && ' What you did to single messages is left out.'}
       </p>
-      {number('answered', '% answered, at least')}
-      {number('ms', 'ms for 95 % of the answers, at most')}
+      {number('answered', '% succeeded, at least')}
+      {number('ms', 'ms p95 latency, at most')}
       {number('budget', '€ a month, at most')}
-      <div className={styles.buttons} role="group" aria-label="Given parts">
+      <div className={styles.buttons} role="group" aria-label="Given components">
         <b>Given:</b>
         {cardsOf(made.scenario).map(({ name }) => (
           <Checkbox
@@ -172,9 +172,9 @@ function Form({ made, first }: { made: Made; first: Challenge }) {
         ))}
       </div>
       <details>
-        <summary>Parts on offer, hints and the reference</summary>
+        <summary>Available components, hints and the reference</summary>
         <div className={styles.parts}>
-          <div className={styles.pair} role="group" aria-label="Parts on offer">
+          <div className={styles.pair} role="group" aria-label="Available components">
             {PALETTE.filter(({ family, rank, id }) => family && rank > 0 && id !== 'partner').map(
               ({ id, title }) => (
                 <Checkbox
@@ -241,8 +241,7 @@ function ChallengeSharing({ task, whole, design }: { task: Challenge; whole: Cha
       </p>
       {isTrivial && (
         <p role="alert" className={styles.problem}>
-          The given parts meet these targets as they are, so students have nothing to do. Tighten the targets,
-          or give fewer parts.
+          The given components meet these targets as they are, so students have nothing to do. Tighten the targets, or give fewer components.
         </p>
       )}
       <div className={styles.buttons}>

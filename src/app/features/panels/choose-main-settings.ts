@@ -83,7 +83,7 @@ function trafficFactorSetting(state: LabState, name: string): MainSetting | null
     spec: {
       ...{ type: 'number', title: 'Traffic', unit: '×', integer: false, logScale: true },
       ...{ min: 1 / MAX_TRAFFIC_FACTOR, max: MAX_TRAFFIC_FACTOR, default: 1 },
-      help: `Divides the pause of ${name} between two requests.`,
+      help: `Divides the think time of ${name} between two requests.`,
     },
     // The factor is rounded, so the same one need not give the same pause again.
     turn: (to) => pause.turn(to === value ? pause.value : pauseAt(to)),

@@ -13,7 +13,7 @@ import { useKnobList } from './knob-list';
 import { knobSpec, LATENCY_KNOB, withNodeInTitle } from '../../state/run/knob-spec';
 import styles from './panels.module.css';
 
-const GoalKnobs = lazyComponent('The knobs', async () => (await import('../guide/goal-knobs')).GoalKnobs);
+const GoalKnobs = lazyComponent('The settings', async () => (await import('../guide/goal-knobs')).GoalKnobs);
 
 /** While a guide waits for the user to attempt a goal, the panel shows the knobs for that attempt. */
 export function Controls() {
@@ -56,7 +56,7 @@ function LabKnobs() {
             useKnobList.setState({ showsAll: !isWhole, search: '' });
           }}
         >
-          {isWhole ? 'Only the main knobs' : `All ${lab.knobs.length + 1} knobs`}
+          {isWhole ? 'Only the main settings' : `All ${lab.knobs.length + 1} settings`}
         </Button>
       )}
       {changed && <Button onClick={() => void restartWithKnobs({})}>Back to the lab’s own settings</Button>}
@@ -77,8 +77,8 @@ function AllKnobs({ knobs }: { knobs: readonly LabKnob[] }) {
       <input
         type="search"
         className={styles.search}
-        placeholder="Search knobs"
-        aria-label="Search knobs"
+        placeholder="Search settings"
+        aria-label="Search settings"
         value={search}
         onChange={(event) => {
           useKnobList.setState({ search: event.target.value });
@@ -92,7 +92,7 @@ function AllKnobs({ knobs }: { knobs: readonly LabKnob[] }) {
           ))}
         </section>
       ))}
-      {sections.size === 0 && <p className={styles.empty}>No knob matches “{search}”.</p>}
+      {sections.size === 0 && <p className={styles.empty}>No setting matches “{search}”.</p>}
     </>
   );
 }

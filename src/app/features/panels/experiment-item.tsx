@@ -50,7 +50,7 @@ export function ExperimentItem({ experiment }: { experiment: Experiment }) {
           <div className={styles.buttons}>
             {verdict === null && (
               <Button size="small" onClick={() => void skipToVerdict()}>
-                Skip to the verdict
+                Skip to the result
               </Button>
             )}
             <Button size="small" onClick={() => void leaveExperiment()}>

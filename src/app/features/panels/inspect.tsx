@@ -11,6 +11,7 @@ import { linkActions, messageActions, nodeActions } from '../../state/actions/ac
 import { formatMoment, formatNumber, formatSpan, formatWithUnit } from '../../../ui/format';
 import { NONE, select, useLab } from '../../state/run/store';
 import { WhyButton } from '../../views/why-button';
+import { counterLabel } from './counter-labels';
 import { ExperimentItem } from './experiment-item';
 import { Knob } from './knob';
 import styles from './panels.module.css';
@@ -37,7 +38,7 @@ function NothingSelected() {
   const summaries = useLab((state) => state.summaries);
   return (
     <div className={styles.body}>
-      <p className={styles.empty}>Select a node, a link or a message to look into it and to break it.</p>
+      <p className={styles.empty}>Select a node, a link or a message to inspect it and inject faults.</p>
       <div className={styles.buttons}>
         {nodes
           .filter(({ id, present }) => (summaries[id]?.life ?? (present ? 'up' : 'absent')) !== 'absent')
@@ -134,24 +135,13 @@ function NodeMetrics({ details }: { details: NodeDetails | null }) {
       ))}
       {counters.map(({ name, value }) => (
         <p key={name} className={styles.row}>
-          <span>{COUNTER_LABELS[name] ?? name}</span>
+          <span>{counterLabel(name)}</span>
           <span>{formatNumber(value)}</span>
         </p>
       ))}
     </section>
   );
 }
-
-const COUNTER_LABELS: Readonly<Record<string, string>> = {
-  arrived: 'requests so far',
-  completed: 'answered well',
-  degraded: 'of these by a fallback',
-  failed: 'answered with an error',
-  rejected: 'refused',
-  timedOut: 'timed out',
-  dropped: 'dropped',
-  lost: 'lost when it went down',
-};
 
 function Actions({ groups }: { groups: readonly ActionGroup[] }) {
   return (
@@ -185,7 +175,7 @@ function FullState({ details }: { details: NodeDetails }) {
     <section className={styles.section}>
       {details.state !== null && (
         <details className={styles.details}>
-          <summary>The whole state of {details.id}</summary>
+          <summary>The full state of {details.id}</summary>
           <PlainTree value={details.state} />
         </details>
       )}
@@ -308,7 +298,7 @@ function MessageFacts({ details }: { details: MessageDetails }) {
 function RequestFact({ request }: { request: number }) {
   return (
     <>
-      {request} <WhyButton ask={{ about: 'request', request }} about={`Journey of request ${request}`} />
+      {request} <WhyButton ask={{ about: 'request', request }} about={`Trace of request ${request}`} />
     </>
   );
 }

@@ -46,7 +46,7 @@ export function Knob({ knob }: { knob: LabKnob }) {
       )}
       {advice !== '' && (
         <p className={styles.help}>
-          <Chip tone="warn">unwise</Chip> {advice}
+          <Chip tone="warn">anti-pattern</Chip> {advice}
         </p>
       )}
     </div>
@@ -67,9 +67,9 @@ export function KnobControl(setting: Setting) {
         {spec.breaks !== undefined && (
           <p className={styles.help}>
             {value === spec.default ? (
-              <Chip>{value ? 'wrong when off' : 'wrong when on'}</Chip>
+              <Chip>{value ? 'bug when off' : 'bug when on'}</Chip>
             ) : (
-              <Chip tone="warn">wrong on purpose</Chip>
+              <Chip tone="warn">deliberate bug</Chip>
             )}{' '}
             {spec.breaks}
           </p>

@@ -33,6 +33,7 @@ import { showPanel, WIDE_SCREEN, type SheetId } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
 import { SPEED_STOPS } from '../timeline/speed';
 import { showBeside } from '../../state/open-views';
+import { counterLabel } from './counter-labels';
 import { Trigger } from './trigger';
 import styles from './more.module.css';
 import { useInspection } from '../../state/run/use-inspection';
@@ -52,7 +53,7 @@ export function More() {
       {selection?.kind === 'node' ? (
         <SelectedNodeSummary id={selection.id} />
       ) : (
-        <p className={styles.none}>Select a node in the picture: its values appear here.</p>
+        <p className={styles.none}>Select a node in the diagram: its values appear here.</p>
       )}
       <nav className={styles.doors} aria-label="Further tools">
         {!wide && <NarrowScreenTriggers hasStory={isLab} />}
@@ -63,7 +64,7 @@ export function More() {
             openResilienceDialog('report');
           }}
         >
-          find the weakest part
+          find the weakest component
         </Trigger>
         <ToolTrigger id="inspect" title="Inspect" icon={<Search size={18} />}>
           all values, settings and actions
@@ -78,7 +79,7 @@ export function More() {
         </ToolTrigger>
         {spaceTime && (
           <Trigger
-            title="Space-time"
+            title="Sequence diagram"
             icon={<Waypoints size={18} />}
             onClick={() => {
               showBeside('space-time');
@@ -97,7 +98,7 @@ export function More() {
         >
           {outcomes > 0
             ? `${outcomes} ${outcomes === 1 ? 'outcome' : 'outcomes'} worth finding`
-            : 'search for a broken promise'}
+            : 'search for an invariant violation'}
         </Trigger>
         {isLab && (
           <ToolTrigger id="interview" title="Interview" icon={<MessagesSquare size={18} />}>
@@ -106,7 +107,7 @@ export function More() {
         )}
         {isLab && (
           <Trigger title="Edit a copy" icon={<Pencil size={18} />} onClick={editCopy}>
-            add and remove parts in the builder
+            add and remove components in the builder
           </Trigger>
         )}
       </nav>
@@ -125,11 +126,11 @@ function NarrowScreenTriggers({ hasStory }: { hasStory: boolean }) {
           what this system is, and what to try
         </ToolTrigger>
       )}
-      <ToolTrigger id="controls" title="Knobs" icon={<SlidersHorizontal size={18} />}>
+      <ToolTrigger id="controls" title="Settings" icon={<SlidersHorizontal size={18} />}>
         change the system while it runs
       </ToolTrigger>
       <ToolTrigger id="charts" title="Charts" icon={<ChartLine size={18} />}>
-        every figure over time
+        every metric over time
       </ToolTrigger>
     </>
   );
@@ -162,7 +163,7 @@ function SelectedNodeSummary({ id }: { id: string }) {
   const values = [
     ...(summary.life === 'up' ? [[summary.headline.help, formatHeadline(summary)] as const] : []),
     ...summary.meters.map(({ label, text, unit }) => [label, formatWithUnit(text, unit)] as const),
-    ...counters.map(({ name, value }) => [name, formatNumber(value)] as const),
+    ...counters.map(({ name, value }) => [counterLabel(name), formatNumber(value)] as const),
   ];
   return (
     <section aria-label={id}>
@@ -219,7 +220,7 @@ function PageButtons() {
       </Button>
       {!isTouch && (
         <Button look="ghost" onClick={openHelp} shortcut="?">
-          <Keyboard size={15} aria-hidden="true" /> Keys
+          <Keyboard size={15} aria-hidden="true" /> Shortcuts
         </Button>
       )}
       <Button look="ghost" onClick={toggleTheme}>

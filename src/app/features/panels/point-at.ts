@@ -87,6 +87,6 @@ export function pointAtKnob(target: string): void {
       scrollToAndFlash(knob);
       knob.querySelector<HTMLElement>('input, select, button')?.focus({ preventScroll: true });
     },
-    `${target} has no effect as the other settings stand.`,
+    `${target} has no effect with the current settings.`,
   );
 }

@@ -10,7 +10,7 @@ import { WhySection } from '../why/why-section';
 import styles from './tool-panel.module.css';
 
 const Code = lazyComponent('The code', async () => (await import('./code')).Code);
-const Controls = lazyComponent('The knobs', async () => (await import('./controls')).Controls);
+const Controls = lazyComponent('The settings', async () => (await import('./controls')).Controls);
 const Inspect = lazyComponent('The inspector', async () => (await import('./inspect')).Inspect);
 const Interview = lazyComponent(
   'The interview',

@@ -26,7 +26,7 @@ interface Props {
   onPlay: (rescue: Mitigation, point: Futures) => void;
 }
 
-const NO_MITIGATION_LABEL = 'Doing nothing';
+const NO_MITIGATION_LABEL = 'No action';
 const KEY_STEPS: Readonly<Record<string, number>> = {
   ArrowLeft: -1,
   ArrowDown: -1,
@@ -48,7 +48,7 @@ export function Curves({ analysis, onPlay }: Props) {
   return (
     <section>
       <h3 className={styles.heading}>
-        Chance of a good end {curves.length > 0 && <span>click a moment to play it</span>}
+        Probability of recovery {curves.length > 0 && <span>click a moment to play it</span>}
       </h3>
       {curves.map((curve) => (
         <Lane key={curve.rescue.title} analysis={analysis} curve={curve} onPlay={onPlay} />

@@ -38,7 +38,7 @@ export function applyFix({ id, visit: { back, challenge }, lab, plan }: ReportSu
   useAppliedFix.setState({
     id: fixed.id,
     nodes: fixed.scenario.nodes,
-    says: `Applied: ${says}. When ${cures}: ${formatGain(fix).replaceAll(' ', '\u00a0')} harmed.`,
+    says: `Applied: ${says}. When ${cures}: ${formatGain(fix).replaceAll(' ', '\u00a0')} failed or slow.`,
   });
 }
 
@@ -55,7 +55,7 @@ export function watchFix(subject: ReportSubject, { failures }: Report, fix: Fix)
     invariants: [],
     log: createLog(sampleInputs(unfixedRun)),
   };
-  const text = `${says}. When ${cures}, ${formatPercentRange(run.share)} are harmed in this run, and ${formatPercentRange(unfixedRun === run ? before : unfixedRun.share)} without the mend.`;
+  const text = `${says}. When ${cures}, ${formatPercentRange(run.share)} fail or are slow in this run, and ${formatPercentRange(unfixedRun === run ? before : unfixedRun.share)} without the fix.`;
   const onOpen = (): void => {
     const apply = (): void => {
       applyFix(subject, fix);

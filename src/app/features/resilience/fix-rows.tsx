@@ -25,10 +25,10 @@ export function FixRows(props: Props) {
   return (
     <section>
       <h3 className={styles.heading}>
-        {FIXES_HEADING} {!isLocked && <span>each edit was tried</span>}
+        {FIXES_HEADING} {!isLocked && <span>each fix was tried</span>}
       </h3>
       {isLocked ? (
-        <p className={styles.rest}>In a challenge, mends come after the last hint.</p>
+        <p className={styles.rest}>In a challenge, fixes come after the last hint.</p>
       ) : (
         <Fixes {...props} />
       )}
@@ -78,7 +78,7 @@ function FixRow({ subject, report, fix }: Props & { fix: Fix }) {
         <p>
           When {cures}:{' '}
           <span>
-            {formatPercentRange(before)} → <b>{formatPercentRange(after)}</b> harmed
+            {formatPercentRange(before)} → <b>{formatPercentRange(after)}</b> failed or slow
           </span>
         </p>
         <p>{why}</p>

@@ -9,6 +9,7 @@ export function ReportButton() {
     <Button
       className={styles.button}
       aria-label="Break it for me"
+      title="Break it for me: find the weakest component"
       onClick={() => {
         openResilienceDialog('report');
       }}

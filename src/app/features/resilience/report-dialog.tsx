@@ -75,7 +75,7 @@ function ReportBody({ subject, limitMs: chosenMs, onLimit }: Props) {
       <AnalysisHeadline
         status={status}
         toggle={toggle}
-        description="Each part is taken away and made slow. Then the load is raised."
+        description="Each component is taken down and slowed down. Then the load is increased."
         says={({ says }) => says}
       />
       {report && (
@@ -113,7 +113,7 @@ function SavedLimitNote({
   if (ms === limitMs) return null;
   return (
     <p className={styles.kept}>
-      The limit stays at {limitMs}&nbsp;ms, as in the last report, so you can compare the shares.
+      The limit stays at {limitMs}&nbsp;ms, as in the last report, so you can compare the percentages.
       <Button
         look="ghost"
         size="small"
@@ -139,7 +139,7 @@ function LatencyLimitForm({ ms, onLimit }: { ms: number; onLimit: Props['onLimit
       }}
     >
       <label>
-        A request is harmed if it fails or takes over{' '}
+        A request counts as failed or slow if it fails or takes over{' '}
         <input
           type="number"
           required

@@ -46,7 +46,7 @@ export function ReportRows({
       {baseline !== null && <p className={styles.warning}>{baseline}</p>}
       <section>
         <h3 className={styles.heading}>
-          Worst single failures <span>requests harmed</span>
+          Worst single failures <span>requests failed or slow</span>
         </h3>
         <p className={styles.rest}>{impactDefinition(report)}</p>
         {limitNote}
@@ -78,7 +78,7 @@ export function ReportRows({
       {slowness.length > 0 && (
         <section>
           <h3 className={styles.heading}>
-            {SLOWNESS_HEADING} <span>harmed in the worst run</span>
+            {SLOWNESS_HEADING} <span>failed or slow in the worst run</span>
           </h3>
           {slowness.slice(0, showsAll ? undefined : 1).map(({ title, run }) => (
             <Row
@@ -92,7 +92,7 @@ export function ReportRows({
       )}
       {load && (
         <section>
-          <h3 className={styles.heading}>More load</h3>
+          <h3 className={styles.heading}>Capacity</h3>
           {loadRows(report).map(({ title, note, run }) => (
             <Row key={title} title={title} note={note} onClick={openHandler(formatRequestRate(run), run)} />
           ))}

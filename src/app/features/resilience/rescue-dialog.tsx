@@ -26,7 +26,7 @@ function RescueBody({ question }: { question: RescueQuery }) {
       <AnalysisHeadline
         status={status}
         toggle={toggle}
-        description="The run is rewound to many moments, and each repair is tried there."
+        description="The run is rewound to many moments, and each fix is tried there."
         says={(result) => describeNoReturn(result).says}
       />
       {analysis && (

@@ -71,7 +71,7 @@ export async function playRescue(
   lastPlayed = { ...question, known: analysis };
   setRunCaption(
     'rescue',
-    `${describePoint(rescue.title, point, analysis.futures)}. This branch ends ${point.isOwnWell ? 'well' : 'badly'}.`,
+    `${describePoint(rescue.title, point, analysis.futures)}. This branch ${point.isOwnWell ? 'recovers' : 'does not recover'}.`,
   );
   controller.play();
 }

@@ -115,7 +115,7 @@ export function shareCommands(): Command[] {
       'export',
       'download',
     ]),
-    make('kept runs', 'Your kept runs…', openSavedRuns, ['drafts', 'history', 'restore', 'recover', 'lost']),
+    make('kept runs', 'Recent runs…', openSavedRuns, ['drafts', 'history', 'restore', 'recover', 'lost']),
     make('save scenario', 'Save the scenario as a file', () => void saveScenario(), ['export', 'json']),
   ];
 }

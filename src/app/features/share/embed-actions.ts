@@ -39,7 +39,7 @@ export function embedActions({
   const hasLeader = lab.firstBreakRole !== undefined || Object.values(summaries).some(({ leads }) => leads);
   const roles = [
     { title: 'Crash the leader', does: 'crash the leader' },
-    { title: 'Cut off the leader', does: 'isolate the leader' },
+    { title: 'Isolate the leader', does: 'isolate the leader' },
     { title: 'Crash a follower', does: 'crash a follower' },
   ];
   const all = [

@@ -27,7 +27,7 @@ export function Embedding({ link, title }: { link: string; title: string }) {
   const moment = ['At this moment, paused', link];
   const isOutage = labId.startsWith(OUTAGE_LAB);
   const starts = isOutage
-    ? [['At the first stop of the outage', lab], moment]
+    ? [['At the first slide of the outage', lab], moment]
     : [
         moment,
         ['From the start, playing', own ? ownStart : lab],
@@ -85,7 +85,7 @@ function LinkCode({ address }: { address: string }) {
               {name}
             </option>
           ))}
-          <option value={CUSTOM}>Something else, or a knob…</option>
+          <option value={CUSTOM}>Something else, or a setting…</option>
         </select>
       </label>
       {chosen === CUSTOM && <CustomActionField words={custom} onChange={setCustom} />}
@@ -123,7 +123,7 @@ function CustomActionField({ words, onChange }: { words: string; onChange: (word
       </label>
       <p className={styles.hint}>
         As on the command line: <code>slow NODE 5x</code>, <code>cut NODE&lt;-&gt;NODE</code>,{' '}
-        <code>KNOB=VALUE</code>. The knobs: {knobs}.
+        <code>SETTING=VALUE</code>. The settings: {knobs}.
       </p>
     </>
   );

@@ -162,7 +162,7 @@ describe('a run', () => {
     await pass();
     await pass();
     expect(notices()).toEqual([
-      expect.stringMatching(/^The latest changes to this run are not kept\. .*200 bookmarks/),
+      expect.stringMatching(/^The latest changes to this run are not saved\. .*200 bookmarks/),
     ]);
     expect([...database.drafts.values()].map(({ text }) => text.includes('m200'))).toEqual([false]);
     end();

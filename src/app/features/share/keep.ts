@@ -172,7 +172,7 @@ async function writeDraft(snapshot: RunSnapshot): Promise<void> {
     const { checkMoment, findDraftByFingerprint: draftWith, removeLocalCopies: takeLeft } = draftModule;
     const checked = checkMoment(moment);
     if (!checked.ok && !run.isInvalid)
-      notify(`The latest changes to this run are not kept. ${checked.problem}`, 'bad');
+      notify(`The latest changes to this run are not saved. ${checked.problem}`, 'bad');
     run.isInvalid = !checked.ok;
     if (run.isInvalid) return;
     // A run that was opened from a draft, or has the same content as one, continues this draft.

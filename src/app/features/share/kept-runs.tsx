@@ -23,13 +23,13 @@ export function SavedRunsDialog() {
   const labId = useLab((state) => state.labId);
   const loaded = useLoaded(labId, load);
   return (
-    <Dialog title="Your kept runs" onClose={closeDialogs}>
+    <Dialog title="Recent runs" onClose={closeDialogs}>
       <p className={styles.lead}>
-        These are the last 30 runs of this lab that you changed. Opening one also keeps the run on screen.
+        These are the last 30 runs of this lab that you changed. Opening one also saves the run on screen.
       </p>
       <StorageNote />
       {loaded.state === 'there' && loaded.value.runs.length === 0 && (
-        <p>There is no kept run yet. A run is kept as soon as you change something.</p>
+        <p>There are no recent runs yet. A run is saved here as soon as you change something.</p>
       )}
       {loaded.state === 'there' && (
         <ul className={styles.runs}>

@@ -13,7 +13,7 @@ import { openMoment } from './open';
 import { useShare } from '../../state/share';
 
 const RestoreBanner = lazyComponent(
-  'The line about your last run',
+  'The notice about your last run',
   async () => (await import('./offer-line')).RestoreBanner,
   {
     waiting: null,

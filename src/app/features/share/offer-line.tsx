@@ -13,7 +13,7 @@ export function RestoreBanner({ offer }: { offer: Draft & { line: string } }) {
         Open it
       </Button>
       <Button size="small" look="ghost" onClick={openSavedRuns}>
-        All kept runs…
+        All recent runs…
       </Button>
       <DismissButton label="Not now" onClick={declineRestore} />
     </Banner>

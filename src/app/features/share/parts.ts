@@ -13,7 +13,7 @@ import { labTitle } from './title';
 
 export async function openPart(part: LabPart): Promise<void> {
   const loaded = await loadOrNotify(
-    'The lab of this part',
+    'The lab of this component',
     async () => ({ lab: await loadLab(part.lab) }),
     () => void openPart(part),
   );
@@ -44,6 +44,6 @@ export async function openPart(part: LabPart): Promise<void> {
       speed: pace,
       hash: null,
     },
-    'The part',
+    'The component',
   );
 }

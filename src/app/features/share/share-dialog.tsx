@@ -45,7 +45,7 @@ export function ShareDialog() {
       <Files shared={shared} />
       {!moment.program && (
         <section className={styles.files} aria-label="For a class">
-          <h3>Or with stops, tasks and predictions, for a class or a talk</h3>
+          <h3>Or with slides, tasks and predictions, for a class or a talk</h3>
           <div className={styles.buttons}>
             <Button
               onClick={() => {
@@ -91,8 +91,7 @@ function Files({ shared }: { shared: SharedMoment }) {
         </Button>
       </div>
       <p className={styles.said}>
-        A recording contains the run with all its branches, and this moment. A scenario contains only the
-        system with its current knobs. Drop either file on the page to open it.
+        A recording contains the run with all its branches, and this moment. A scenario contains only the system with its current settings. Drop either file on the page to open it.
       </p>
     </section>
   );

@@ -6,14 +6,14 @@ import { describeDraft, describeMoment, momentPhrases } from './words';
 describe('a moment in words', () => {
   it('says where it is and what it holds', () => {
     expect(describeMoment('Load balancing', smallMoment)).toBe(
-      'Load balancing at 4.123 s, seed 7, 1 knob turned, 2 inputs, 2 branches, 1 bookmark',
+      'Load balancing at 4.123 s, seed 7, 1 setting changed, 2 faults or changes, 2 branches, 1 bookmark',
     );
   });
 
   it('says nothing of what is not there', () => {
     const [trunk] = smallMoment.log.branches;
     const log = { branches: [{ ...trunk, inputs: [] }], current: 'b0' };
-    expect(momentPhrases({ ...smallMoment, knobs: {}, log })).toEqual(['at 4.123 s', 'seed 7', 'no inputs']);
+    expect(momentPhrases({ ...smallMoment, knobs: {}, log })).toEqual(['at 4.123 s', 'seed 7', 'no faults or changes']);
     expect(momentPhrases({ ...smallMoment, scenario: lab.scenario })).toContain(
       `the system “${lab.scenario.title}”`,
     );

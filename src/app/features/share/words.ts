@@ -29,8 +29,8 @@ export function momentPhrases({
     `seed ${seed}`,
     // A lesson step sets its knobs itself, so they are not reported as changed.
     ...(lessonStep ? [`step ${lessonStep} of 3`] : []),
-    ...(knobCount > 0 && lessonStep === undefined ? [`${counted(knobCount, 'knob')} turned`] : []),
-    inputs > 0 ? counted(inputs, 'input') : 'no inputs',
+    ...(knobCount > 0 && lessonStep === undefined ? [`${counted(knobCount, 'setting')} changed`] : []),
+    inputs > 0 ? counted(inputs, 'fault or change', 'faults or changes') : 'no faults or changes',
     ...(why === undefined ? [] : ['the answer to “Why?”']),
     ...(log.branches.length > 1 ? [counted(log.branches.length, 'branch', 'branches')] : []),
     ...(log.bookmarks?.length ? [counted(log.bookmarks.length, 'bookmark')] : []),
@@ -52,7 +52,7 @@ export function describeLastInputs({ log }: Pick<DescribedMoment, 'log'>): strin
 
 /** A stored run in one line. */
 export function describeDraft({ moment, savedAtMs }: Draft, nowMs: number): string {
-  return `Your run of ${timeOfDay(savedAtMs, nowMs)} is kept: ${momentPhrases(moment).join(', ')}.`;
+  return `Your run of ${timeOfDay(savedAtMs, nowMs)} is saved: ${momentPhrases(moment).join(', ')}.`;
 }
 
 /** The time of day, `12:40`. The day is added when it is not today. */

@@ -59,7 +59,7 @@ export function copyClip({ input, words }: Clip): void {
 export function pasteClip(): void {
   const { id, words } = useClipboard.getState();
   if (id === null) {
-    notify('No clip has been copied.');
+    notify('No fault or change has been copied.');
     return;
   }
   const atUs = (controller.frames.latest?.position.us ?? useLab.getState().position.us) + 1;
@@ -77,10 +77,10 @@ export interface ClipAction {
 export function clipActions(clip: Clip): ClipAction[] {
   const { input, endsAtUs, lasts } = clip;
   const playheadUs = controller.frames.latest?.position.us ?? useLab.getState().position.us;
-  const noEnd = lasts ? undefined : 'This input has no duration.';
+  const noEnd = lasts ? undefined : 'This change has no duration.';
   const late =
     endsAtUs !== null && lasts && playheadUs >= endsAtUs
-      ? 'The playhead is after the end of the clip.'
+      ? 'The playhead is after the end of this fault or change.'
       : undefined;
   return [
     {
@@ -98,14 +98,14 @@ export function clipActions(clip: Clip): ClipAction[] {
     {
       title: 'End at the playhead',
       refusal:
-        noEnd ?? (playheadUs <= input.atUs ? 'The playhead is before the beginning of the clip.' : undefined),
+        noEnd ?? (playheadUs <= input.atUs ? 'The playhead is before the beginning of this fault or change.' : undefined),
       run: () => {
         setSpan(clip, { atUs: input.atUs, untilUs: playheadUs });
       },
     },
     {
       title: 'Remove its end',
-      refusal: noEnd ?? (input.untilUs === null ? 'The clip has no end of its own.' : undefined),
+      refusal: noEnd ?? (input.untilUs === null ? 'This fault or change has no end of its own.' : undefined),
       run: () => {
         setSpan(clip, { atUs: input.atUs, untilUs: null });
       },

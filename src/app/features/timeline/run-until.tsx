@@ -6,7 +6,7 @@ import { PopoverButton } from '../../state/loading/popover-button';
 import { useTimeTools } from './tools';
 
 const UntilForm = lazyComponent(
-  'The form of Run until',
+  'The “Run until” form',
   async () => (await import('./until-questions')).UntilForm,
 );
 

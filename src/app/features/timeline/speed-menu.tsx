@@ -27,8 +27,8 @@ export function SpeedMenu() {
 function groupsOf(speed: number, adaptive: boolean): MenuGroup[] {
   const pace = {
     id: 'adaptive',
-    title: 'Adaptive pace',
-    note: 'slow while much happens, fast while little happens',
+    title: 'Adaptive speed',
+    note: 'slows down when much happens, speeds up when little does',
     chosen: { of: 'any', is: adaptive } as const,
     run: () => {
       useLab.setState({ adaptive: !adaptive });

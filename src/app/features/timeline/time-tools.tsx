@@ -9,7 +9,7 @@ import { watchExperiment } from '../../state/run/experiments';
 import { watchOverlay } from '../../state/run/overlay';
 import { useTimeTools } from './tools';
 
-const ToolRow = lazyComponent('The tools of time', async () => (await import('./tool-row')).ToolRow);
+const ToolRow = lazyComponent('The timeline tools', async () => (await import('./tool-row')).ToolRow);
 
 /** Renders the toolbar while it is expanded. The watchers run even while it is collapsed. */
 export function TimeTools() {
@@ -24,7 +24,7 @@ export function ToolsButton() {
   const unfolded = useTimeTools((tools) => tools.isExpanded);
   return (
     <IconButton
-      label={unfolded ? 'Fewer tools' : 'More tools of time'}
+      label={unfolded ? 'Fewer tools' : 'More timeline tools'}
       look={unfolded ? 'chosen' : 'ghost'}
       aria-expanded={unfolded}
       icon={<Ellipsis size={16} />}

@@ -16,16 +16,16 @@ import styles from './time-tools.module.css';
 
 export function ToolRow() {
   return (
-    <div className={styles.tools} role="group" aria-label="Tools of time">
+    <div className={styles.tools} role="group" aria-label="Timeline tools">
       <IconButton label="Start over" icon={<RotateCcw size={16} />} onClick={() => void startOver()} />
       <IconButton
-        label="Previous meaningful event"
+        label="Previous key event"
         shortcut="⇧P"
         icon={<SkipBack size={16} />}
         onClick={() => void takeStep('meaningful', true)}
       />
       <IconButton
-        label="Next meaningful event"
+        label="Next key event"
         shortcut="⇧N"
         icon={<SkipForward size={16} />}
         onClick={() => void takeStep('meaningful')}
@@ -72,7 +72,7 @@ function LiveButton() {
       size="small"
       look={live ? 'live' : 'plain'}
       aria-pressed={live}
-      title="Go to the newest moment and play"
+      title="Go to the latest moment and play"
       onClick={() => void controller.goLive()}
     >
       Live

@@ -109,7 +109,7 @@ function Pace() {
     differsFromRequested && !adaptive ? 'your device lags' : speed < 1 ? 'slow motion' : 'fast forward';
   return (
     <span className={styles.pace} title="Speed of the simulation, compared with real time. ">
-      <b>{differsFromRequested && adaptive ? 'adaptive pace' : name}</b> {describeSpeed(speed)}
+      <b>{differsFromRequested && adaptive ? 'adaptive speed' : name}</b> {describeSpeed(speed)}
     </span>
   );
 }

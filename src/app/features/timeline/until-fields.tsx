@@ -80,16 +80,16 @@ function StateChoice({ values, change }: FieldsProps) {
   }, [node]);
   if (machines?.node !== node) return null;
   const { list } = machines;
-  if (list.length === 0) return <p className={styles.help}>{node} has no modes now.</p>;
+  if (list.length === 0) return <p className={styles.help}>{node} has no states now.</p>;
   const options = list.flatMap(({ id, title, chart }) =>
     chart.modes.map((mode): [string, string] => [
-      machineStateKey(id, mode.id),
+      machineStateKey(id, mode.id, mode.title),
       list.length > 1 ? `${mode.title} (${title})` : mode.title,
     ]),
   );
   return (
     <Choice
-      title="Mode"
+      title="State"
       value={values.mode}
       options={[['', 'Choose…'], ...options]}
       onChange={(mode) => {
@@ -101,10 +101,10 @@ function StateChoice({ values, change }: FieldsProps) {
 
 function InvariantChoice({ values, change }: FieldsProps) {
   const invariants = useLab((state) => state.opened?.invariants) ?? NONE;
-  if (invariants.length === 0) return <p className={styles.help}>This lab makes no promises.</p>;
+  if (invariants.length === 0) return <p className={styles.help}>This lab has no invariants.</p>;
   return (
     <Choice
-      title="Promise"
+      title="Invariant"
       value={values.invariant}
       options={[['', 'any of them'], ...invariants.map(({ id, title }): [string, string] => [id, title])]}
       onChange={(invariant) => {
@@ -120,7 +120,7 @@ function MetricFields({ values, change, lines }: FieldsProps & { lines: readonly
   return (
     <>
       <Choice
-        title="Line"
+        title="Series"
         value={line.key}
         options={lines.map(({ key, title }) => [key, title])}
         onChange={(key) => {

@@ -42,7 +42,7 @@ describe('what a run is to go on to', () => {
     expect(until({})).toEqual({ until: { kind: 'event', what: 'loss' }, words: 'a message is lost' });
     expect(until({ kind: 'message' })).toEqual({
       until: { kind: 'message', node: 's1' },
-      words: 's1 gets a message',
+      words: 's1 receives a message',
     });
     expect(until({ kind: 'broken' })).toMatchObject({ until: { kind: 'broken', invariant: null } });
     expect(until({ kind: 'broken', invariant: 'x' })).toMatchObject({ until: { invariant: 'x' } });
@@ -58,10 +58,10 @@ describe('what a run is to go on to', () => {
   });
 
   it('a mode of a machine', () => {
-    expect(until({ kind: 'mode' })).toBe('Choose a node and one of its modes.');
-    expect(until({ kind: 'mode', mode: machineStateKey('back/breaker', 'open') })).toEqual({
+    expect(until({ kind: 'mode' })).toBe('Choose a node and one of its states.');
+    expect(until({ kind: 'mode', mode: machineStateKey('back/breaker', 'open', 'Open') })).toEqual({
       until: { kind: 'mode', node: 's1', machine: 'back/breaker', mode: 'open' },
-      words: 's1 is open',
+      words: 's1 enters the state “Open”',
     });
   });
 

@@ -10,12 +10,12 @@ import { formatMoment } from '../../../ui/format';
 
 /** Labels for the kinds of events that the run can stop at. */
 export const EVENT_LABELS: Readonly<Record<AwaitedEvent, string>> = {
-  mode: 'the next change of mode',
+  mode: 'the next state transition',
   loss: 'a message is lost',
-  refusal: 'a request is refused',
+  refusal: 'a request is rejected',
   timeout: 'a call times out',
   life: 'a node stops or starts',
-  input: 'your next input',
+  input: 'your next fault or change',
 };
 
 export type UntilKind = Exclude<StopCondition['kind'], 'meaningful' | 'gauge' | 'signal'>;
@@ -26,7 +26,7 @@ export interface UntilFormValues {
   seconds: string;
   what: AwaitedEvent;
   node: string;
-  /** The state machine and its state, as encoded by `machineStateKey`. */
+  /** The state machine, its state and that state's label, as encoded by `machineStateKey`. */
   mode: string;
   invariant: string;
   /** The `key` of a `WatchedSeries`. */
@@ -81,8 +81,9 @@ export function watchedLines(
 
 const SEPARATOR = '\u001f';
 
-export function machineStateKey(machine: string, mode: string): string {
-  return `${machine}${SEPARATOR}${mode}`;
+/** @param label the name of the state on screen */
+export function machineStateKey(machine: string, mode: string, label: string): string {
+  return [machine, mode, label].join(SEPARATOR);
 }
 
 /** The condition and its description, or a sentence that names the missing value. */
@@ -101,15 +102,15 @@ export function toStopCondition(
     case 'event':
       return { until: { kind, what: values.what }, words: EVENT_LABELS[values.what] };
     case 'message':
-      return node === '' ? 'Choose a node.' : { until: { kind, node }, words: `${node} gets a message` };
+      return node === '' ? 'Choose a node.' : { until: { kind, node }, words: `${node} receives a message` };
     case 'mode': {
-      const [machine = '', mode = ''] = values.mode.split(SEPARATOR);
-      if (node === '' || mode === '') return 'Choose a node and one of its modes.';
-      return { until: { kind, node, machine, mode }, words: `${node} is ${mode}` };
+      const [machine = '', mode = '', label = ''] = values.mode.split(SEPARATOR);
+      if (node === '' || mode === '') return 'Choose a node and one of its states.';
+      return { until: { kind, node, machine, mode }, words: `${node} enters the state “${label}”` };
     }
     case 'broken': {
       const invariant = values.invariant === '' ? null : values.invariant;
-      return { until: { kind, invariant }, words: 'a promise is broken' };
+      return { until: { kind, invariant }, words: 'an invariant is violated' };
     }
     case 'metric':
       return metricCondition(values, lines);

@@ -17,9 +17,9 @@ import styles from './until.module.css';
 
 const KINDS: readonly (readonly [UntilKind, string])[] = [
   ['event', 'an event'],
-  ['mode', 'a mode'],
+  ['mode', 'a state'],
   ['message', 'a message to a node'],
-  ['broken', 'a broken promise'],
+  ['broken', 'an invariant violation'],
   ['metric', 'a value on a chart'],
   ['time', 'a time'],
 ];

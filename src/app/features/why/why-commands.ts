@@ -15,11 +15,11 @@ export function whyCommands({ selection, position }: Pick<LabState, 'selection' 
     keywords: ['cause', 'reason', 'chain'],
     run: () => void showChain({ about: 'event', event: position.events }),
   };
-  const leave: Command = { id: 'why leave', group, title: 'Leave the chain of causes', run: closeChain };
+  const leave: Command = { id: 'why leave', group, title: 'Leave the causal chain', run: closeChain };
   const replay: Command = {
     id: 'why',
     group,
-    title: 'Why? Replay the latest harmed request',
+    title: 'Why? Replay the latest failed or slow request',
     shortcut: shortcutOf('why'),
     run: () => void askWhy(null),
   };

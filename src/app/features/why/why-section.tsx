@@ -2,7 +2,7 @@
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { useWhy } from '../../state/why/store';
 
-const WhyChain = lazyComponent('The chain of causes', async () => (await import('./why-chain')).WhyChain);
+const WhyChain = lazyComponent('The causal chain', async () => (await import('./why-chain')).WhyChain);
 
 export function WhySection() {
   const chain = useWhy((state) => state.chain);

@@ -86,7 +86,7 @@ export function Builder({
             <Canvas empty={empty} />
             {scenario.nodes.length > 0 && (
               <p className={styles.legend}>
-                <span>For settings, click a part or the dot on a link.</span>{' '}
+                <span>For settings, click a component or the dot on a link.</span>{' '}
                 <span>A port with a pink ring needs a link.</span>
               </p>
             )}

@@ -105,7 +105,7 @@ export function Canvas({ empty }: { empty: ReactNode }) {
         </div>
         {layout.cards.length === 0 && (
           <div className={styles.empty}>
-            <p>Your first part goes here</p>
+            <p>Your first component goes here</p>
             {empty}
           </div>
         )}
@@ -113,7 +113,7 @@ export function Canvas({ empty }: { empty: ReactNode }) {
       {width > 0 && (fit < MIN_READABLE_SCALE || showsAll) && (
         <IconButton
           className={styles.zoom}
-          label={showsAll ? 'Zoom in' : 'Show all'}
+          label={showsAll ? 'Zoom in' : 'Fit to screen'}
           icon={showsAll ? <ZoomIn size={16} /> : <ZoomOut size={16} />}
           onClick={() => {
             setShowsAll(!showsAll);

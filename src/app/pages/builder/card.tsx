@@ -114,12 +114,13 @@ function Stepper({ card: { name, count } }: { card: DrawnCard }) {
   };
   return (
     <span className={styles.stepper}>
-      <button type="button" aria-label={`One more of ${name}`} onClick={step(1)}>
+      <button type="button" aria-label={`One more of ${name}`} title="Add an instance" onClick={step(1)}>
         +
       </button>
       <button
         type="button"
         aria-label={`One fewer of ${name}`}
+        title="Remove an instance"
         aria-disabled={count <= 1}
         onClick={count > 1 ? step(-1) : undefined}
       >

@@ -106,7 +106,7 @@ function onPaste(builder: BuilderApi, event: ClipboardEvent): void {
     tryEdit(
       builder,
       refused(
-        'Nothing was pasted: this text holds no copied parts. To open a whole system, drop its file here.',
+        'Nothing was pasted: this text holds no copied components. To open a whole system, drop its file here.',
       ),
     );
 }

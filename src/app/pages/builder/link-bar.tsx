@@ -24,32 +24,32 @@ import styles from './settings.module.css';
 
 const TIME = { unit: 'ms', min: 0, max: 600_000 };
 const WHOLE = { unit: '', min: 1, integer: true };
-const DELAY = { ...TIME, title: 'Network delay', help: 'The time that a message takes, one way.' };
+const DELAY = { ...TIME, title: 'Network latency', help: 'The time that a message takes, one way.' };
 const SHARE = {
-  title: 'Share',
-  help: 'So many of the requests make this call.',
+  title: 'Fraction',
+  help: 'The fraction of requests that make this call.',
   unit: '%',
   min: 0,
   max: 100,
 };
 const NUMBERS = {
   timeoutMs: { ...TIME, title: 'Timeout', help: 'How long one attempt may take. 0 sets no limit.' },
-  attempts: { ...WHOLE, title: 'Attempts', help: 'The first try and its retries.', max: 10 },
+  attempts: { ...WHOLE, title: 'Attempts', help: 'The first attempt and its retries.', max: 10 },
   connections: {
     ...WHOLE,
-    title: 'Own connections',
-    help: 'So many of these calls may be open. Further ones are refused at once.',
+    title: 'Bulkhead',
+    help: 'The maximum number of concurrent calls on this link. Further calls are rejected at once.',
     max: 1000,
   },
 };
 const OPTIONAL = onOff({
-  title: 'Can do without',
-  help: 'The request goes on when this call fails.',
+  title: 'Optional',
+  help: 'The request continues when this call fails.',
   default: false,
 });
 const SIDE_BY_SIDE = onOff({
-  title: 'Side by side',
-  help: 'All calls with this switch begin together.',
+  title: 'Parallel',
+  help: 'All calls with this switch start in parallel.',
   default: false,
 });
 
@@ -193,9 +193,9 @@ function CallFields({ link, facts: { settings, optional } }: { link: DrawnLink; 
         value={optional === 'always' || settings.optional === true}
         note={optional === 'reads' && settings.optional ? 'For reads. A write must be stored.' : undefined}
         set={(on) => {
-          if (optional === 'always') return 'Without its cache, a service always asks the store.';
+          if (optional === 'always') return 'Without its cache, a service always queries the store.';
           return optional === 'never' && on
-            ? 'A write must be stored before it is confirmed.'
+            ? 'A write must be stored before it is acknowledged.'
             : set({ optional: on === true || undefined });
         }}
       />

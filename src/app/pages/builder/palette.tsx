@@ -11,8 +11,8 @@ export function Palette() {
   const { limits } = useBuilder();
   const offered = PALETTE.filter(({ id }) => limits?.offers.includes(id) ?? true);
   return (
-    <section className={styles.palette} aria-label="Parts">
-      <p>{offered.length > 0 ? 'Click a part, or drag it in.' : 'No further parts are on offer.'}</p>
+    <section className={styles.palette} aria-label="Components">
+      <p>{offered.length > 0 ? 'Click a component, or drag it in.' : 'No more components are available.'}</p>
       {PART_FAMILIES.filter((family) => offered.some((part) => part.family === family)).map((family) => (
         <div key={family}>
           <h2>{family}</h2>

@@ -5,8 +5,8 @@ import { useBuilder } from './context';
 import { NumberField, TextField } from './fields';
 
 const SHARE = {
-  title: 'Share',
-  help: 'So many of these requests take the route. Shares that add up to more than 100 % count as weights.',
+  title: 'Fraction',
+  help: 'The fraction of these requests that take the route. Fractions that add up to more than 100 % count as weights.',
   unit: '%',
   min: 0,
   max: 100,

@@ -24,7 +24,7 @@ import { PartIcon } from './part-icon';
 import styles from './settings.module.css';
 
 const COUNT_SPEC = {
-  help: 'So many run side by side.',
+  help: 'The number of instances.',
   unit: '',
   min: 1,
   max: LIMITS.nodes,
@@ -41,7 +41,7 @@ export function Settings({ cards }: { cards: readonly DrawnCard[] }) {
     <section className={styles.panel} aria-label="Settings" data-settings>
       <header className={styles.head}>
         {card && <PartIcon part={card.part} kind={card.front.kind} />}
-        <h2>{card ? (card.part ?? specOf(kinds, card.front)).title : `${cards.length} parts`}</h2>
+        <h2>{card ? (card.part ?? specOf(kinds, card.front)).title : `${cards.length} components`}</h2>
         {!cards.some(({ front }) => isGiven(builder.limits, front)) && (
           <>
             <IconButton
@@ -152,7 +152,7 @@ function Zones({ card }: { card: DrawnCard }) {
   }));
   const spec = choice({
     title: 'Zones',
-    help: 'Its servers are spread over these places. A whole zone can fail.',
+    help: 'Its servers are spread over these availability zones. A whole zone can fail.',
     options,
     default: '',
   });

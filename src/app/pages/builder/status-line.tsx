@@ -71,8 +71,8 @@ export function StatusLine({ outcome }: { outcome: RunOutcome | undefined }) {
     ? [
         `A link ${linking.port === null ? 'to' : 'from'} ${linking.card}.`,
         hasLinkTarget
-          ? `Choose one of the marked parts. ${mergeText ?? ''}`
-          : 'No part fits this port yet. Add one first.',
+          ? `Choose one of the marked components. ${mergeText ?? ''}`
+          : 'No component fits this port yet. Add one first.',
       ]
     : told
       ? [told.text, told.isRejection ? '' : says]

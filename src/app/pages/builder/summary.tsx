@@ -15,7 +15,7 @@ import styles from './settings.module.css';
 const SHOWN_LOADS = 6;
 const PRICE = { help: 'For each server, in a month.', unit: '€', min: 0, max: 1_000_000 };
 const ZONE_DELAY = {
-  title: 'Delay between zones',
+  title: 'Latency between zones',
   help: 'It is added to each link from one zone to another.',
   unit: 'ms',
   min: 0,
@@ -23,10 +23,10 @@ const ZONE_DELAY = {
 };
 
 const KEYS = [
-  ['Enter', 'on a port, then on a part: a link'],
-  ['Arrows', 'to the next part; with Shift it moves'],
+  ['Enter', 'on a port, then on a component: a link'],
+  ['Arrows', 'to the next component; with Shift it moves'],
   ['F2', 'name and settings'],
-  ['Delete', 'removes a part or a link'],
+  ['Delete', 'removes a component or a link'],
   ['Ctrl C, V', 'copy and paste; Shift-click selects more'],
   ['Ctrl Z, Y', 'undo and redo'],
 ] as const;
@@ -38,7 +38,7 @@ export function Summary() {
   return (
     <section className={styles.panel} aria-label="Load and cost">
       <section>
-        <h2>Cost of {counted(cardsOf(scenario).length, 'part')}</h2>
+        <h2>Cost of {counted(cardsOf(scenario).length, 'component')}</h2>
         <p>
           <b className={styles.figure}>{Math.round(costOf(scenario, prices)).toLocaleString('en')}</b> € a
           month
@@ -57,7 +57,7 @@ export function Summary() {
         </details>
       </section>
       <section>
-        <h2>How full the parts would be</h2>
+        <h2>Utilisation</h2>
         {loads.map(({ name, share }) => (
           <button
             key={name}

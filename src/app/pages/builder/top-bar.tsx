@@ -48,7 +48,7 @@ export function TopBar({ title, actions, onRun, history: { undo, redo } }: BarPr
       {onRun && (
         <span className={styles.run}>
           <Button
-            refusal={scenario.nodes.length === 0 ? 'Add a part first.' : null}
+            refusal={scenario.nodes.length === 0 ? 'Add a component first.' : null}
             onClick={() => {
               onRun();
             }}

@@ -35,12 +35,12 @@ export function Targets({ challenge, verdict, watch }: Props & { watch: WatchRun
         <h3>{withNonBreakingUnits([target.says, spanWords(target)].filter(Boolean).join(', '))}</h3>
         <p className={classes(styles.figure, toneOf(worst && !miss))}>
           <strong>{worst ? (worst.value === null ? '–' : numberWords(target, worst.value)) : '?'}</strong>{' '}
-          {worst?.value === null ? 'no answers' : unitOf(target)} {worst && <StatusIcon isMet={!miss} />}
+          {worst?.value === null ? 'no responses' : unitOf(target)} {worst && <StatusIcon isMet={!miss} />}
         </p>
         {lacksStore && <p>It counts once reads and writes reach a store.</p>}
         {each.length > 0 && (
           <div className={styles.chips}>
-            <p>Is it met when the trouble hits…</p>
+            <p>Is it met when the fault hits…</p>
             {each.map((run) => (
               <button
                 key={run.about}

@@ -42,7 +42,7 @@ export function EmbedDiagram({ isLocked, chartsHeight }: { isLocked: boolean; ch
       ref={viewport}
       className={styles.room}
       role="group"
-      aria-label="Picture"
+      aria-label="Diagram"
       tabIndex={isLocked ? 0 : -1}
       onScroll={({ currentTarget }) => {
         setScrolled(currentTarget.scrollTop > 0);
@@ -59,7 +59,7 @@ export function EmbedDiagram({ isLocked, chartsHeight }: { isLocked: boolean; ch
       >
         {missing && <LoadError {...missing} />}
         {size && size.width > 0 && isShown && (
-          <ErrorGuard what="The picture">
+          <ErrorGuard what="The diagram">
             <ViewLayout width={size.width} open={open} opening={opening} cards={cards} />
           </ErrorGuard>
         )}

@@ -103,12 +103,12 @@ function PlaybackControls() {
   const asks = (guide.stops[index]?.question ?? guide.stops[index]?.task) !== undefined;
   return (
     <>
-      <Button refusal={index === 0 ? 'This is the first stop.' : null} onClick={() => void previousStop()}>
+      <Button refusal={index === 0 ? 'This is the first slide.' : null} onClick={() => void previousStop()}>
         Back
       </Button>
       <Button
         look={asks ? 'plain' : 'primary'}
-        refusal={index === length - 1 ? 'This is the last stop.' : null}
+        refusal={index === length - 1 ? 'This is the last slide.' : null}
         onClick={() => void nextStop()}
       >
         Next

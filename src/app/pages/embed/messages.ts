@@ -85,7 +85,7 @@ async function followDeckTo(to: number): Promise<void> {
 
 async function goTo(to: unknown, plays: boolean): Promise<string | null> {
   const count = useGuide.getState().guide?.stops.length;
-  if (count === undefined) return 'There are no stops without a guide: add /guide/tour to the address.';
+  if (count === undefined) return 'There are no slides without a guide: add /guide/tour to the address.';
   if (to === 'next') await nextStop();
   else if (to === 'previous') await previousStop();
   else if (typeof to === 'number' && Number.isInteger(to) && to >= 1 && to <= count)

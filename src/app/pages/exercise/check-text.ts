@@ -20,7 +20,7 @@ export function checkStatusText(check: Check | null, { seeds, nodes, faults }: E
     return now.gone > 0 ? `That failure is gone. ${says}` : says;
   }
   if (!isRunning && now?.phase !== 'done')
-    return `Stopped after ${counted(countFinishedRuns(now), 'run')}. There is no verdict.`;
+    return `Stopped after ${counted(countFinishedRuns(now), 'run')}. There is no result.`;
   return now?.says ?? 'Starting…';
 }
 

@@ -70,7 +70,7 @@ export function EditorPane({ exercise }: { exercise: Exercise }) {
             setWantsTask(!hasTask);
           }}
         >
-          {hasTask ? 'Fold the task' : 'Show the task'}
+          {hasTask ? 'Collapse the task' : 'Show the task'}
         </Button>
         <CodeMenu exercise={exercise} />
       </div>

@@ -4,7 +4,7 @@ import type { Checking } from '../../../exercises/types';
 import { useSize } from '../../../ui/use-size';
 import { watchSeed } from './run-check';
 
-const STATUS_LABELS = { waits: 'not run', held: 'no failure', failed: 'fails', unsure: 'no verdict' };
+const STATUS_LABELS = { waits: 'not run', held: 'no failure', failed: 'fails', unsure: 'no result' };
 /** Up to this many failures are emphasized. More would distract from the verdict. */
 const MAX_EMPHASIZED_FAILURES = 15;
 

@@ -41,7 +41,7 @@ export function Task({ exercise: { task, lab, paper } }: { exercise: Exercise })
 export function Messages({ exercise: { messages }, isOpen }: { exercise: Exercise; isOpen: boolean }) {
   return (
     <details open={isOpen}>
-      <summary>Messages and answers</summary>
+      <summary>Messages and responses</summary>
       <ul>
         {messages.map(({ ask, answer, note = '' }) => (
           <li key={ask}>

@@ -62,7 +62,7 @@ export function CheckVerdict({ exercise }: { exercise: Exercise }) {
   const statusText = checkStatusText(check, exercise);
   const isOlder = !isSameCode(program, (check ?? watched)?.program ?? program);
   const older = watched && !isSameCode(program, watched.program) && (
-    <span className="code-older">The picture shows older code</span>
+    <span className="code-older">The diagram shows older code</span>
   );
   const stop = check?.isRunning && (
     <Button onClick={stopCheck}>
@@ -71,7 +71,7 @@ export function CheckVerdict({ exercise }: { exercise: Exercise }) {
   );
   if (isInspecting || hasActed)
     return (
-      <section ref={takeFocus} tabIndex={-1} className="code-verdict" aria-label="Verdict">
+      <section ref={takeFocus} tabIndex={-1} className="code-verdict" aria-label="Result">
         {older}
         <div className="code-brief">
           <p>
@@ -93,7 +93,7 @@ export function CheckVerdict({ exercise }: { exercise: Exercise }) {
   const hasStrip =
     now && (countFinishedRuns(now) > 0 || (check.isRunning && !(failure && isBaseline(failure))));
   return (
-    <section ref={takeFocus} tabIndex={-1} className="code-verdict" aria-label="Verdict">
+    <section ref={takeFocus} tabIndex={-1} className="code-verdict" aria-label="Result">
       {older}
       {isOpening && <span className="code-opening">Opening the run…</span>}
       <div className="code-head">
@@ -135,7 +135,7 @@ export function CheckVerdict({ exercise }: { exercise: Exercise }) {
           <b>Warning:</b> {text}
         </small>
       ))}
-      {failure?.atUs === 0 && <small>Mend the code, and check again.</small>}
+      {failure?.atUs === 0 && <small>Fix the code, and check again.</small>}
       {!check && !failure && (
         <small>
           If a run fails, it opens here at that moment. You can also press play, and crash a node or cut a
@@ -175,7 +175,7 @@ function Tally({ now, caption }: { now: Checking; caption: string }) {
 function BaselineMetrics({ now }: { now: Checking }) {
   if (now.figures.length === 0) return null;
   return (
-    <ul className="code-numbers" aria-label="Figures without faults">
+    <ul className="code-numbers" aria-label="Metrics without faults">
       {now.figures.map(({ id, title, unit, value, limit, isMinimum }) => (
         <li key={id} data-bad={isMinimum ? value < limit : value > limit}>
           <span>

@@ -15,14 +15,14 @@ import { FIRST_LAB } from './placeholder';
 
 const ENTRY_POINTS = [
   { Icon: Blocks, title: 'Build your own', says: 'Draw a system, then break it', to: '/build' },
-  { Icon: Target, title: 'Challenges', says: 'Design a system that holds', to: '/challenges' },
+  { Icon: Target, title: 'Challenges', says: 'Design a system that survives faults', to: '/challenges' },
   {
     Icon: Signpost,
     title: 'Take a tour',
     says: 'Predict, break, see: two minutes',
     to: `/${FIRST_LAB}/guide/tour`,
   },
-  { Icon: Presentation, title: 'Give a talk', says: 'Stops, captions, remote', to: '/raft/stage/guide/talk' },
+  { Icon: Presentation, title: 'Give a talk', says: 'Slides, captions, remote', to: '/raft/stage/guide/talk' },
   {
     Icon: MessagesSquare,
     title: 'Prepare an interview',

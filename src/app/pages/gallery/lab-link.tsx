@@ -7,7 +7,7 @@ import styles from './map.module.css';
 
 /** Its space is reserved, so nothing shifts when it loads. The link also works if it never does. */
 const Thumb = lazyComponent(
-  'The picture',
+  'The diagram',
   async () => (await import('../../features/thumbnails/index')).Thumb,
   {
     waiting: null,

@@ -7,7 +7,7 @@ export function OutageRow() {
     <nav className={styles.row} aria-label="Real outages">
       <header>
         <h2>Outages that really happened</h2>
-        <p>Stand in one, rewind it, and try the cure.</p>
+        <p>Replay one, rewind it, and try the fix.</p>
       </header>
       <ul>
         {outageCards.map(({ id, title, summary }) => {

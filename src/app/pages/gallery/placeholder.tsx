@@ -22,7 +22,7 @@ export function PreviewPlaceholder({ children }: { children?: ReactNode }) {
   return (
     <>
       <div className={styles.says}>
-        {children ?? <p>Every lab is a running system. Take a server away and see who notices.</p>}
+        {children ?? <p>Every lab is a running system. Take a server down and see who notices.</p>}
       </div>
       <div className={styles.picture}>
         <div className={styles.still} role="img" aria-label="Clients, a load balancer and four servers">

@@ -38,7 +38,7 @@ export function Editor() {
   // The button stays through later edits, but the text is true only of the scenario that the fix produced.
   const outcome = {
     says: (applied.nodes === scenario.nodes && applied.says) || '',
-    hint: 'Break it again to get the next mend.',
+    hint: 'Break it again to get the next fix.',
     button: (
       <Button
         look="primary"

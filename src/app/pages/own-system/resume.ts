@@ -18,11 +18,11 @@ export function planResume(
   after: Scenario,
 ): { says: string; from?: RunOptions } {
   const result = joined(kinds, { running: spec.scenario, before, after });
-  if (!result.ok) return { says: `The run will start anew: ${result.problem}.` };
+  if (!result.ok) return { says: `The run will restart: ${result.problem}.` };
   const { scenario, acts } = result.value;
   // A knob that was set at the start applies only to the nodes that existed then.
   if (acts.length > 0 && Object.keys(spec.knobs).length > 0)
-    return { says: 'The run will start anew: it began with other knobs than this drawing.' };
+    return { says: 'The run will restart: it began with other settings than this drawing.' };
   // After a rewind, earlier edits may still lie ahead of the playhead. The new ones depend on them, so they go later.
   const earlier = acts.length > 0 ? currentBranch(spec.log).inputs.filter(changesSystem) : [];
   const fromUs = Math.max(position.us, ...earlier.map((input) => input.atUs));
@@ -36,7 +36,7 @@ export function planResume(
     says:
       acts.length > 0
         ? `Your changes will join the run at ${time}.`
-        : `The run waits at ${time}. New parts can join it.`,
+        : `The run waits at ${time}. New components can join it.`,
     from: { scenario, seed: spec.seed, knobs: spec.knobs, inputs: currentBranch(log).inputs, atUs },
   };
 }

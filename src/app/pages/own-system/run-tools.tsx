@@ -36,7 +36,7 @@ function returnToBuilder(): void {
     });
     changeScenario({ ...scenario, nodes });
   };
-  afterRunCloses(() => notify('You turned knobs in the run.', 'calm', { title: 'Keep their values', run }));
+  afterRunCloses(() => notify('You changed settings in the run.', 'calm', { title: 'Keep their values', run }));
 }
 
 export function RunTools() {

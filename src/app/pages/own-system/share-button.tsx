@@ -15,7 +15,7 @@ export function ShareButton({ scenario }: { scenario: Scenario }) {
       <Button
         look="ghost"
         aria-label="Share"
-        refusal={scenario.nodes.length === 0 ? 'Add a part first.' : null}
+        refusal={scenario.nodes.length === 0 ? 'Add a component first.' : null}
         onClick={() =>
           void withLinkCopied(systemLink(scenario, location.href).then(linkIfItFits)).then(setShared)
         }

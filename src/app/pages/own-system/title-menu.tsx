@@ -130,7 +130,7 @@ function savedSystemsGroup(isPersistent: boolean): MenuGroup {
   const { system: open, isEditing } = useOwnSystem.getState();
   const kept = savedSystems().map((system): MenuItem => {
     const { id, scenario, savedAtMs = 0 } = system;
-    const parts = counted(cardsOf(scenario).length, 'part');
+    const parts = counted(cardsOf(scenario).length, 'component');
     return {
       id,
       title: scenario.title,

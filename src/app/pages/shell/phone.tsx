@@ -71,7 +71,7 @@ export function Phone({ line }: { line?: ReactNode }) {
           style={{ bottom: line ? 'var(--verdict-bottom, 0)' : chartPx - timePx }}
         >
           <div ref={narration} className={styles.effect}>
-            <ErrorGuard what="The line below the picture">
+            <ErrorGuard what="The narration">
               {hasGuide && <GuideCard />}
               {!isGuided && !line && chartPx === 0 && diagramPx + NARRATION_HEIGHT_PX > availablePx && (
                 <ClientsRow />

@@ -10,7 +10,7 @@ import { Banner } from '../../features/share/banner';
 import { restartOriginalLab } from './open-home';
 
 const OpenedLine = lazyComponent(
-  'The line about this run',
+  'The notice about this run',
   async () => (await import('../../features/resilience/opened-line')).ReportRunBanner,
   { waiting: null },
 );

@@ -129,7 +129,7 @@ function Presets({ onLeave }: { onLeave?: () => void }) {
             openSavedRuns();
           }}
         >
-          Your kept runs…
+          Recent runs…
         </Button>
         <Button size="small" look="ghost" className={styles.preset} onClick={editCopy}>
           Edit a copy
@@ -149,14 +149,14 @@ function Invariants() {
   if (known.length === 0) return null;
   return (
     <section>
-      <h3 className={styles.heading}>Promises</h3>
+      <h3 className={styles.heading}>Invariants</h3>
       <ul>
         {known.map(({ id, title, explain }) => {
           const state = states.find((one) => one.id === id);
           const broken = (state?.brokenAtUs ?? -1) >= 0;
           return (
             <li key={id}>
-              <Tip text={broken ? `${explain} Broken: ${state?.says ?? ''}` : explain}>
+              <Tip text={broken ? `${explain} Violated: ${state?.says ?? ''}` : explain}>
                 <button
                   type="button"
                   className={classes(styles.promise, broken ? styles.broken : styles.held)}
@@ -172,7 +172,7 @@ function Invariants() {
                   )}
                   <span>
                     {title}
-                    {broken && <small>broken at {formatMoment(state?.brokenAtUs ?? 0)}</small>}
+                    {broken && <small>violated at {formatMoment(state?.brokenAtUs ?? 0)}</small>}
                   </span>
                 </button>
               </Tip>

@@ -18,7 +18,7 @@ export function TimeSheet() {
   return (
     <div className={styles.timeSheet} style={{ ['--timeline' as string]: `${timePx}px` }}>
       {hasGuide && <GuideCard />}
-      <ErrorGuard what="The line below the picture">{!isGuided && <NarrationBar />}</ErrorGuard>
+      <ErrorGuard what="The narration">{!isGuided && <NarrationBar />}</ErrorGuard>
       <div ref={time}>
         <ErrorGuard what="The timeline">{!isGuided && <Transport />}</ErrorGuard>
       </div>
@@ -36,7 +36,7 @@ export function VerdictSheet({ children }: { children: ReactNode }) {
           <Transport isSlim />
         </ErrorGuard>
       </div>
-      <ErrorGuard what="The line below the picture">{children}</ErrorGuard>
+      <ErrorGuard what="The narration">{children}</ErrorGuard>
       <ReplaySlot />
     </>
   );

@@ -109,7 +109,7 @@ function SkipLink() {
 
 const BUTTONS: readonly { id: ToolId; title: string; leadsTo?: readonly ToolId[] }[] = [
   { id: 'story', title: 'Story' },
-  { id: 'controls', title: 'Knobs' },
+  { id: 'controls', title: 'Settings' },
   { id: 'more', title: 'More', leadsTo: ['inspect', 'code', 'log', 'interview'] },
 ];
 

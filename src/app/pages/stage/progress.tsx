@@ -11,14 +11,14 @@ export function Progress() {
   const [talk, phase] = [useTalk(), usePhase()];
   const { stops, at, isMoving } = talk;
   const count = String(stops.length);
-  const outside = isOver(talk) ? 'The end' : at === BEFORE_START ? `${count} stops` : null;
+  const outside = isOver(talk) ? 'The end' : at === BEFORE_START ? `${count} slides` : null;
   const place = `${at + 1} of ${count}`;
   return (
     <>
       <div
         className={styles.dots}
         role="img"
-        aria-label={outside ?? `Stop ${place}`}
+        aria-label={outside ?? `Slide ${place}`}
         data-phase={isMoving ? 'moving' : phase}
       >
         {stops.map(({ part, index }, i) => (
@@ -44,7 +44,7 @@ export function NextButton() {
   const [hasEnded, hasBegun] = [useTalk(isOver), useTalk(({ at }) => at !== BEFORE_START)];
   return (
     <Button look="primary" refusal={hasEnded ? 'The talk is over.' : null} onClick={() => void advanceTalk()}>
-      {hasBegun ? 'Next stop' : 'Start the talk'}
+      {hasBegun ? 'Next slide' : 'Start the talk'}
     </Button>
   );
 }

@@ -46,7 +46,7 @@ export function titleOf(talk: Talk, at: number): string {
   if (at === talk.stops.length) return 'The talk is over.';
   const lessonStep = lessonStepAt(talk, at);
   if (lessonStep) return `${sectionLabelOf(talk, at)}: ${lessonStep.button}`;
-  return guideStop(talk, at)?.caption ?? 'Opening: the system before any trouble';
+  return guideStop(talk, at)?.caption ?? 'Opening: the system before any fault';
 }
 
 /** The hint in the stage's footer: what the next key press does, or else what was done last. */
@@ -54,13 +54,13 @@ export function footerHintOf(talk: Talk, phase: Phase): string {
   const { at, stops } = talk;
   if (at === BEFORE_START) return 'Press PageDown or → to start the talk';
   if (isOver(talk)) return 'PageUp goes back · Esc leaves';
-  if (phase === 'astray') return 'Home leads back to this stop';
+  if (phase === 'astray') return 'Home leads back to this slide';
   if (phase === 'playing') return 'Playing… PageDown skips ahead';
   const [stop, lessonStep] = [guideStop(talk, at), lessonStepAt(talk, at + 1)];
   if (stop?.onCall) return 'Click to choose · PageDown goes on';
   if (stop?.task) return `Next: ${withoutFullStop(stop.task.says)}`;
   if (lessonStep) return `Next: ${lessonStep.button}`;
-  if (at + 1 === stops.length) return 'Last stop';
+  if (at + 1 === stops.length) return 'Last slide';
   if (!stop || !guideStop(talk, at + 1)) return 'Next: part 2, in a new run';
   const done = stop.run ? undefined : guideStop(talk, at - 1)?.task;
   return done ? `Done: ${withoutFullStop(done.says)}` : '';
@@ -70,23 +70,23 @@ export function footerHintOf(talk: Talk, phase: Phase): string {
 export function speakerHintOf(talk: Talk, phase: Phase): string {
   const { at, stops } = talk;
   if (at === BEFORE_START || isOver(talk) || phase !== 'standing') return footerHintOf(talk, phase);
-  if (at + 1 === stops.length) return 'This is the last stop. PageDown shows the end.';
+  if (at + 1 === stops.length) return 'This is the last slide. PageDown shows the end.';
   if (guideStop(talk, at)?.onCall)
-    return 'A click on the stage names the cause, or tries an act. PageDown shows the cause, and then what they did.';
+    return 'A click on the stage names the cause, or tries an action. PageDown shows the cause, and then what they did.';
   const does = guideStop(talk, at)?.task?.says ?? lessonStepAt(talk, at + 1)?.button;
   if (does !== undefined) return `PageDown does this: ${does}`;
   const isSameRun = guideStop(talk, at) && guideStop(talk, at + 1) && !guideStop(talk, at + 1)?.run;
-  return isSameRun ? 'PageDown plays on to the next stop.' : 'PageDown begins a new run.';
+  return isSameRun ? 'PageDown plays on to the next slide.' : 'PageDown begins a new run.';
 }
 
 const LESSON_STEP_NOTES: Readonly<Record<LessonStep['claim'], string>> = {
-  harms: 'This is the problem. Let the room watch, and then read the sentence aloud.',
-  cures: 'The same moment and the same trouble again. Compare it with the stop before.',
-  costs: 'No cure is free. This is what it costs, or how it goes wrong.',
-  remains: 'This is a trouble against which the cure does nothing.',
-  goesOn: 'The protocol is made for this fault. Let the room watch how it goes on.',
-  stops: 'The same moment, with more faults than the protocol can bear. It stops, and stays safe.',
-  isUnsafe: 'The same moment, with one rule taken away. This shows why the rule is needed.',
+  harms: 'This is the failure. Let the room watch, and then read the sentence aloud.',
+  cures: 'The same moment and the same fault again. Compare it with the slide before.',
+  costs: 'No fix is free. This is its trade-off, or how it goes wrong.',
+  remains: 'This is a fault against which the fix does nothing.',
+  goesOn: 'The protocol tolerates this fault. Let the room watch how it continues.',
+  stops: 'The same moment, with more faults than the protocol tolerates. It stops, and stays safe.',
+  isUnsafe: 'The same moment, with one rule removed. This shows why the rule is needed.',
 };
 
 export function notesOf(talk: Talk, labId: string): string {
@@ -94,8 +94,8 @@ export function notesOf(talk: Talk, labId: string): string {
   if (stop) return stop.notes ?? stop.text ?? '';
   if (lessonStep) return lessonStep.words?.notes ?? LESSON_STEP_NOTES[lessonStep.claim];
   if (isOver(talk))
-    return `For questions, PageUp or a click on a dot of the stage goes back to a stop.${talk.more.length > 0 ? ' With time left, the button on the stage begins part 2.' : ''}`;
+    return `For questions, PageUp or a click on a dot of the stage goes back to a slide.${talk.more.length > 0 ? ' With time left, the button on the stage begins part 2.' : ''}`;
   if (!currentStop(talk))
-    return 'PageDown plays to the next stop, and a second press jumps there. PageUp goes back. B blanks the screen. A click on a node can break it, and Home then leads back. These keys work in both windows.';
+    return 'PageDown plays to the next slide, and a second press jumps there. PageUp goes back. B blanks the screen. A click on a node can break it, and Home then leads back. These keys work in both windows.';
   return talk.lesson?.notes ?? labEntries.find(({ id }) => id === labId)?.summary ?? '';
 }

@@ -64,12 +64,12 @@ function Notes({ stage }: StageRefProps) {
   const labId = useLab((state) => state.labId);
   const isBlank = useOnStage((state) => state.isBlank);
   const question = useGuide(({ guide, index }) => guide?.stops[index]?.question);
-  const place = isOver(talk) ? 'The end' : `Stop ${at + 1} of ${stops.length}`;
+  const place = isOver(talk) ? 'The end' : `Slide ${at + 1} of ${stops.length}`;
   return (
     <main className={styles.notes}>
       <header>
         <span>
-          {at === BEFORE_START ? `${stops.length} stops` : place}
+          {at === BEFORE_START ? `${stops.length} slides` : place}
           {phase === 'playing' && ' · playing'}
           {isBlank && ' · the screen is blank'}
         </span>
@@ -95,7 +95,7 @@ function Notes({ stage }: StageRefProps) {
           <p className={styles.press}>{speakerHintOf(talk, phase)}</p>
           {at + 1 < stops.length && <p>Next: {titleOf(talk, at + 1)}</p>}
         </div>
-        <Button refusal={at <= 0 ? 'No stop lies before this one.' : null} onClick={() => void rewindTalk()}>
+        <Button refusal={at <= 0 ? 'No slide lies before this one.' : null} onClick={() => void rewindTalk()}>
           Back
         </Button>
         <NextButton />

@@ -146,8 +146,8 @@ function Controls({ stage }: { stage: RefObject<HTMLElement | null> }) {
       <Notices />
       <span>
         {hasTalk
-          ? 'PageDown: next · PageUp: back · N: one step · Home: this stop again'
-          : 'Click a part to break it · K: play or pause'}{' '}
+          ? 'PageDown: next · PageUp: back · N: one step · Home: this slide again'
+          : 'Click a component to break it · K: play or pause'}{' '}
         · B: blank
       </span>
       {hasTalk && <NextButton />}

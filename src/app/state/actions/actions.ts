@@ -51,9 +51,9 @@ export function nodeActions(summary: SummaryView, details: NodeDetails | null): 
     { id: `slow ${id}`, title: 'Slow ×5', refusal: down, run: inputHandler('slow', id, 5) },
     {
       id: `isolate ${id}`,
-      title: 'Cut off',
-      keywords: [`isolate ${id}`, `partition ${id}`],
-      refusal: summary.isolated ? `${id} is cut off already.` : null,
+      title: 'Isolate',
+      keywords: [`isolate ${id}`, `cut off ${id}`, `partition ${id}`],
+      refusal: summary.isolated ? `${id} is already isolated.` : null,
       run: inputHandler('isolate', id),
     },
     { id: `skew ${id}`, title: 'Skew clock +0.5 s', refusal: down, run: inputHandler('skew', id, 500_000) },
@@ -93,7 +93,7 @@ function zoneActions(id: string): ActionGroup[] {
     { id: `crash ${zone} of ${id}`, title: `Crash all of ${zone}`, run: inputHandler('crash', zone) },
     {
       id: `partition ${zone} of ${id}`,
-      title: `Cut ${zone} off from the other zones`,
+      title: `Isolate ${zone} from the other zones`,
       refusal: others.length > 0 ? null : 'There is no other zone.',
       run: inputHandler('partition', `${zone} | ${others.join(',')}`),
     },
@@ -110,7 +110,7 @@ function componentLabActions(id: string): Action[] {
     .map((part) => ({
       id: `part ${id} ${part.lab}`,
       title: `Open in “${labEntries.find((entry) => entry.id === part.lab)?.title ?? part.lab}”`,
-      help: 'That lab starts with the settings of this part. A button leads back.',
+      help: 'That lab starts with the settings of this component. A button leads back.',
       run: () => void useShare.getState().openPart?.(part),
     }));
 }
@@ -147,7 +147,7 @@ export function linkActions(from: string, to: string): ActionGroup[] {
   const hasFault = activeFaults(state).some(({ input }) => names.has(input.target));
   const actions: Action[] = [
     { id: `cut ${target}`, title: both ? 'Cut both ways' : 'Cut', run: inputHandler('cut', target) },
-    { id: `latency ${target}`, title: 'Add 200 ms', run: inputHandler('latency', target, 200_000) },
+    { id: `latency ${target}`, title: 'Add 200 ms latency', run: inputHandler('latency', target, 200_000) },
     { id: `loss ${target}`, title: 'Lose 20 %', run: inputHandler('loss', target, 0.2) },
     { id: `duplicate ${target}`, title: 'Duplicate 20 %', run: inputHandler('duplicate', target, 0.2) },
     { id: `reorder ${target}`, title: 'Reorder 30 %', run: inputHandler('reorder', target, 0.3) },

@@ -31,7 +31,7 @@ export const KEY_ROWS: readonly KeyRow[] = [
   },
   {
     group: 'Time',
-    title: 'Next, previous meaningful event',
+    title: 'Next, previous key event',
     commands: { 'Shift+n': 'next meaningful', 'Shift+p': 'previous meaningful' },
     repeats: true,
   },
@@ -41,15 +41,15 @@ export const KEY_ROWS: readonly KeyRow[] = [
     commands: { ArrowRight: 'next event', ArrowLeft: 'previous event' },
     repeats: true,
   },
-  { group: 'Time', title: 'To the start, to the newest moment', commands: { Home: 'start', End: 'live' } },
+  { group: 'Time', title: 'To the start, to the latest moment', commands: { Home: 'start', End: 'live' } },
   { group: 'Time', title: 'Faster, slower', commands: { '+': 'faster', '-': 'slower' }, repeats: true },
   {
     group: 'Time',
-    title: 'Next, previous stop of a guide',
+    title: 'Next, previous slide of a guide',
     commands: { PageDown: 'next stop', PageUp: 'previous stop' },
     always: true,
   },
-  { group: 'Time', title: 'Why? Replay the latest harmed request', commands: { w: 'why' } },
+  { group: 'Time', title: 'Why? Replay the latest failed or slow request', commands: { w: 'why' } },
   { group: 'Time', title: 'Bookmark this moment', commands: { b: 'bookmark' } },
   { group: 'Time', title: 'Run until something happens', commands: { u: 'run until' } },
   {
@@ -68,8 +68,8 @@ export const KEY_ROWS: readonly KeyRow[] = [
   { group: 'System', title: 'Spike: ten times the traffic for 5 s', commands: { s: 'spike' } },
   { group: 'System', title: 'Heal everything', commands: { h: 'heal' } },
   { group: 'Canvas', title: 'Open the next message in flight', commands: { m: 'next message' } },
-  { group: 'Canvas', title: 'Open or close the card of the selected node', commands: { o: 'open card' } },
-  { group: 'Canvas', title: 'Show everything', commands: { '0': 'fit' } },
+  { group: 'Canvas', title: 'Expand or collapse the card of the selected node', commands: { o: 'open card' } },
+  { group: 'Canvas', title: 'Fit to screen', commands: { '0': 'fit' } },
   {
     group: 'Canvas',
     title: 'Select a node by the number in its name: 2 selects s2',
@@ -81,7 +81,7 @@ export const KEY_ROWS: readonly KeyRow[] = [
   { group: 'Page', title: 'These keys', commands: { '?': 'help' } },
   {
     group: 'Page',
-    title: 'Close a tool, then the chain of causes, then the selection',
+    title: 'Close a tool, then the causal chain, then the selection',
     commands: { Escape: 'leave' },
     always: true,
   },

@@ -18,7 +18,7 @@ import { formatSince } from '../../../ui/format';
 /** The labels of a step's two runs, worded to follow a number. */
 export function runLabelsOf(lesson: Lesson, lessonStep: LessonStep): { before: string; now: string } {
   const own = 'impact' in lesson ? lesson.cure.words : undefined;
-  const cure = ('impact' in lesson && lesson.cure.setting) || 'the cure';
+  const cure = ('impact' in lesson && lesson.cure.setting) || 'the fix';
   const isPitfall = 'impact' in lesson && lessonStep.id === 'price' && lesson.price.pitfall !== undefined;
   const [before, now] = isPitfall
     ? ['done right', 'done this way']
@@ -27,8 +27,8 @@ export function runLabelsOf(lesson: Lesson, lessonStep: LessonStep): { before: s
 }
 
 const RUN_LABELS: Partial<Record<LessonStep['claim'], readonly [before: string, now: string]>> = {
-  harms: ['when calm', 'now'],
-  goesOn: ['when calm', 'now'],
+  harms: ['at baseline', 'now'],
+  goesOn: ['at baseline', 'now'],
   stops: ['with one fault', 'now'],
   isUnsafe: ['with the rule', 'without it'],
 };
@@ -81,14 +81,14 @@ export function lessonStepSentence(lesson: Lesson, staged: StagedLessonStep, us:
 
 /** The sentence after the numbers, for when they support the step's claim and for when they do not. */
 const VERDICTS: Readonly<Record<LessonStep['claim'], readonly [held: string, failed: string]>> = {
-  harms: ['', 'At this moment it does little harm.'],
-  cures: ['', 'At this moment the cure does not help much.'],
+  harms: ['', 'At this moment it has little impact.'],
+  cures: ['', 'At this moment the fix does not help much.'],
   costs: ['', 'At this moment it costs little.'],
-  remains: ['The cure does not help here.', 'At this moment it does no harm.'],
+  remains: ['The fix does not help here.', 'At this moment it has no impact.'],
   goesOn: ['The protocol holds.', 'At this moment the protocol has not recovered yet.'],
   stops: ['The protocol stops, and stays safe.', 'At this moment the protocol has not stopped.'],
   isUnsafe: [
-    'Without the rule, a promise of safety breaks. With it, the same trouble breaks none.',
+    'Without the rule, a safety invariant is violated. With it, the same fault violates none.',
     'At this moment the rule makes no difference.',
   ],
 };
@@ -123,7 +123,7 @@ function templateOf(
       : comparisonTemplate(lesson, lessonStep, 'figure', lessonStep.before.figure, figure);
   if (phase === 'after' && figures) return `${head} Until ${formatSince(endUs)}: ${uncapitalize(figures)}`;
   if (figures) return `${head} ${figures} ${verdict}`.trim();
-  return `${head} ${isProtocol || !held ? verdict : 'A promise breaks that holds when it is done right.'}`;
+  return `${head} ${isProtocol || !held ? verdict : 'An invariant is violated that holds when it is done right.'}`;
 }
 
 /** The first sentence: what was done. */
@@ -132,19 +132,19 @@ function firstSentenceOf(lesson: Lesson, { id, button, now }: LessonStep, staged
   if (!('impact' in lesson) || id === 'break') return `${id === 'break' ? trouble : button}.`;
   const { cure, price } = lesson;
   if (id === 'cure') return `${cure.rival ? `${trouble}. ${button}` : fixTitle(cure)}.`;
-  if (button.endsWith('?')) return price.inputs && trouble ? `${trouble}.` : 'The cure has a price.';
+  if (button.endsWith('?')) return price.inputs && trouble ? `${trouble}.` : 'The fix has a trade-off.';
   if (price.pitfall) return `A pitfall: ${uncapitalize(button)}.`;
   if (price.isLimit) return `A limit: ${uncapitalize(button)}.`;
   return price.inputs && now.inputs.length > 0
-    ? `The price shows when you ${uncapitalize(button)}.`
-    : 'The cure has a price.';
+    ? `The trade-off shows when you ${uncapitalize(button)}.`
+    : 'The fix has a trade-off.';
 }
 
 /** The names of the three steps. */
 export function stepTitles(lesson: Lesson): readonly string[] {
   if (!('impact' in lesson)) return [lesson.holds, lesson.limit, lesson.rule].map(({ title }) => title);
   const { pitfall, isLimit } = lesson.price;
-  return ['Break', 'Cure', pitfall ? 'Pitfall' : isLimit ? 'Limit' : 'Price'];
+  return ['Break', 'Fix', pitfall ? 'Pitfall' : isLimit ? 'Limit' : 'Trade-off'];
 }
 
 /** The label of the button that applies the fix. */

@@ -59,7 +59,7 @@ describe('an action', () => {
     const act = vi.fn();
     const [notice] = await attempt(load, act);
     expect(notice).toMatchObject({
-      text: 'The code that saves files could not be loaded: the server does not answer.',
+      text: 'The code that saves files could not be loaded: the server does not respond.',
       action: { title: 'Try again' },
     });
     notice.action?.run();

@@ -8,7 +8,7 @@ export type LoadFailure = 'away' | 'newer' | 'missing';
 
 /** The rest of the error message, after the name of what failed to load. */
 const MESSAGES: Readonly<Record<LoadFailure, string>> = {
-  away: 'could not be loaded: the server does not answer.',
+  away: 'could not be loaded: the server does not respond.',
   newer: 'could not be loaded: there is a new version of Faultline. Reload the page; your run is kept.',
   missing: 'could not be loaded.',
 };

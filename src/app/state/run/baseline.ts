@@ -91,7 +91,7 @@ export async function restartWithKnobs(knobs: RunSpec['knobs'], changed?: readon
     isKnobChange(input) &&
     (!changed || changed.some((target) => knobAliases(state, target).has(input.target)));
   const log = changeBranch(place.spec.log, { inputs: inputs.filter((input) => !replaced(input)) });
-  await openAtCurrentTime(markSameRun({ ...place.spec, knobs, log }, place.spec), 'other knobs');
+  await openAtCurrentTime(markSameRun({ ...place.spec, knobs, log }, place.spec), 'other settings');
 }
 
 /** Opens another run at the time of the current run. */

@@ -217,7 +217,7 @@ describe('a worker is broken', () => {
 });
 
 describe('the watch', () => {
-  const HANGS = 'The simulator does not answer.';
+  const HANGS = 'The simulator does not respond.';
 
   it('finds a worker that owes an answer for more than eight seconds', async () => {
     const { client, worker, onBroken } = clientWithWorker();

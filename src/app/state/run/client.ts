@@ -225,7 +225,7 @@ export class WorkerClient {
     );
     // A worker that sends messages is busy with a long task, such as running to a distant time.
     if (this.loaded && nowMs - Math.max(since, this.heardAtMs) > HANGS_AFTER_MS)
-      this.fail('The simulator does not answer.');
+      this.fail('The simulator does not respond.');
   }
 
   private fail(problem: string): void {

@@ -41,7 +41,7 @@ export async function startExperiment(experiment: Experiment): Promise<void> {
 export async function startExperimentWithNotice(experiment: Experiment): Promise<void> {
   await startExperiment(experiment);
   if (useLab.getState().trial?.experiment !== experiment) return;
-  const text = `${experiment.title}: under way, with a verdict at ${experiment.untilSec} s.`;
+  const text = `${experiment.title}: running, with a result at ${experiment.untilSec} s.`;
   notify(text, 'calm', undefined, experiment.id);
 }
 

@@ -11,22 +11,22 @@ export const LATENCY_KNOB = 'links.latencyMs';
 const LATENCY_SPEC: NumberSpec = {
   type: 'number',
   integer: false,
-  title: 'Link delay',
-  help: 'One-way delay of all links.',
+  title: 'Link latency',
+  help: 'One-way latency of all links.',
   unit: 'ms',
   min: 0,
   max: 5000,
   default: 0,
   low: 'no message can arrive before it is sent.',
-  high: 'a longer delay than five seconds is not realistic.',
+  high: 'a longer latency than five seconds is not realistic.',
   restarts: true,
 };
 
 const LOSS_SPEC: NumberSpec = {
   type: 'number',
   integer: false,
-  title: 'Link loss',
-  help: 'Share of messages that the unreliable links lose, in each direction.',
+  title: 'Packet loss',
+  help: 'Fraction of messages that the unreliable links lose, in each direction.',
   unit: '',
   min: 0,
   max: 1,

@@ -31,7 +31,9 @@ export async function runUntil(
   if (!response) return;
   const { outcome, says, position } = response;
   if (outcome === 'there') {
-    const what = until.kind === 'time' ? '' : `: ${says === '' ? words : says}`;
+    // The trace names a state by its id, while `words` has its label.
+    const event = says === '' || until.kind === 'mode' ? words : says;
+    const what = until.kind === 'time' ? '' : `: ${event}`;
     notify(`Stopped at ${formatMoment(position.us)}${what}.`);
   } else if (outcome === 'missed') {
     const span = limitMin === 1 ? 'the next minute' : `the next ${limitMin} minutes`;

@@ -9,7 +9,7 @@ export type StepUnit = 'step' | 'event' | 'meaningful';
 const NOTHING_MORE: Readonly<Record<StepUnit, string>> = {
   step: 'From here on the protocol changes nothing. Break something, or press “.” for single events.',
   event: 'There are no more events.',
-  meaningful: 'There is no meaningful event in the next ten minutes.',
+  meaningful: 'There is no key event in the next ten minutes.',
 };
 const AT_START = 'This is the start.';
 /** Stepping back retraces up to this many steps exactly. Beyond them the worker searches for the previous step. */

@@ -65,7 +65,7 @@ export async function startReplay(about: WhyQuery | null, isPaused: boolean): Pr
   if (!replay) {
     if (origin.wasPlaying && !usePlayer.getState().origin) controller.play();
     if (about) await showChain(about);
-    else notify('No request was harmed. Break something first.');
+    else notify('No request failed or was slow. Break something first.');
     return;
   }
   if (!usePlayer.getState().origin) {
@@ -125,7 +125,7 @@ export async function replayAnother(wantsSuccess: boolean): Promise<void> {
   if (replay) showReplay(replay);
   else
     notify(
-      `No other request was ${wantsSuccess ? 'answered in its usual time' : 'harmed'} in the last seconds.`,
+      `No other request ${wantsSuccess ? 'succeeded at its usual latency' : 'failed or was slow'} in the last seconds.`,
     );
 }
 

@@ -28,7 +28,7 @@ export function View() {
       <p role="status" className={styles.verdict}>
         <b>First place: {ranking[0]?.name}.</b> {reason}
       </p>
-      <div className={styles.scroller} tabIndex={0} role="region" aria-label="Questions and marks">
+      <div className={styles.scroller} tabIndex={0} role="region" aria-label="Questions and scores">
         <ScoreTable advice={advice} given={answers} />
       </div>
       <p className={styles.turn}>
@@ -49,7 +49,7 @@ function ScoreTable({ advice: { criteria, ranking }, given }: { advice: Advice; 
     <table className={styles.table}>
       <thead>
         <tr>
-          <td colSpan={2}>Your needs, and marks from 0 to 1</td>
+          <td colSpan={2}>Your needs, and scores from 0 to 1</td>
           <th scope="col">Weight</th>
           {ranking.map(({ name }) => (
             <th key={name} scope="col">
@@ -93,7 +93,7 @@ function ScoreTable({ advice: { criteria, ranking }, given }: { advice: Advice; 
       <tfoot>
         <tr>
           <th scope="row" colSpan={3}>
-            Points: marks × weights
+            Points: scores × weights
           </th>
           {ranking.map(({ name, points }) => (
             <td key={name}>{points.toFixed(1)}</td>

@@ -37,14 +37,14 @@ export function AnomalyDetails({
       <div className={styles.ways}>
         <IconButton
           size="small"
-          label="The one before"
+          label="Previous anomaly"
           icon={<ChevronLeft size={15} />}
           refusal={earlier ? null : 'there is none'}
           onClick={go(earlier)}
         />
         <IconButton
           size="small"
-          label="The one after"
+          label="Next anomaly"
           icon={<ChevronRight size={15} />}
           refusal={later ? null : 'there is none'}
           onClick={go(later)}

@@ -62,20 +62,20 @@ describe('guarantees', () => {
       guarantee('D', false, 0),
     ];
     expect(all.map(guaranteeStatus)).toEqual(['kept', 'broken', 'seen', 'unseen']);
-    expect(all.map(formatGuaranteeStatus)).toEqual(['kept', 'broken 2×', 'violated 3×', '–']);
+    expect(all.map(formatGuaranteeStatus)).toEqual(['kept', 'violated 2×', 'violated 3×', '–']);
   });
 
   it('tell what the model comes to', () => {
     const says = (...guarantees: GuaranteeView[]): string => describeModel({ model: 'causal', guarantees });
     expect(says(guarantee('Monotonic reads', true, 2), guarantee('C', false, 3))).toBe(
-      'Promised, but broken: monotonic reads.',
+      'Guaranteed, but violated: monotonic reads.',
     );
-    expect(says(guarantee('A', true, 0))).toBe('It promises all guarantees, and none was broken.');
+    expect(says(guarantee('A', true, 0))).toBe('It gives all guarantees, and none was violated.');
     expect(says(guarantee('A', true, 0), guarantee('C', false, 0))).toContain(
       'No anomaly that causal allows',
     );
     expect(says(guarantee('A', true, 0), guarantee('C', false, 1))).toContain(
-      'does not promise the violated ones.',
+      'does not guarantee the violated ones.',
     );
   });
 });

@@ -21,7 +21,7 @@ export function guaranteeStatus({ promised, count }: GuaranteeView): GuaranteeSt
 
 export function formatGuaranteeStatus(guarantee: GuaranteeView): string {
   const times = `${guarantee.count}×`;
-  return { kept: 'kept', broken: `broken ${times}`, seen: `violated ${times}`, unseen: '–' }[
+  return { kept: 'kept', broken: `violated ${times}`, seen: `violated ${times}`, unseen: '–' }[
     guaranteeStatus(guarantee)
   ];
 }
@@ -29,12 +29,12 @@ export function formatGuaranteeStatus(guarantee: GuaranteeView): string {
 /** One sentence on whether the consistency model has held so far. */
 export function describeModel({ model, guarantees }: AnomaliesPicture): string {
   const broken = guarantees.filter((one) => guaranteeStatus(one) === 'broken');
-  if (broken.length > 0) return `Promised, but broken: ${broken.map(lowerCaseTitle).join(', ')}.`;
+  if (broken.length > 0) return `Guaranteed, but violated: ${broken.map(lowerCaseTitle).join(', ')}.`;
   const seen = guarantees.filter((one) => guaranteeStatus(one) === 'seen').length;
-  if (guarantees.every(({ promised }) => promised)) return 'It promises all guarantees, and none was broken.';
+  if (guarantees.every(({ promised }) => promised)) return 'It gives all guarantees, and none was violated.';
   return seen === 0
     ? `No anomaly that ${model} allows has happened yet.`
-    : 'The model does not promise the violated ones. Click one to see a case.';
+    : 'The model does not guarantee the violated ones. Click one to see a case.';
 }
 
 function lowerCaseTitle({ title }: GuaranteeView): string {

@@ -12,7 +12,7 @@ export function View() {
   const snapshots = useViewData<Beliefs>('beliefs', null);
   if (!snapshots) return <Loading />;
   const table = buildBeliefsTable(snapshots);
-  if (!table) return <Empty label="Beliefs">No node tells what it believes.</Empty>;
+  if (!table) return <Empty label="Beliefs">No node reports its local view.</Empty>;
   const { topic, columns, truth, believers } = table;
   return (
     <Aside label="Beliefs" title={topic.title}>

@@ -19,7 +19,7 @@ export interface BeliefsTable {
   believers: Row[];
 }
 
-const DEFAULT_TOPIC: BeliefsTopic = { title: 'Who believes what', truth: 'in truth', note: '' };
+const DEFAULT_TOPIC: BeliefsTopic = { title: 'Who believes what', truth: 'actual', note: '' };
 const EMPTY_CELL: Cell = { says: '–', tone: 'muted' };
 
 /** @returns null when no node reports a fact or a belief */

@@ -82,7 +82,7 @@ function BoardView({ all, of }: { all: BoardTable; of: string | null }) {
         {(hasPills || sides === undefined || isDense(table)) &&
           (isUnsafe ? <b>{note}</b> : <span>{note}</span>)}{' '}
         {sides !== undefined && !isDense(table) && (
-          <b>The network is split{hasPills ? '.' : `: ${sides.replaceAll(',', ', ')}`}</b>
+          <b>The network is partitioned{hasPills ? '.' : `: ${sides.replaceAll(',', ', ')}`}</b>
         )}
       </header>
       <div ref={stage} className={styles.stage}>

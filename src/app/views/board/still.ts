@@ -179,7 +179,7 @@ export const boardStill: ViewStill = (sight, width) => {
     Math.max(1, rows.length) * (rows.some(({ rounds }) => rounds) ? ROW_HEIGHTS.inRounds : ROW_HEIGHTS.plain);
   const layout = layOutBoard(table, width, height);
   const board = (layout.hasPills ? wideMarks : narrowMarks)({ sight, table, side, width }, layout);
-  const note = [frame.note ?? '', side.length > 0 ? `The ${PARTITION_LABEL}.` : ''].join(' ').trim();
+  const note = [frame.note ?? '', side.length > 0 ? `There is a ${PARTITION_LABEL}.` : ''].join(' ').trim();
   const { text: verdict = frame.title, tone = 'calm' } = frame.verdict ?? {};
   const [first, middle] = sentenceMarks(verdict, { x: 0, y: 0 }, width, { ink: INKS[tone] });
   const [second, top] = sentenceMarks(note, { x: 0, y: middle + 2 }, width, {

@@ -37,8 +37,7 @@ function Worksheet({ capacity }: { capacity: Capacity }) {
     <section className={styles.view} aria-label="Capacity">
       <header>
         <p>
-          <b>The run is {formatEstimate(scale)} times smaller than the paper.</b> Change any number: the paper
-          follows, and the run stays as it is.
+          <b>The run is {formatEstimate(scale)} times smaller than the estimate.</b> Change any number: the estimate follows, and the run stays as it is.
         </p>
         <Button
           size="small"
@@ -55,7 +54,7 @@ function Worksheet({ capacity }: { capacity: Capacity }) {
           <div key={title}>
             <div className={styles.head}>
               <h2>{title}</h2>
-              <span>on paper</span>
+              <span>estimate</span>
               {rows.some(({ measured }) => measured) && <span>run × {formatEstimate(scale)}</span>}
             </div>
             <ul>
@@ -78,8 +77,7 @@ function Worksheet({ capacity }: { capacity: Capacity }) {
         ))}
       </div>
       <p>
-        The run is measured from {MEASURED_SEC} s on, over its last seconds. Amber: it differs from the paper
-        by more than a tenth. {capacity.note}
+        The run is measured from {MEASURED_SEC} s on, over its last seconds. Amber: it differs from the estimate by more than a tenth. {capacity.note}
       </p>
     </section>
   );

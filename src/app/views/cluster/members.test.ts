@@ -80,7 +80,7 @@ describe('who leads', () => {
   const follow = (id: string) => memberOf(glance(id, 'follower', { epoch: 2, votes: [] }));
 
   it('is said of one, of none and of two', () => {
-    expect(describeLeaders([lead('s1', 2), follow('s2')])).toBe('s1 leads term 2');
+    expect(describeLeaders([lead('s1', 2), follow('s2')])).toBe('s1 is leader in term 2');
     expect(describeLeaders([follow('s1'), follow('s2')])).toBe('No leader');
     expect(describeLeaders([lead('s1', 2), lead('s4', 3)])).toBe('2 leaders: s1 in term 2, s4 in term 3');
   });

@@ -54,7 +54,7 @@ export function describeLeaders(members: readonly Member[], epochLabel = 'term',
   const named = leaders.map(({ id, epoch }) => (epoch === null ? id : `${id} in ${epochLabel} ${epoch}`));
   if (named.length === 0) return members.some(({ mode }) => mode?.id === 'follower') ? `No ${leader}` : '';
   if (named.length === 1)
-    return `${named.join('')} leads`.replace(/^(\S+) in (\w+ \d+) leads$/, '$1 leads $2');
+    return named.join('').replace(/^\S+/, `$& is ${leader}`);
   return `${named.length} ${leader.replace(/y$/, 'ie')}s: ${named.join(', ')}`;
 }
 
@@ -66,5 +66,5 @@ export function describeVotes({ votes }: Member): string {
   const granted = votersWith('granted').length;
   const refused = votersWith('refused');
   const summary = `${granted} of ${counted(votes.length, 'vote')}`;
-  return refused.length === 0 ? summary : `${summary}, ${refused.join(', ')} refused`;
+  return refused.length === 0 ? summary : `${summary}, ${refused.join(', ')} rejected`;
 }

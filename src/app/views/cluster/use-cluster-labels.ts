@@ -9,7 +9,7 @@ const RAFT_LABELS: ClusterLabels = {
   roles: {},
   arc: {
     title: 'The arc is the election timeout',
-    text: 'Each message from the leader fills it again. When it runs out, the server asks the others to vote for it.',
+    text: 'Each message from the leader resets it. When it expires, the server starts an election and requests votes.',
   },
 };
 

@@ -102,6 +102,6 @@ export function evidenceOf(
   if (mean === 0 && margin === 0) return { words: '0', verdict: null, evidence: 'the same in all seeds' };
   const verdict = verdictOf(mean, better);
   const words = `${formatSigned(mean * factor, unit)} ±${formatReading(margin * factor, unit)}`;
-  if (Math.abs(mean) <= margin) return { words, verdict: null, evidence: 'may be chance' };
+  if (Math.abs(mean) <= margin) return { words, verdict: null, evidence: 'may be noise' };
   return { words, verdict, evidence: verdict ? `clearly ${verdict}` : 'clear change' };
 }

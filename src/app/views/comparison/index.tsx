@@ -54,8 +54,7 @@ function NotPinned() {
   return (
     <div className={styles.head}>
       <p>
-        Pin this run as baseline, then turn a knob. The run repeats with the same seed and faults, and the
-        table shows the change of every figure.
+        Pin this run as baseline, then change a setting. The run repeats with the same seed and faults, and the table shows the change of every metric.
       </p>
       <div className={styles.buttons}>
         <Button look="primary" onClick={() => void pin()}>
@@ -78,7 +77,7 @@ function Pinned() {
     <div className={styles.head}>
       <p>
         {knobs.length === 0 ? (
-          'The same settings in both so far. Turn a knob.'
+          'The same settings in both so far. Change a setting.'
         ) : (
           <>
             From baseline to this run: <strong>{knobs.join(' · ')}</strong>

@@ -8,7 +8,7 @@ import { setOpenViews, showBeside } from '../../state/open-views';
 export async function pin(): Promise<void> {
   if (!(await pinBaseline(false))) return;
   notify(
-    'Pinned: this run stays as a dashed line in the charts. Turn a knob to repeat the run with the new value.',
+    'Pinned: this run stays as a dashed line in the charts. Change a setting to repeat the run with the new value.',
     'calm',
     {
       title: 'Compare',

@@ -17,12 +17,12 @@ interface TableProps {
 
 /** All figures of the charts: the value in both runs, the change, and the results of many seeds. */
 export function Table({ rows, pinned, manySeeds }: TableProps) {
-  if (rows.length === 0) return <p className={styles.note}>This lab has no figures to compare.</p>;
+  if (rows.length === 0) return <p className={styles.note}>This lab has no metrics to compare.</p>;
   const compared = pinned && manySeeds !== null && manySeeds.change.length > 0;
   const headers = ['This run', ...(pinned ? ['Baseline', 'Change'] : [])];
   const groups = [...new Set(rows.map(({ figure }) => figure.chart))];
   return (
-    <div className={styles.scroll} tabIndex={0} role="region" aria-label="Figures">
+    <div className={styles.scroll} tabIndex={0} role="region" aria-label="Metrics">
       <table className={styles.table}>
         <thead>
           <tr>

@@ -52,7 +52,7 @@ export function FoldedState({ part, readers }: { part: StreamPicture; readers: r
           {readers.map(({ id, version }) => (
             <li key={id}>
               <span className={styles.reader}>{id}</span>{' '}
-              {version === lastVersion ? 'knows all' : `knows ${version} of ${lastVersion}`}
+              {version === lastVersion ? 'up to date' : `at ${version} of ${lastVersion}`}
             </li>
           ))}
         </ul>

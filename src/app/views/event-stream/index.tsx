@@ -81,7 +81,7 @@ function Nothing({ children }: { children: string }) {
 function Head({ isDetailed }: { isDetailed: boolean }) {
   const titles = isDetailed
     ? ['version', 'time', 'event', '', 'schema']
-    : ['event', 'what happened', 'change', 'sum so far'];
+    : ['event', 'event', 'change', 'running total'];
   return (
     <div className={styles.head} aria-hidden="true">
       {titles.map((title) => (

@@ -47,7 +47,7 @@ export function Toolbar({
       {(isDetailed || at !== null) && (
         <span className={styles.steps}>
           <IconButton
-            label="Version before"
+            label="Previous version"
             size="small"
             icon={<ChevronUp size={14} />}
             refusal={version === 0 ? 'There is no event before the first.' : null}

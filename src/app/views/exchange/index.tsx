@@ -10,6 +10,11 @@ import styles from './exchange.module.css';
 import { Messages } from './messages';
 import { toneOf } from './tone';
 
+const STATUS_LABELS: Readonly<Partial<Record<string | number, string>>> = {
+  'under way': 'in flight',
+  'no answer': 'no response',
+};
+
 export function View() {
   const snapshots = useViewData<Exchanges>('exchange', null);
   const [chosen, setChosen] = useState('');
@@ -85,7 +90,7 @@ function ClientPanel({
                   show(one);
                 }}
               >
-                <b data-tone={toneOf(one)}>{one.status}</b> {one.label}
+                <b data-tone={toneOf(one)}>{STATUS_LABELS[one.status] ?? one.status}</b> {one.label}
               </Button>
             </li>
           ))}

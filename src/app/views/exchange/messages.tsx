@@ -6,7 +6,7 @@ import styles from './exchange.module.css';
 import { toneOf } from './tone';
 
 const NO_RESPONSE_TEXT = {
-  'under way': 'The request is under way. The response comes while the run plays.',
+  'under way': 'The request is in flight. The response comes while the run plays.',
   'no answer': 'No response came.',
 };
 

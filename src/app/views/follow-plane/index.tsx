@@ -77,7 +77,7 @@ function ScatterPlot({ picture: { follows, pullCost }, size }: { picture: Follow
   const breakEven = [x.least / pullCost, x.most / pullCost] as const;
   const y = logAxis([...breakEven, ...follows.map(({ looks }) => looks)], bottom, MARGIN.top);
   return (
-    <svg {...size} role="img" aria-label="Follows by the posts of the author and the looks of the reader">
+    <svg {...size} role="img" aria-label="Follows by the posts of the author and the reads of the reader">
       {x.ticks.map((tick) => (
         <text key={tick} x={x.at(tick)} y={bottom + 17} textAnchor="middle">
           {formatNumber(tick)}
@@ -92,7 +92,7 @@ function ScatterPlot({ picture: { follows, pullCost }, size }: { picture: Follow
         How often the author posts
       </text>
       <text transform={`translate(13 ${bottom / 2}) rotate(-90)`} textAnchor="middle">
-        How often the reader looks
+        How often the reader reads
       </text>
       <path
         className={styles.axes}

@@ -56,7 +56,7 @@ it('a key is with its owner, and came from the one before', () => {
 
 it('spread and positions are written out', () => {
   expect(describeKeySpread(picture)).toBe(
-    'Spread 0.000, expected 0.500; the fullest node has 1.00 × the mean.',
+    'Spread 0.000, expected 0.500; the most loaded node has 1.00 × the mean.',
   );
   expect(hex(255)).toBe('000000ff');
 });

@@ -34,7 +34,7 @@ export function describeModuloMovement({ last, ids }: RingPicture): string {
 /** Describes how evenly the keys are distributed. */
 export function describeKeySpread({ shares }: RingPicture): string {
   const { cv, expectedCv, maxByMean } = shares;
-  return `Spread ${cv.toFixed(3)}, expected ${expectedCv.toFixed(3)}; the fullest node has ${maxByMean.toFixed(2)} × the mean.`;
+  return `Spread ${cv.toFixed(3)}, expected ${expectedCv.toFixed(3)}; the most loaded node has ${maxByMean.toFixed(2)} × the mean.`;
 }
 
 const HASHES: Readonly<Record<string, string>> = { murmur3: 'Murmur3', fnv1a: 'FNV-1a', md5: 'MD5' };
@@ -66,7 +66,7 @@ export function nodeStyleAt(index: number): NodeStyle {
 }
 
 export function describeScheme({ points }: RingPicture): string {
-  return points ? 'A ring: each key belongs to the owner of its part' : 'No ring: a formula picks the owner';
+  return points ? 'A ring: each key belongs to the owner of its arc' : 'No ring: a formula picks the owner';
 }
 
 /** An example hash, small enough for mental arithmetic. */
@@ -109,7 +109,7 @@ export function pickHighlight(
   if (gone.length > 0) {
     const count = gone.reduce((sum, id) => sum + (shares.counts[ids.indexOf(id)] ?? 0), 0);
     const whose = gone.length === 1 ? gone.join() : counted(gone.length, 'node');
-    return { nodes: gone, tone: 'bad', count, lines: [ofAll, `are on ${whose},`, 'out of reach'] };
+    return { nodes: gone, tone: 'bad', count, lines: [ofAll, `are on ${whose},`, 'unreachable'] };
   }
   if (shares.maxByMean > OVERLOAD_FACTOR) {
     const count = Math.max(...shares.counts);
@@ -124,6 +124,6 @@ export function pickHighlight(
     nodes,
     tone: 'bad',
     count: last.moved,
-    lines: ['keys moved to the', `parts of ${nodes.join()}`],
+    lines: ['keys moved to the', `arcs of ${nodes.join()}`],
   };
 }

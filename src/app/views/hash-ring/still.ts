@@ -106,9 +106,9 @@ function legendItems({ points, pointOwners, ids }: RingPicture): LegendEntry[] {
     (points?.length ?? 0) > MAX_NUMBERED_POINTS
       ? {
           sign: [polyline([0, -7, 0, 7], { stroke: 'ink' })],
-          says: 'a point of a node; it owns the part before it',
+          says: 'a virtual node; it owns the arc before it',
         }
-      : { sign: numberedDisc(ORIGIN, first), says: `the point of ${first}; it owns the part before it` };
+      : { sign: numberedDisc(ORIGIN, first), says: `the point of ${first}; it owns the arc before it` };
   return [point, { sign: [disc(ORIGIN, 3.5, { fill: 'acc' })], says: 'a key' }];
 }
 

@@ -211,6 +211,7 @@ function LogCard({
       </Header>
       <Logs
         label="Logs"
+        epochLabel={epochLabel}
         rows={rows}
         columns={columns}
         sizes={sizes}

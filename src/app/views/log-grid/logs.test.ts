@@ -81,9 +81,9 @@ it('the verdict names two committed entries at one place, and too few servers', 
   const told = (...logs: NodeLog[]) => logVerdict(logs, election, [1, 2])?.text;
   const first = log('s1', [1, 1], { commitIndex: 2 });
   expect(statesOf(first, log('s2', [1, 2], { commitIndex: 2 }))).toBe('settled rival');
-  expect(told(first, log('s2', [1, 2], { commitIndex: 2 }))).toContain('different entries at place 2');
+  expect(told(first, log('s2', [1, 2], { commitIndex: 2 }))).toContain('different entries at index 2');
   expect(told(first, log('s2', [1, 2], { commitIndex: 1 }))).toBeUndefined();
-  expect(told(first, log('s2', [1], { isUp: false }))).toContain('Only 1 of 2 runs');
+  expect(told(first, log('s2', [1], { isUp: false }))).toContain('Only 1 of 2 is up');
 });
 
 it('a letter names an entry of its sender by index and term, or by zxid', () => {

@@ -79,7 +79,7 @@ export const STATE_LABELS: Readonly<Record<EntryView['state'], string>> = {
   tentative: 'not known to be committed',
   due: 'still to come',
   gap: 'conflicts',
-  rival: 'committed, but another entry is too',
+  rival: 'committed, but so is another entry',
 };
 
 function toEntryView(

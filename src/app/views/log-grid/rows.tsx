@@ -32,6 +32,8 @@ export type LogSizes = Record<'pitch' | 'cellW' | 'cellH' | 'gap' | 'headW' | 't
 
 interface LogsProps {
   label: string;
+  /** The protocol's word for a term, such as ballot or epoch. */
+  epochLabel: string;
   rows: readonly LogRow[];
   columns: readonly Column[];
   sizes: LogSizes & { isLarge: boolean };
@@ -45,7 +47,7 @@ const SIZES = ['pitch', 'cellW', 'cellH', 'gap', 'headW', 'tailW'] as const;
 const MARK_COLUMNS = 2;
 
 /** Logs stacked with aligned indices. Hovering over an entry highlights its column. */
-export function Logs({ label, rows, columns, sizes, lit, onUnfold }: LogsProps) {
+export function Logs({ label, epochLabel, rows, columns, sizes, lit, onUnfold }: LogsProps) {
   const [hovered, setHovered] = useState<number | null>(null);
   const pointed = hovered ?? lit;
   const style = Object.fromEntries(SIZES.map((name) => [`--${name}`, `${sizes[name]}px`]));
@@ -94,6 +96,7 @@ export function Logs({ label, rows, columns, sizes, lit, onUnfold }: LogsProps) 
                     entry={entryAt(row, column.from)}
                     isMarked={row.mark?.at === column.from}
                     isLarge={sizes.isLarge}
+                    epochLabel={epochLabel}
                   />
                 )}
               </span>
@@ -116,7 +119,9 @@ function foldedCount({ from, to }: Column, last: number): number {
   return Math.max(0, Math.min(last, to) - from + 1);
 }
 
-function Cell({ entry, isMarked, isLarge }: { entry?: EntryView; isMarked: boolean; isLarge: boolean }) {
+type CellProps = { entry?: EntryView; isMarked: boolean; isLarge: boolean } & Pick<LogsProps, 'epochLabel'>;
+
+function Cell({ entry, isMarked, isLarge, epochLabel }: CellProps) {
   if (!entry) return null;
   const { state, term, text = '', says } = entry;
   return (
@@ -131,7 +136,7 @@ function Cell({ entry, isMarked, isLarge }: { entry?: EntryView; isMarked: boole
     >
       {isLarge && text === 'no-op' ? (
         <>
-          term {term}
+          {epochLabel} {term}
           <small>begins</small>
         </>
       ) : (

@@ -169,7 +169,7 @@ function gridMarks(
     const at = { x: xOf(i) + (pitch - CELL.gap) / 2, y: top + 7 };
     return isFold(column) ? [] : [text(String(column.from), at, type)];
   });
-  marks.push(text('place', { x: PAD, y: top + 7 }, { size: 12 }));
+  marks.push(text('index', { x: PAD, y: top + 7 }, { size: 12 }));
   const isInSide = ({ log }: (typeof rows)[number]): number => Number(side.includes(log.id));
   const sorted = rows.toSorted((a, b) => isInSide(b) - isInSide(a));
   let y = top + 15;

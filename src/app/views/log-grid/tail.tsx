@@ -24,12 +24,12 @@ export function RowStatus({ log, election, sizes, hasVotes, hasGaps }: RowStatus
   const down = useLab(({ summaries }) => downLabel(summaries[id]));
   const epochLabel = useClusterLabels(id).epoch;
   const voter = election?.voters.find((one) => one.id === id);
-  if (voter && isUp && !hasVotes && voter.instead?.says !== 'no member') {
+  if (voter && isUp && !hasVotes && voter.instead?.says !== 'not a member') {
     const leads = followers.length > 0;
     return (
       <p className={styles.words} data-stacked={sizes.lines > 1 || undefined}>
         <b data-tone={hasGaps ? 'bad' : leads ? 'strong' : 'quiet'}>
-          {hasGaps ? 'skips entries' : leads ? `leads ${epochLabel} ${epoch}` : `in ${epochLabel} ${epoch}`}
+          {hasGaps ? 'skips entries' : leads ? `leader in ${epochLabel} ${epoch}` : `in ${epochLabel} ${epoch}`}
         </b>
       </p>
     );

@@ -23,8 +23,8 @@ function describeViolation(logs: readonly NodeLog[], shown: readonly number[]): 
     const { index, epoch, short } = entry;
     const rival = findConflictingLog(log, entry, sorted);
     if (rival && leads(log) + leads(rival) === 2)
-      return `Two leaders committed different entries. Place ${index} has ${short} and ${entryOf(rival, index)?.short ?? ''}.`;
-    if (rival) return `${log.id} and ${rival.id} have committed different entries at place ${index}.`;
+      return `Two leaders committed different entries. Index ${index} has ${short} and ${entryOf(rival, index)?.short ?? ''}.`;
+    if (rival) return `${log.id} and ${rival.id} have committed different entries at index ${index}.`;
     const leaderEntry = entryOf(leader, index);
     if (leader && leaderEntry?.epoch === epoch && leaderEntry.short !== short)
       return `${log.id} did not check for gaps: it has ${short} where the leader ${leader.id} has ${leaderEntry.short}.`;
@@ -53,7 +53,7 @@ export function logVerdict(
   const running = logs.filter(({ isUp }) => isUp).length;
   const needs = election.counts.at(0)?.needs ?? 0;
   if (running < needs) {
-    const few = `Only ${running} of ${logs.length} ${running === 1 ? 'runs' : 'run'}`;
+    const few = `Only ${running} of ${logs.length} ${running === 1 ? 'is up' : 'are up'}`;
     return { text: `${few}, and ${needs} are needed. No new entry can be committed.`, tone: 'warn' };
   }
   const leader = leaderOf(logs);

@@ -65,7 +65,7 @@ export function splitTallies(
 /** Describes all of a server's vote responses in one sentence. */
 export function describeVoteResponses(id: string, answers: readonly VoteAnswer[]): string {
   const parts = answers.map(
-    ({ isYes, to, why }) => `${isYes ? 'votes for' : 'refuses'} ${to.join(', ')}${why && ` (${why})`}`,
+    ({ isYes, to, why }) => `${isYes ? 'votes for' : 'rejects'} ${to.join(', ')}${why && ` (${why})`}`,
   );
   return `${id} ${parts.join(', and ')}`;
 }

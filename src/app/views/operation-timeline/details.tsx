@@ -15,19 +15,19 @@ export function Details({ one }: { one: OperationView }) {
       <p>
         <strong>{describeCall(one)}</strong>: {describeOutcome(one)}
         {endedUs !== null && ` after ${formatSpan(endedUs - invokedUs)}`}.
-        {place !== null && ` Number ${place} in the order of its key.`}
-        {misfit ? ' It fits in no order.' : failing ? ' It belongs to the part that no order explains.' : ''}
+        {place !== null && ` Position ${place} in the order of its key.`}
+        {misfit ? ' It fits in no order.' : failing ? ' It belongs to the non-linearizable part.' : ''}
       </p>
       <div className={styles.ways}>
         <Button size="small" onClick={() => void controller.seek(invokedUs)}>
-          To its call, {formatMoment(invokedUs)}
+          To its invocation, {formatMoment(invokedUs)}
         </Button>
         {endedUs !== null && (
           <Button size="small" onClick={() => void controller.seek(endedUs)}>
-            To its end, {formatMoment(endedUs)}
+            To its completion, {formatMoment(endedUs)}
           </Button>
         )}
-        <WhyButton ask={{ about: 'request', request }} about={`Journey of request ${request}`} />
+        <WhyButton ask={{ about: 'request', request }} about={`Trace of request ${request}`} />
       </div>
     </div>
   );

@@ -23,11 +23,11 @@ export function TimelineLegend() {
         <span className={styles.sample} data-outcome="ok" data-kind="read">
           <i style={{ left: 10 }} />
         </span>
-        takes effect, in the order found
+        linearization point, in the order found
       </li>
       <li>
         <span className={styles.sample} data-outcome="ok" data-kind="read" data-failing />
-        smallest part without an order
+        smallest non-linearizable part
       </li>
     </KeyList>
   );

@@ -30,7 +30,7 @@ describe('an operation in words', () => {
 
   it('says all of it for those who do not see it', () => {
     expect(describeOperation(read)).toBe(
-      'c1/2 read 7 under key 3, 1.000 s to 1.200 s, answered, number 4 in the order of its key',
+      'c1/2 read 7 under key 3, 1.000 s to 1.200 s, succeeded, position 4 in the order of its key',
     );
     expect(describeOperation({ ...read, kind: 'delete', values: null })).toMatch(
       /^c1\/2 deleted key 3, 1\.000 s/,
@@ -43,7 +43,7 @@ describe('an operation in words', () => {
       failing: true,
     };
     expect(describeOperation(unknown)).toBe(
-      'c1/2 asked to write 7 under key 3, 1.000 s to 1.200 s, no answer: it may take effect now, later or never, belongs to the part that no order explains',
+      'c1/2 tried to write 7 under key 3, 1.000 s to 1.200 s, no response: it may take effect now, later or never, belongs to the non-linearizable part',
     );
   });
 });

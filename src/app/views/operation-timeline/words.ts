@@ -11,10 +11,10 @@ export function shortLabel({ kind, values, outcome }: OperationView): string {
 
 const COMPLETED_VERBS = { read: 'read', write: 'wrote', cas: 'compared and set', delete: 'deleted' };
 const ATTEMPTED_VERBS = {
-  read: 'asked to read',
-  write: 'asked to write',
-  cas: 'asked to compare and set',
-  delete: 'asked to delete',
+  read: 'tried to read',
+  write: 'tried to write',
+  cas: 'tried to compare and set',
+  delete: 'tried to delete',
 };
 
 /** An operation in words: `c1/2 read 12 under key 0`. */
@@ -27,10 +27,10 @@ export function describeCall({ client, kind, values, key, outcome }: OperationVi
 }
 
 const OUTCOME_LABELS: Readonly<Record<OperationView['outcome'], string>> = {
-  ok: 'answered',
+  ok: 'succeeded',
   failed: 'failed: no effect',
-  unknown: 'no answer: it may take effect now, later or never',
-  open: 'under way',
+  unknown: 'no response: it may take effect now, later or never',
+  open: 'in progress',
 };
 
 export function describeOutcome({ outcome }: OperationView): string {
@@ -44,8 +44,8 @@ export function describeOperation(one: OperationView): string {
   return [
     `${describeCall(one)}, ${formatMoment(invokedUs)}${until}`,
     describeOutcome(one),
-    ...(place === null ? [] : [`number ${place} in the order of its key`]),
-    ...(misfit ? ['does not fit'] : failing ? ['belongs to the part that no order explains'] : []),
+    ...(place === null ? [] : [`position ${place} in the order of its key`]),
+    ...(misfit ? ['does not fit'] : failing ? ['belongs to the non-linearizable part'] : []),
   ].join(', ');
 }
 

@@ -66,9 +66,9 @@ function QueryResult({ log }: { log: QueryLog }) {
       {answer.length > 0 && (
         <div className={styles.answer}>
           <h2 className={isWrong ? styles.error : undefined}>
-            {isWrong ? 'Wrong answer' : 'Answer'} for the user {viewer}
+            {isWrong ? 'Wrong response' : 'Response'} for the user {viewer}
           </h2>
-          <ol tabIndex={0} aria-label="Answer">
+          <ol tabIndex={0} aria-label="Response">
             {answer.map(({ depth, text, isWrong: isWrongLine }, line) => (
               <li key={line} style={{ paddingLeft: `${depth}ch` }}>
                 {isWrongLine ? <mark title="wrong">{text}</mark> : text}

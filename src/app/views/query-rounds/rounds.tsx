@@ -34,7 +34,7 @@ export function Rounds({ log }: { log: QueryLog }) {
         </li>
         {hasFailed && (
           <li>
-            <i className={styles.lost} /> no answer
+            <i className={styles.lost} /> no response
           </li>
         )}
       </KeyList>

@@ -25,7 +25,7 @@ export function ListForm({ places }: { places: number }) {
   const [over, setOver] = useState(false);
   const fits = (value: number): boolean => Number.isInteger(value) && value >= 1 && value <= MAX_CAPACITY;
   const problem =
-    fits(capacity ?? 1) && fits(ttlReads ?? 1) ? null : 'Places and TTL are whole numbers from 1.';
+    fits(capacity ?? 1) && fits(ttlReads ?? 1) ? null : 'Capacity and TTL are whole numbers from 1.';
   const listCapacity = capacity ?? (text === BELADY_ANOMALY ? ANOMALY_CAPACITY : null);
   const race = (title: string, from: KeySource): void => {
     const chosen = from === text ? listCapacity : capacity;
@@ -66,7 +66,7 @@ export function ListForm({ places }: { places: number }) {
       />
       <div className={styles.tools}>
         <NumberField
-          label="Places"
+          label="Capacity"
           value={listCapacity}
           otherwise="a tenth of the keys"
           onChange={setCapacity}
@@ -74,7 +74,7 @@ export function ListForm({ places }: { places: number }) {
         <NumberField
           label="TTL, in reads"
           value={ttlReads}
-          otherwise="two for each place"
+          otherwise="twice the capacity"
           onChange={setTtlReads}
         />
         <Button
@@ -85,7 +85,7 @@ export function ListForm({ places }: { places: number }) {
         >
           {done === null ? 'Race' : 'Stop'}
         </Button>
-        {done !== null && <progress className={styles.progress} value={done} aria-label="Race under way" />}
+        {done !== null && <progress className={styles.progress} value={done} aria-label="Race in progress" />}
       </div>
       <SourceButtons places={places} onFile={raceFile} />
     </form>

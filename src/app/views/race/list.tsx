@@ -22,7 +22,7 @@ export function KeyListRace({ places }: { places: number }) {
       {choosing && <ListForm places={places} />}
       {columned && <ColumnChoice list={columned} />}
       {!choosing && done !== null && (
-        <progress className={styles.progress} value={done} aria-label="Race under way" />
+        <progress className={styles.progress} value={done} aria-label="Race in progress" />
       )}
       {problems.length > 0 && (
         <ul className={styles.problems} role="alert">
@@ -57,7 +57,7 @@ function Result({ raced }: { raced: FinishedRace }) {
     <>
       <div className={styles.tools}>
         <p className={styles.says}>
-          {`On ${title}: ${formatNumber(reads)} reads of ${formatNumber(keys)} keys, ${formatNumber(capacity)} ${capacity === 1 ? 'place' : 'places'}.`}
+          {`On ${title}: ${formatNumber(reads)} reads of ${formatNumber(keys)} keys, ${formatNumber(capacity)} ${capacity === 1 ? 'slot' : 'slots'}.`}
         </p>
         <div className={styles.choice}>
           {canStep && (
@@ -95,7 +95,7 @@ function Result({ raced }: { raced: FinishedRace }) {
                 role: roleOf(id),
                 shares: curve,
               }))}
-              title="Share of hits along the list"
+              title="Hit ratio along the list"
               from="first read"
               to={`read ${formatNumber(reads)}`}
               lit={lit}

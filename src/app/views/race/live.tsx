@@ -30,10 +30,10 @@ export function RaceLegend() {
   return (
     <KeyList>
       <li>
-        <span className={styles.sample} data-state="hit" /> found
+        <span className={styles.sample} data-state="hit" /> hit
       </li>
       <li>
-        <span className={styles.sample} data-state="new" /> newcomer
+        <span className={styles.sample} data-state="new" /> new key
       </li>
       <li>
         <del className={styles.victim}>7</del> was evicted for it
@@ -75,7 +75,7 @@ function LiveLines({ live: { node, race }, lit, onPoint }: LiveLinesProps) {
   return (
     <HitRatioChart
       lines={linesOf(race.rows, data?.[0])}
-      title={`Share of ${race.words.good[1]} over time`}
+      title={`Fraction of ${race.words.good[1]} over time`}
       from={formatSince(fromUs)}
       to={formatSince(toUs)}
       lit={lit}

@@ -43,7 +43,7 @@ export function Stepper({ raced }: { raced: FinishedRace }) {
         />
         <IconButton
           size="small"
-          label="Read before"
+          label="Previous read"
           icon={<ChevronLeft size={16} />}
           onClick={() => {
             go(read - 1);

@@ -7,7 +7,7 @@ import styles from './recovery.module.css';
 const PHASES = [
   { title: 'Detection', help: 'health checks fail' },
   { title: 'Promotion', help: 'the witness picks a primary' },
-  { title: 'Users move', help: 'old addresses expire' },
+  { title: 'Users move', help: 'stale addresses expire' },
   { title: 'Servers start', help: 'until all of them run' },
 ];
 
@@ -21,7 +21,7 @@ function titleOf(loss: RegionLoss | null): string {
   if (loss.isBack) return `Last recovery: ${loss.region} is back`;
   if (loss.isOver) return `Recovered without ${loss.region}`;
   if (loss.stuck !== null) return `Recovery is stuck: ${loss.stuck}`;
-  return `Recovery: ${loss.region} ${loss.hasCrashed ? 'is lost' : 'fails its checks'}`;
+  return `Recovery: ${loss.region} ${loss.hasCrashed ? 'is lost' : 'fails its health checks'}`;
 }
 
 function phaseState(loss: RegionLoss | null, step: number): 'ahead' | 'now' | 'done' {
@@ -70,8 +70,8 @@ export function View() {
         </ol>
         <p>
           Users now: {regions.map(({ id, users }) => `${users} at ${id}`).join(', ')}.
-          {droppedWrites === null && (loss?.lostWrites ?? 0) > 0 && ' The lost writes were not yet copied.'}
-          {loss?.hasCrashed === false && ' The time counts from the first failed check.'}
+          {droppedWrites === null && (loss?.lostWrites ?? 0) > 0 && ' The lost writes were not yet replicated.'}
+          {loss?.hasCrashed === false && ' The time counts from the first failed health check.'}
         </p>
       </div>
     </Aside>

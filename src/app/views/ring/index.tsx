@@ -58,7 +58,7 @@ export function View() {
 function EmptyView() {
   return (
     <Empty label="Ring">
-      <p>No group of nodes of this lab has modes.</p>
+      <p>No group of nodes of this lab has states.</p>
       <p>This view shows the servers of a cluster that elects a leader.</p>
     </Empty>
   );

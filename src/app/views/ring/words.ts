@@ -12,7 +12,7 @@ import {
 export function faultLabel(summary: SummaryView | undefined): string {
   if (!summary || summary.life === 'down') return '';
   if (summary.paused) return 'paused';
-  if (summary.isolated) return 'cut off';
+  if (summary.isolated) return 'isolated';
   return summary.slow > 1 ? `slow ×${formatNumber(summary.slow)}` : '';
 }
 
@@ -31,7 +31,7 @@ export function describeClients(
   const signals = combineSignals(summaries);
   const waiting = hasLeader && !isStepping ? inFlightWhileStuck(signals) : open;
   if (waiting > 0)
-    return { says: `${formatNumber(waiting)} ${waiting === 1 ? 'waits' : 'wait'}`, tone: 'warn' };
+    return { says: `${formatNumber(waiting)} pending`, tone: 'warn' };
   if (!signals) return { says: '', tone: 'calm' };
   if (signals.errors > 0) return { says: errorRateLabel(signals), tone: 'bad' };
   return { says: hasLeader ? throughputLabel(signals) : 'no leader', tone: 'calm' };

@@ -59,7 +59,7 @@ function joinNames(names: readonly string[]): string {
 
 /** The result of an election in words. */
 export function describeElection({ epoch, word = 'term', candidates, winner, outcome }: Election): string {
-  const candidacy = `${joinNames(candidates)} stood`;
+  const candidacy = `${joinNames(candidates)} started an election`;
   const outcomeTexts = {
     won:
       candidates.length === 1 && candidates[0] === winner ? `${winner} won` : `${candidacy}, ${winner} won`,

@@ -82,8 +82,8 @@ export function View() {
 function NoStateMachines() {
   return (
     <Empty label="Role timeline">
-      <p>No node of this lab has modes.</p>
-      <p>Servers of a cluster that elects a leader have modes, and so do circuit breakers.</p>
+      <p>No node of this lab has states.</p>
+      <p>Servers of a cluster that elects a leader have states, and so do circuit breakers.</p>
     </Empty>
   );
 }

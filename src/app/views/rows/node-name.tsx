@@ -36,6 +36,6 @@ function faultOf({ summaries }: LabState, id: string): string {
   if (!summary) return '';
   if (summary.life === 'down') return downLabel(summary);
   if (summary.paused) return 'paused';
-  if (summary.isolated) return 'cut off';
+  if (summary.isolated) return 'isolated';
   return summary.slow > 1 ? 'slow' : '';
 }

@@ -16,8 +16,8 @@ const ICON_PATHS: Readonly<Record<CellState, string>> = {
 };
 
 const LABELS: Readonly<Partial<Record<CellState, string>>> = {
-  refused: 'refused',
-  unknown: 'no reply',
+  refused: 'rejected',
+  unknown: 'no response',
   undoing: 'undoing',
   undone: 'undone',
   stuck: 'failed',

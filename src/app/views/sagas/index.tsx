@@ -34,9 +34,9 @@ function NoSagas({ children }: { children: string }) {
 
 const FILTERS: readonly { id: Filter; title: string }[] = [
   { id: 'all', title: 'All orders' },
-  { id: 'open', title: 'Under way' },
-  { id: 'back', title: 'Undone' },
-  { id: 'person', title: 'Need a person' },
+  { id: 'open', title: 'In progress' },
+  { id: 'back', title: 'Compensated' },
+  { id: 'person', title: 'Manual intervention' },
 ];
 
 /** The noun that follows a step's verb in the column header, by service. */
@@ -87,7 +87,7 @@ function SagaTable({ sagas: { plan, rows } }: { sagas: Sagas }) {
         />
       ))}
       <p className={styles.foot}>
-        <span style={{ gridColumn: `${afterPivot} / -1` }}>from here on there is no way back</span>
+        <span style={{ gridColumn: `${afterPivot} / -1` }}>pivot: no compensation from here on</span>
       </p>
     </section>
   );
@@ -123,7 +123,7 @@ function Orders({
       <p className={styles.title}>
         <strong>{title}</strong>
         {isChoreographed
-          ? 'no orchestrator: each service tells the next'
+          ? 'choreography: each service triggers the next'
           : 'the orchestrator calls each step'}
         {stuck > 0 && <em>{stuck} stuck</em>}
         {hidden > 0 && (

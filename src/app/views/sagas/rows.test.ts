@@ -55,7 +55,7 @@ describe('orchestrated sagas', () => {
       ?.rows[0];
     expect(row).toMatchObject({ id: 3, choreographed: false, state: 'person' });
     if (!row) return;
-    expect(describeRow(row)).toBe('needs a person: undo open, undo hold');
+    expect(describeRow(row)).toBe('manual intervention: undo open, undo hold');
     expect([0, 1, 3, 4, 5].map((column) => seekTimeOf(row, column))).toEqual([0, 1, 3, -1, -1]);
   });
 });

@@ -217,30 +217,30 @@ export function filterRows(
 }
 
 const ROW_LABELS: Readonly<Record<RowState, string>> = {
-  running: 'under way',
-  compensating: 'being undone',
+  running: 'in progress',
+  compensating: 'compensating',
   done: 'done',
-  compensated: 'cancelled and undone',
-  person: 'needs a person',
+  compensated: 'compensated',
+  person: 'manual intervention',
 };
 
 /** The state of a saga in words. */
 export function describeRow({ state, left, still, beganAtUs, endedAtUs }: SagaRow): string {
-  if (still) return still.holds === '' ? 'stands still' : `stands still, ${still.holds}`;
+  if (still) return still.holds === '' ? 'stalled' : `stalled, ${still.holds}`;
   if (state === 'done') return `done in ${((endedAtUs - beganAtUs) / 1_000_000).toFixed(1)} s`;
   return left.length > 0 ? `${ROW_LABELS[state]}: ${left.join(', ')}` : ROW_LABELS[state];
 }
 
 const CELL_LABELS: Readonly<Record<CellState, string>> = {
   waiting: 'not started',
-  running: 'under way',
+  running: 'in progress',
   done: 'done',
-  refused: 'refused',
-  unknown: 'no answer: outcome unknown',
-  undoing: 'being undone',
-  undone: 'undone',
-  still: 'stands still',
-  stuck: 'needs a person',
+  refused: 'rejected',
+  unknown: 'no response: outcome unknown',
+  undoing: 'compensating',
+  undone: 'compensated',
+  still: 'stalled',
+  stuck: 'manual intervention',
 };
 
 export function describeCell(state: CellState): string {

@@ -12,7 +12,7 @@ export const OUTCOME_LABELS: Readonly<Record<Fate, { says: string; word?: string
   skipped: { says: 'skipped by rule', word: 'skipped', sign: '–' },
   replaced: { says: 'replaced by rule', word: 'replaced', sign: '›' },
   missed: { says: 'missed', word: 'missed', sign: '×' },
-  lost: { says: 'lost, and nobody knows', word: 'lost', sign: '?' },
+  lost: { says: 'lost silently', word: 'lost', sign: '?' },
   double: { says: 'ran twice', word: 'twice', sign: '2' },
 };
 

@@ -30,7 +30,7 @@ export function View() {
   if (stores.length === 0)
     return (
       <Empty label="Scoreboard">
-        <p>No client has been answered yet.</p>
+        <p>No client has had a response yet.</p>
       </Empty>
     );
   return (
@@ -44,8 +44,8 @@ export function View() {
 
 function partitionCaption(stores: readonly StoreScore[]): string {
   return stores.some((store) => store.split || wasPartitioned(store))
-    ? 'All splits so far'
-    : 'Split the network to fill this table';
+    ? 'All partitions so far'
+    : 'Partition the network to fill this table';
 }
 
 function Table({ stores }: { stores: readonly StoreScore[] }) {
@@ -73,39 +73,39 @@ function Table({ stores }: { stores: readonly StoreScore[] }) {
       <tbody>
         <Row
           title="Consistent"
-          help="no answer contradicts another"
+          help="no response contradicts another"
           stores={stores}
           says={consistencyCell}
           strong
         />
-        <Row title="Available" help="both sides get answers" stores={stores} says={availabilityCell} strong />
+        <Row title="Available" help="both sides get responses" stores={stores} says={availabilityCell} strong />
         {sides.map((side) => (
           <Row
             key={side}
-            title={`Answered in the ${side}`}
+            title={`Served in the ${side}`}
             stores={stores}
             says={(one) => successRateCell(one.sides.find((other) => other.side === side))}
           />
         ))}
         <Row
           title="Contradictions"
-          help="old values; rare without a split"
+          help="stale values; rare without a partition"
           stores={stores}
           says={({ anomalies }) => countCell(anomalies)}
         />
         {flagsStaleReads && (
           <Row
-            title="Marked as possibly old"
-            help="and how many really were old"
+            title="Marked as possibly stale"
+            help="and how many really were stale"
             stores={stores}
-            says={({ marked, markedOld }) => countCell(marked, `${markedOld} old`)}
+            says={({ marked, markedOld }) => countCell(marked, `${markedOld} stale`)}
           />
         )}
         <Row
           title="Conflicts"
-          help="found after a split; rare without one"
+          help="found after a partition; rare without one"
           stores={stores}
-          says={({ conflicts, settled }) => countCell(conflicts, `${settled} settled`)}
+          says={({ conflicts, settled }) => countCell(conflicts, `${settled} resolved`)}
         />
       </tbody>
     </table>

@@ -122,8 +122,8 @@ export interface Phase {
 const PHASES = [
   { mode: 'copying', title: 'Copy' },
   { mode: 'catchingUp', title: 'Catch up' },
-  { mode: 'switching', title: 'Switch' },
-  { mode: 'telling', title: 'Tell' },
+  { mode: 'switching', title: 'Cut over' },
+  { mode: 'telling', title: 'Publish' },
 ] as const;
 
 /** The phases of a migration, with details about the current phase. */

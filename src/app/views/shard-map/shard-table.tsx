@@ -27,7 +27,7 @@ export function ShardTable({
           <th scope="col" className={styles.number}>
             rows
           </th>
-          <th scope="col">share of answers</th>
+          <th scope="col">share of responses</th>
         </tr>
       </thead>
       <tbody>
@@ -47,7 +47,7 @@ export function ShardTable({
             <td className={styles.part}>{part === '' ? 'nothing yet' : part}</td>
             <td className={styles.number}>{held === null ? '' : formatNumber(held)}</td>
             {out.includes(id) ? (
-              <td className={styles.load}>out of reach</td>
+              <td className={styles.load}>unreachable</td>
             ) : (
               <td className={styles.load}>
                 <span

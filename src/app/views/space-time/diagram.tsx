@@ -39,7 +39,7 @@ export function Diagram() {
       className={styles.diagram}
       role="application"
       tabIndex={0}
-      aria-label="Space-time diagram. Arrow keys move between events, Enter goes to one."
+      aria-label="Sequence diagram. Arrow keys move between events, Enter goes to one."
       onKeyDown={onKey}
       onFocus={({ currentTarget }) => {
         if (currentTarget.matches(':focus-visible'))

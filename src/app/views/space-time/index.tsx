@@ -12,7 +12,7 @@ export function View() {
   const [showsText, setShowsText] = useState(false);
   if (!opened) return <Loading />;
   return (
-    <section className={styles.view} aria-label="Space-time">
+    <section className={styles.view} aria-label="Sequence diagram">
       <Tools words={showsText} onWords={setShowsText} />
       <div className={styles.stage}>
         <Diagram />

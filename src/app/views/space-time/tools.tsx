@@ -18,7 +18,7 @@ export function Tools({ words, onWords }: { words: boolean; onWords: (words: boo
   const follows = useSpaceTime((stage) => stage.follows);
   const spanUs = useSpaceTime((stage) => (stage.height - HEADER_PX) * stage.usPerPx);
   return (
-    <div className={styles.tools} role="group" aria-label="Space-time tools">
+    <div className={styles.tools} role="group" aria-label="Sequence diagram tools">
       <IconButton
         label="Show more time"
         size="small"

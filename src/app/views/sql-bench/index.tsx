@@ -62,7 +62,7 @@ export function View() {
       text={text}
       onText={setText}
     >
-      <ResultPanel title="Pasted into the query">
+      <ResultPanel title="Concatenated into the query">
         <code>
           {QUERY_PREFIX}
           <mark>{shown}</mark>
@@ -70,7 +70,7 @@ export function View() {
         </code>
         {renderResult('pasted')}
       </ResultPanel>
-      <ResultPanel title="Bound as a value">
+      <ResultPanel title="Bound as a parameter">
         <code>
           {BOUND_QUERY} <i>with</i> {ATTACKER} <i>and</i> <mark>{shown}</mark>
         </code>
@@ -81,7 +81,7 @@ export function View() {
 }
 
 function Rows({ result }: { result: Result }) {
-  if ('error' in result) return <p className={styles.bad}>SQLite refuses the query: {result.error}</p>;
+  if ('error' in result) return <p className={styles.bad}>SQLite rejects the query: {result.error}</p>;
   const { rows, isTruncated: isCut } = result;
   if (rows.length === 0) return <p>SQLite finds no row.</p>;
   const isForeign = (row: readonly string[]): boolean => row[1] !== ATTACKER;

@@ -20,12 +20,12 @@ export function ChartInWords({
   const edges = chart.edges.filter(({ from }) => from === mode);
   return (
     <>
-      <ul className="visually-hidden" aria-label="Modes">
+      <ul className="visually-hidden" aria-label="States">
         {chart.modes.map(({ id, title, help }) => (
           <li key={id} aria-current={id === mode || undefined}>
             {title}
-            {id === mode ? ', the current mode' : ''}
-            {id === chart.initial ? ', where it starts' : ''}: {help}
+            {id === mode ? ', the current state' : ''}
+            {id === chart.initial ? ', the initial state' : ''}: {help}
           </li>
         ))}
       </ul>

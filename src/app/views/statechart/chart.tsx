@@ -172,6 +172,7 @@ function Row({ row, x, y, lit }: { row: LabelRow; x: number; y: number; lit: Edg
   const tone = taken ? styles.taken : refused ? styles.refused : undefined;
   return (
     <g className={classes(caption && styles.caption, tone)}>
+      {refused && <title>The guard is false, so this transition was not taken.</title>}
       <text x={x + indentPx} y={y + 11.5} fontSize={LABEL_PX}>
         {marked ? textBesideMark(text) : text}
       </text>

@@ -34,11 +34,11 @@ export const TransitionHistory = memo(function TransitionHistory({
   const later = newest ? changes.length - 1 - newest.place : 0;
   const earlier = changes.length - rows.length - later;
   return (
-    <section className={styles.history} aria-label="Changes of mode">
-      <h3>Changes of mode</h3>
+    <section className={styles.history} aria-label="Transitions">
+      <h3>Transitions</h3>
       {changes.length === 0 && (
         <p className={styles.note}>
-          {moved ? 'Only routine changes, which are not stored.' : 'None so far.'}
+          {moved ? 'Only routine transitions, which are not stored.' : 'None so far.'}
         </p>
       )}
       {later > 0 && <p className={styles.note}>{later} later</p>}

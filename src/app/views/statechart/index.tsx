@@ -38,7 +38,7 @@ export function View() {
   if (!opened || !all) return <Loading />;
   if (!shown) return <NoStateMachines />;
   return (
-    <section className={styles.view} aria-label="Statechart">
+    <section className={styles.view} aria-label="State machine">
       <MachineSelect all={all} shown={shown} onChoose={setChoice} />
       <MachineBody found={shown} all={all} name={machineNameOf(shown, all)} />
     </section>
@@ -51,9 +51,9 @@ function refOf({ node, machine }: MachineOfNode): MachineRef {
 
 function NoStateMachines() {
   return (
-    <Empty label="Statechart">
-      <p>No node of this lab has modes to draw.</p>
-      <p>A circuit breaker has them, and so does the health of servers behind a balancer.</p>
+    <Empty label="State machine">
+      <p>No node of this lab has a state machine.</p>
+      <p>A circuit breaker has one, and so does the health of servers behind a balancer.</p>
     </Empty>
   );
 }

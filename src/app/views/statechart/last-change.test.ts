@@ -41,7 +41,7 @@ describe('the last change of a machine', () => {
     expect(taken).toMatchObject({ from: 'closed', event: 'callEnds', guard: 'tooManyFailures', to: 'open' });
     expect([...keys]).toEqual(['closed callEnds tooFewCalls closed']);
     expect(describeChange(breakerChart, opened)).toBe('closed → open at 8.412 s: too many calls fail');
-    expect(describeRejections(breakerChart, opened)).toEqual(['not: too few calls to judge']);
+    expect(describeRejections(breakerChart, opened)).toEqual(['guard is false: too few calls to judge']);
   });
 
   it('keeps the last change of state lit while guards refuse', () => {
@@ -63,8 +63,8 @@ describe('the last change of a machine', () => {
   it('names events and guards where a machine has no words', () => {
     const bare = { ...breakerChart, edges: breakerChart.edges.map((edge) => ({ ...edge, says: undefined })) };
     expect(describeChange(bare, opened)).toBe('closed → open at 8.412 s: callEnds, tooManyFailures');
-    expect(describeChange(bare, refused)).toBe('still closed at 8.412 s: callEnds, but no guard agreed');
-    expect(describeRejections(bare, opened)).toEqual(['callEnds: tooFewCalls refused']);
+    expect(describeChange(bare, refused)).toBe('still closed at 8.412 s: callEnds, but every guard is false');
+    expect(describeRejections(bare, opened)).toEqual(['callEnds: guard tooFewCalls is false']);
     expect(describeEdge(bare, bare.edges[1])).toBe('callEnds [tooManyFailures] to open');
   });
 

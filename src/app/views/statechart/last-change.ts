@@ -64,7 +64,7 @@ export function describeChange(chart: StateChart, last: StateChange | null): str
   if (!isTaken && chart.edges.some(({ says }) => says !== undefined))
     return `still ${stateLabel(chart, to)} at ${moment}`;
   const refused = !isTaken && last.refused.length > 0;
-  return `still ${stateLabel(chart, to)} at ${moment}: ${refused ? `${event}, but no guard agreed` : cause}`;
+  return `still ${stateLabel(chart, to)} at ${moment}: ${refused ? `${event}, but every guard is false` : cause}`;
 }
 
 /** A description of each guard that rejected the last event. */
@@ -73,8 +73,8 @@ export function describeRejections(chart: StateChart, last: StateChange | null):
   const texts = last.refused.flatMap((refused) => {
     const edge = takenEdge(chart, { ...last, ...refused });
     if (!edge) return [];
-    if (edge.says === undefined) return `${last.event}: ${refused.guard} refused`;
-    return edge.says === takenEdge(chart, last)?.says ? [] : `not: ${edge.says}`;
+    if (edge.says === undefined) return `${last.event}: guard ${refused.guard} is false`;
+    return edge.says === takenEdge(chart, last)?.says ? [] : `guard is false: ${edge.says}`;
   });
   return [...new Set(texts)];
 }

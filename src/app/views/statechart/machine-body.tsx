@@ -66,7 +66,7 @@ export function MachineBody({
             now={live && { mode: live.mode, since }}
             lit={highlightsOf(chart, changes[currentIndex]?.change ?? null, last)}
             flash={flash}
-            label={`Statechart of ${name}. ${describeCurrentState(chart, live)}`}
+            label={`State machine of ${name}. ${describeCurrentState(chart, live)}`}
           />
         </div>
       )}
@@ -119,8 +119,8 @@ function describeCurrentState(chart: StateChart, live: MachineView | null): stri
 
 /** Explains why the node is not running this machine now. */
 function explainAbsence({ id, summary }: NodeDetails): string {
-  if (summary.life === 'down') return `${id} is down. Its machine starts again after a restart.`;
-  return `${id} does not have this machine at the moment.`;
+  if (summary.life === 'down') return `${id} is down. Its state machine starts again after a restart.`;
+  return `${id} does not have this state machine at the moment.`;
 }
 
 /** How long the machine has been in its current state, as text. It updates whenever the playhead moves. */

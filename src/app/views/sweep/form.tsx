@@ -37,11 +37,11 @@ export function SweepForm() {
   const axes = read.flatMap((field): Axis[] => ('axis' in field ? [field.axis] : []));
   const settings = { axes, seeds, untilSec };
   const duplicateProblem =
-    one.target === second.target ? 'The two knobs are the same: choose another.' : null;
+    one.target === second.target ? 'The two settings are the same: choose another.' : null;
   const problem =
     axes.length < fields.length ? 'Some values are not valid.' : (duplicateProblem ?? sizeProblem(settings));
   const runs = axes.reduce((count, { values }) => count * values.length, seeds);
-  if (knobs.length === 0) return <p className={styles.note}>This lab has no knob to vary.</p>;
+  if (knobs.length === 0) return <p className={styles.note}>This lab has no setting to vary.</p>;
   return (
     <form
       className={styles.form}
@@ -64,7 +64,7 @@ export function SweepForm() {
         <CountInput label="Seeds" value={seeds} onChange={setSeeds} />
         <CountInput label="Seconds each" value={untilSec} onChange={setUntilSec} />
         <Button type="submit" look={running ? 'plain' : 'primary'} refusal={running ? null : problem}>
-          {running ? 'Stop' : `Make ${counted(runs, 'run')}`}
+          {running ? 'Stop' : `Start ${counted(runs, 'run')}`}
         </Button>
         <Progress />
       </div>
@@ -133,7 +133,7 @@ function KnobField({ label, field, knobs, onChange, optional = false, problem }:
             onChange({ target, values: valuesFor(target) });
           }}
         >
-          {optional && <option value="">no second knob</option>}
+          {optional && <option value="">no second setting</option>}
           {knobs.map(({ target, title }) => (
             <option key={target} value={target}>
               {title}

@@ -32,7 +32,7 @@ function Result({ sweep }: { sweep: Sweep }) {
   const [asTable, setAsTable] = useState(false);
   const charts = useLab((state) => state.lab?.charts);
   const selectedFigure = sweep.figures[figure] ?? sweep.figures[0];
-  if (!selectedFigure) return <p className={styles.note}>This lab has no figures to sweep.</p>;
+  if (!selectedFigure) return <p className={styles.note}>This lab has no metrics to sweep.</p>;
   const shown: SweepView = {
     sweep,
     points: pointsOf(sweep, figure),
@@ -43,7 +43,7 @@ function Result({ sweep }: { sweep: Sweep }) {
     <>
       <div className={styles.bar}>
         <label>
-          <span className={styles.label}>Figure</span>
+          <span className={styles.label}>Metric</span>
           <select
             className={styles.select}
             value={figure}

@@ -22,7 +22,7 @@ export function PointTable({ shown }: { shown: SweepView }) {
                 {knobTitle(state, target)}
               </th>
             ))}
-            {['Mean', '95 % interval', 'Nine of ten', 'Seeds', ''].map((head) => (
+            {['Mean', '95 % interval', '90 % of seeds', 'Seeds', ''].map((head) => (
               <th key={head} scope="col">
                 {head === '' ? <span className="visually-hidden">Open</span> : head}
               </th>

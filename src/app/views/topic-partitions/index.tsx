@@ -97,7 +97,7 @@ const LEGEND_ITEMS = [
   ['committed', 'read and committed'],
   ['early', 'committed, not read yet'],
   ['done', 'read, not committed yet'],
-  ['waiting', 'waits to be read'],
+  ['waiting', 'not read yet'],
 ] as const;
 const DETAILED_LEGEND_ITEMS = [
   ['fetched', 'fetched'],
@@ -116,7 +116,7 @@ function PartitionLegend({ isDetailed }: { isDetailed: boolean }) {
         </li>
       ))}
       <li>
-        <span aria-hidden="true">▲</span> the commit: a new reader begins here
+        <span aria-hidden="true">▲</span> committed offset: a new consumer starts here
       </li>
       {isDetailed && (
         <li>

@@ -78,7 +78,7 @@ export function Strip({
           </span>
         ))}
         {strip.isClosed === true && <span className={styles.close}>close</span>}
-        {isUnread && <span className={styles.unread}>nobody reads {name}</span>}
+        {isUnread && <span className={styles.unread}>no consumer {name}</span>}
         {marked && !isUnread && (
           <span
             className={marked.fate === 'again' ? styles.again : styles.unread}
@@ -185,7 +185,7 @@ function describePartition({
   readers,
   followers: copies,
 }: StripData): string {
-  const read = readers.map(({ id, position }) => `${id} reads at ${position}`).join(', ') || 'no reader';
+  const read = readers.map(({ id, position }) => `${id} reads at ${position}`).join(', ') || 'no consumer';
   const inSync = copies.filter((replica) => replica.inSync).map(({ id }) => id);
   const led = leader === '' ? 'no leader' : `led by ${leader}`;
   return `Partition ${partition}: ${led}, in sync ${inSync.join(', ') || 'no other'}; ends at ${end}, readable up to ${mark}, committed up to ${committed}; ${read}.`;

@@ -77,7 +77,7 @@ describe('strips', () => {
   it('say how the group stands', () => {
     const strips = stripsOf(told);
     expect(describeGroup(group, strips)).toBe(
-      'Generation 4: 2 consumers read 2 partitions. 17 records behind.',
+      'Generation 4: 2 consumers read 2 partitions. Consumer lag: 17 records.',
     );
     expect(describeGroup(null, strips)).toBe('The group has no coordinator.');
   });

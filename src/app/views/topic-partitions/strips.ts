@@ -222,7 +222,7 @@ export function describeZombies(strips: readonly Strip[]): string {
 /** `Generation 3: 3 consumers read 6 partitions. 12 records behind.` */
 export function describeGroup(group: GroupPicture | null, strips: readonly Strip[]): string {
   if (group === null) return 'The group has no coordinator.';
-  const behind = `${formatNumber(strips.reduce((sum, strip) => sum + lagOf(strip), 0))} records behind.`;
+  const behind = `Consumer lag: ${formatNumber(strips.reduce((sum, strip) => sum + lagOf(strip), 0))} records.`;
   if (group.joining) return `The group is rebalancing. ${behind}`;
   const members = new Set(group.owners.filter((owner) => owner !== '')).size;
   const who = members === 1 ? '1 consumer reads' : `${counted(members, 'consumer')} read`;

@@ -45,7 +45,7 @@ describe('the board', () => {
     expect(board?.locks[2]?.cells[0]?.[0]?.standing).toBe('blocked');
     expect(board?.transactions.map(({ id, cells }) => [id, ...cells.map(({ says }) => says)])).toEqual([
       [3, 'no decision', 'voted yes, waits'],
-      [5, 'asks for votes', 'waits for lock'],
+      [5, 'requests votes', 'waits for lock'],
     ]);
   });
 

@@ -70,10 +70,10 @@ const UNDECIDED: Cell = { standing: 'waits', says: 'no decision' };
 const DECISION_NOT_SENT: Cell = { standing: 'waits', says: 'decided, not sent' };
 
 const CELL_BY_STATE: Readonly<Partial<Record<OpenTransaction['mode'], Cell>>> = {
-  asking: { standing: 'calm', says: 'asks for votes' },
+  asking: { standing: 'calm', says: 'requests votes' },
   preCommitting: { standing: 'calm', says: 'all voted yes' },
-  finding: { standing: 'blocked', says: 'asks for outcome' },
-  working: { standing: 'calm', says: 'works' },
+  finding: { standing: 'blocked', says: 'queries outcome' },
+  working: { standing: 'calm', says: 'working' },
   preparing: { standing: 'calm', says: 'writes yes vote' },
   prepared: { standing: 'doubt', says: 'voted yes, waits' },
   ready: { standing: 'doubt', says: 'pre-committed' },

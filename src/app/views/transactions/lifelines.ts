@@ -24,8 +24,8 @@ const LABELS: Readonly<Record<Hop['says'], readonly [text: string, look: Arrow['
   abort: ['abort', 'repeat'],
   done: ['done', 'answers'],
   ask: ['what was decided?|decided?|ask', 'repeat'],
-  unsure: ['I do not know|no idea', 'wrong'],
-  lost: ['I do not know|no idea', 'wrong'],
+  unsure: ['I do not know|unknown', 'wrong'],
+  lost: ['I do not know|unknown', 'wrong'],
 };
 
 export function arrowOf({ from, to, says, fate }: Hop, hasPreCommit: boolean): Arrow {

@@ -10,11 +10,11 @@ export function View() {
   const pinned = useLab((state) => state.baseline !== null);
   if (pinned) return <Canvas side="pinned" caption={<RunCaption side="pinned" />} />;
   return (
-    <Empty label="Twin">
-      <p>Two runs side by side: the same seed and faults, but other knobs.</p>
+    <Empty label="Side by side">
+      <p>Two runs side by side: the same seed and faults, but different settings.</p>
       <p>
         <Button look="primary" onClick={() => void openTwin()}>
-          Pin this run as the twin
+          Pin this run as baseline
         </Button>
       </p>
     </Empty>

@@ -424,7 +424,7 @@ describe('differences', () => {
     });
     expect(evidenceOf({ ...spread, margin: 4 }, row)).toMatchObject({
       verdict: null,
-      evidence: 'may be chance',
+      evidence: 'may be noise',
     });
     expect(evidenceOf({ ...spread, mean: 0, margin: 0 }, row).evidence).toBe('the same in all seeds');
     expect(evidenceOf({ ...spread, count: 1 }, row).evidence).toBe('too few seeds');

@@ -38,7 +38,7 @@ function FirstViolation({ own }: { own: boolean }) {
   const title = titles?.find(({ id }) => id === first.id)?.title ?? first.id;
   return (
     <span className={styles.broken}>
-      {title}: broken at {formatSince(first.brokenAtUs)}
+      {title}: violated at {formatSince(first.brokenAtUs)}
     </span>
   );
 }

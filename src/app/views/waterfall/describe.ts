@@ -57,8 +57,8 @@ function queuedUs({ critical, spans }: Hop): number {
 export function describeJourney(journey: Journey): string {
   const { request, startedUs, endedUs, good } = journey;
   const name = `Request ${request}`;
-  if (endedUs === null) return `${name} is under way.`;
-  const took = `${name} ${good ? 'took' : 'ended without an answer after'} ${formatLatency(endedUs - startedUs)}.`;
+  if (endedUs === null) return `${name} is in progress.`;
+  const took = `${name} ${good ? 'took' : 'ended without a response after'} ${formatLatency(endedUs - startedUs)}.`;
   const slowest = slowestOf(journey);
   return [took, slowest && describeSlowestCall(slowest), describeAsyncWork(journey)]
     .filter(Boolean)
@@ -78,7 +78,7 @@ function describeAsyncWork({ startedUs, hops }: Journey): string | null {
 function describeSlowestCall(hop: Hop): string {
   const queued = queuedUs(hop);
   const inQueue = queued > 0 ? `, ${formatLatency(queued)} of that in its queue` : '';
-  const noResponse = hasSucceeded(hop.end) ? '' : ', without an answer';
+  const noResponse = hasSucceeded(hop.end) ? '' : ', without a response';
   return `It waited longest for ${hop.to}: ${formatLatency(criticalPathUs(hop))}${inQueue}${noResponse}.`;
 }
 
@@ -87,39 +87,39 @@ function hasSucceeded(end: HopEnd): boolean {
 }
 
 const OUTCOME_LABELS: Readonly<Record<HopEnd, string>> = {
-  completed: 'answered',
-  degraded: 'answered in part',
+  completed: 'succeeded',
+  degraded: 'degraded',
   failed: 'failed',
-  rejected: 'refused',
+  rejected: 'rejected',
   timedOut: 'timed out',
   cancelled: 'cancelled',
-  dropped: 'not served: too late',
+  dropped: 'dropped: too late',
   lost: 'lost in the network',
   unneeded: 'no longer needed',
-  open: 'under way',
+  open: 'in progress',
 };
 
 export function outcomeLabel(end: HopEnd): string {
   return OUTCOME_LABELS[end];
 }
 
-/** Labels a repeated attempt: `copy` if the previous attempt was still pending (a hedge), `again` for a retry. */
+/** Labels a repeated attempt: `hedge` if the previous attempt was still pending, else `retry`. */
 export function attemptLabel({ attempt, call, from, sentUs }: Hop, hops: readonly Hop[]): string {
   if (attempt === 1) return '';
   const before = hops.find((one) => one.from === from && one.call === call && one.attempt === attempt - 1);
   const isHedge = before !== undefined && (before.endedUs === null || before.endedUs > sentUs);
-  return isHedge ? 'copy' : 'again';
+  return isHedge ? 'hedge' : 'retry';
 }
 
 /** The complete description of a call in one sentence, with times since the start of the request. */
 export function describeHop(hop: Hop, { startedUs, hops }: Journey): string {
   const { from, to, sentUs, endedUs, end, spans } = hop;
-  const again = { copy: ' for a copy', again: ' again', '': '' }[attemptLabel(hop, hops)] ?? '';
+  const again = { hedge: ' as a hedge', retry: ' again', '': '' }[attemptLabel(hop, hops)] ?? '';
   const after = endedUs === null ? '' : ` after ${formatLatency(endedUs - sentUs)}`;
   const intervals = spans.map(({ name, fromUs, toUs }) => `${name} ${formatLatency(toUs - fromUs)}`);
   const criticalUs = criticalPathUs(hop);
   return [
-    `${from} asks ${to}${again} at ${formatLatency(sentUs - startedUs)}: ${outcomeLabel(end)}${after}`,
+    `${from} calls ${to}${again} at ${formatLatency(sentUs - startedUs)}: ${outcomeLabel(end)}${after}`,
     ...intervals,
     ...(criticalUs > 0 ? [`the request waited ${formatLatency(criticalUs)} for it`] : []),
   ].join(', ');

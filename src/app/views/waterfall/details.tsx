@@ -26,7 +26,7 @@ export function CallDetails({
   const moments = [
     ['Sent', sentUs],
     ['Arrives', arrivedUs],
-    ['Answered', answeredUs],
+    ['Response', answeredUs],
     ['Ends', endedUs],
   ] as const;
   return (
@@ -61,7 +61,7 @@ export function CallDetails({
         </Button>
         <WhyButton
           ask={{ about: 'request', request: journey.request }}
-          about={`Journey of request ${journey.request}`}
+          about={`Trace of request ${journey.request}`}
         />
       </div>
     </div>

@@ -9,7 +9,7 @@ import { drawnHops, describeHop } from './describe';
 export function CallList({ journey, onPin }: { journey: Journey; onPin: (request: number) => void }) {
   const { hops, left } = drawnHops(journey.hops, 200);
   return (
-    <ol className={styles.sentences} aria-label="The journey in words">
+    <ol className={styles.sentences} aria-label="The trace in words">
       {hops.map((hop) => (
         <li key={`${hop.from} ${hop.call} ${hop.attempt}`}>
           <button

@@ -155,7 +155,7 @@ function JourneyPanel({
   const [selectedKey, setSelectedKey] = useState<string | null>(null);
   const chosen = journey.hops.find((hop) => hopKeyOf(hop) === selectedKey) ?? null;
   return (
-    <div className={styles.body} role="region" tabIndex={0} aria-label="The journey of a request">
+    <div className={styles.body} role="region" tabIndex={0} aria-label="The trace of a request">
       <p className={styles.says}>{describeJourney(journey)}</p>
       {inWords ? (
         <CallList journey={journey} onPin={onPin} />

@@ -6,10 +6,10 @@ import styles from './waterfall.module.css';
 export function WaterfallLegend({ isOfTrace = false }: { isOfTrace?: boolean }) {
   const marks = [
     { mark: styles.way, text: 'in flight' },
-    { mark: styles.span, name: 'waiting', text: 'waits in a queue' },
-    { mark: styles.span, name: 'serving', text: 'is processed' },
+    { mark: styles.span, name: 'waiting', text: 'queued' },
+    { mark: styles.span, name: 'serving', text: 'processing' },
     isOfTrace && { mark: styles.inside, text: 'waits for a call' },
-    { mark: styles.critical, text: isOfTrace ? 'look here first' : 'the request waits for this' },
+    { mark: styles.critical, text: isOfTrace ? 'look here first' : 'critical path' },
   ].filter((one) => one !== false);
   return (
     <KeyList>

@@ -45,7 +45,7 @@ export function RecentRequests({
       >
         {requests.map((one) => {
           const { request, good } = one;
-          const says = `${noun} ${request}: ${good ? '' : 'no answer, '}${formatLatency(latencyOf(one))}`;
+          const says = `${noun} ${request}: ${good ? '' : 'no response, '}${formatLatency(latencyOf(one))}`;
           return (
             <button
               key={request}

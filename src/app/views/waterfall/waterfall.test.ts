@@ -58,23 +58,23 @@ describe('a journey in words', () => {
   it('names who was waited for longest, and whether in vain', () => {
     expect(slowestOf(journey)).toBe(late);
     expect(describeJourney(journey)).toBe(
-      'Request 7 took 400 ms. It waited longest for a1: 170 ms, without an answer.',
+      'Request 7 took 400 ms. It waited longest for a1: 170 ms, without a response.',
     );
     const answered = { ...journey, hops: [whole, copy] };
     expect(describeJourney(answered)).toBe(
       'Request 7 took 400 ms. It waited longest for a2: 110 ms, 40 ms of that in its queue.',
     );
-    expect(describeJourney({ ...journey, endedUs: null })).toBe('Request 7 is under way.');
+    expect(describeJourney({ ...journey, endedUs: null })).toBe('Request 7 is in progress.');
     expect(describeJourney({ ...journey, good: false, hops: [] })).toBe(
-      'Request 7 ended without an answer after 400 ms.',
+      'Request 7 ended without a response after 400 ms.',
     );
   });
 
   it('tells a copy from another try', () => {
-    expect(attemptLabel(copy, journey.hops)).toBe('copy');
-    expect(attemptLabel(copy, [{ ...late, endedUs: 200 * MS }, copy])).toBe('again');
+    expect(attemptLabel(copy, journey.hops)).toBe('hedge');
+    expect(attemptLabel(copy, [{ ...late, endedUs: 200 * MS }, copy])).toBe('retry');
     expect(describeHop(copy, journey)).toBe(
-      'root asks a2 for a copy at 230 ms: answered after 110 ms, waiting 40 ms, the request waited 110 ms for it',
+      'root calls a2 as a hedge at 230 ms: succeeded after 110 ms, waiting 40 ms, the request waited 110 ms for it',
     );
   });
 

@@ -103,6 +103,7 @@ function MessagePopover({
             <button
               type="button"
               aria-label="Close"
+              title="Close"
               onClick={() => {
                 select(null);
               }}

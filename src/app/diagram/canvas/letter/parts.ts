@@ -1,7 +1,7 @@
 /** Lazy-loaded components for single messages. */
 import { lazyComponent } from '../../../state/loading/lazy-component';
 
-export const OnWire = lazyComponent('The letter', async () => (await import('./on-wire')).OnWire, {
+export const OnWire = lazyComponent('The message', async () => (await import('./on-wire')).OnWire, {
   waiting: null,
 });
 

@@ -112,10 +112,10 @@ function draw({ rows, spanUs }: Attempts, { width, height }: Size, nowUs: number
 
 function describe({ rows }: Attempts): string[] {
   return [
-    'A sample of the last requests, with their tries.',
-    ...rows.map(({ request, bars, end = 'waits', why }) => {
-      const tries = `${bars.length} ${bars.length === 1 ? 'try' : 'tries'}`;
-      return `Request ${request}: ${tries}, ${end}${why === undefined ? '' : `, ${why}`}.`;
+    'A sample of the last requests, with their attempts.',
+    ...rows.map(({ request, bars, end = 'pending', why }) => {
+      const tries = `${bars.length} ${bars.length === 1 ? 'attempt' : 'attempts'}`;
+      return `Request ${request}: ${tries}, ${end === 'answered' ? 'succeeded' : end}${why === undefined ? '' : `, ${why}`}.`;
     }),
   ];
 }

@@ -61,8 +61,8 @@ function leaseWords({ lease }: Row, nowUs: number): string[] {
   if (!lease) return [];
   const span = formatSpan(Math.max(1, Math.round(Math.abs(lease.untilUs - nowUs) / 1e5)) * 1e5);
   return lease.untilUs > nowUs
-    ? [`its lease ends in ${span}`, `ends in ${span}`]
-    : [`its lease ended ${span} ago`, 'lease ended'];
+    ? [`its lease expires in ${span}`, `expires in ${span}`]
+    : [`its lease expired ${span} ago`, 'lease expired'];
 }
 
 function bandMarks(row: Row, { word }: Lanes, band: Band): Mark[] {
@@ -163,7 +163,7 @@ export function describeLanes({ rows, word, spanUs, defence }: Lanes): string[] 
     `The ${word}s of the last ${formatSpan(spanUs)}${defence ? `; ${defence.says[0] ?? ''}` : ''}.`,
     ...rows.map(({ name, signs, note }) => {
       const failed = signs.filter(({ hasFailed }) => hasFailed).length;
-      return `${name}: ${signs.length - failed} good, ${failed} failed; ${note.words[0] ?? ''}.`;
+      return `${name}: ${signs.length - failed} succeeded, ${failed} failed; ${note.words[0] ?? ''}.`;
     }),
   ];
 }

@@ -46,9 +46,9 @@ function headingOf({ fromUs, untilUs, hasFailed, notes }: Row, isTimed = true): 
   const end = hasFailed
     ? 'failed'
     : untilUs === undefined
-      ? 'still waits'
-      : `answered${isTimed ? ` in ${formatSpan(tookUs)}` : ''}`;
-  const short = hasFailed || untilUs === undefined ? end : 'answered';
+      ? 'pending'
+      : `succeeded${isTimed ? ` in ${formatSpan(tookUs)}` : ''}`;
+  const short = hasFailed || untilUs === undefined ? end : 'succeeded';
   return [
     ...notes.flatMap((note) => [`Request ${end}: ${note}`, `Request ${short}: ${note}`]),
     ...notes,
@@ -113,7 +113,7 @@ function hedgeMarks({ lanes, fromUs }: Row, { xOf, left, lane }: Scale, bottom: 
   const at = lanes.findIndex(({ bars }) => (bars.at(0)?.try ?? 1) > 1);
   if (at < 0) return [];
   const x = xOf((lanes[at]?.bars[0]?.fromUs ?? fromUs) - fromUs);
-  const words = ['late: ask a second server', 'late: ask again', 'late'];
+  const words = ['late: call a second server', 'late: send again', 'late'];
   const textStyle = { ink: 'warn', isBold: true, align: 'end' } as const;
   return [
     box({ x: x - 2, y: HEADING - 2, width: 2, height: bottom - HEADING + 4 }, 1, { fill: 'warn' }),
@@ -129,7 +129,7 @@ function responseMarks(row: Row, { xOf, lane }: Scale, limitX: number): Mark[] {
   const x = xOf(row.untilUs - row.fromUs);
   // Skip lanes with a labelled bar, since the label may extend past the bar's end.
   const free = row.lanes.flatMap(({ bars }, i) => (bars.some(({ says }) => says) ? [] : HEADING + i * lane));
-  const words = ['the answer reaches the user', 'answered'];
+  const words = ['the user gets the response', 'succeeded'];
   return free.flatMap((y, i) => [
     box({ x: x - 1, y, width: 2, height: lane }, 0, { fill: 'acc' }),
     ...(i === 0 ? fitText(words, { x: x + 8, y: y + lane / 2 }, limitX - x - 14, { ink: 'acc' }) : []),
@@ -168,9 +168,9 @@ function missingMarks(words: string, { width, height }: Size): Mark[] {
 /** Labels the time axis at the user's timeout, or else at the end of the scale. */
 function axisMarks({ limitUs, spanUs }: Parts, { xOf, left }: Scale, y: number): Mark[] {
   const span = formatSpan(limitUs ?? spanUs);
-  const words = limitUs === undefined ? [span] : [`the user gives up after ${span}`, span];
+  const words = limitUs === undefined ? [span] : [`the user times out after ${span}`, span];
   const x = xOf(limitUs ?? spanUs);
-  const first = limitUs !== undefined && x - left > 300 ? 'the user asks' : '0';
+  const first = limitUs !== undefined && x - left > 300 ? 'user request' : '0';
   return [text(first, { x: left, y }), ...fitText(words, { x, y }, x - left - 16, { align: 'end' })];
 }
 
@@ -258,7 +258,7 @@ export function drawParts(data: Parts, size: Size, nowUs: number): Mark[] {
 export function describeParts({ rows, missing, proxy, defence = proxy }: Parts): string[] {
   return [
     missing ??
-      `A sample of the last requests, with their parts${defence ? `; ${defence.says[0] ?? ''}` : ''}.`,
+      `A sample of the last requests, with their subrequests${defence ? `; ${defence.says[0] ?? ''}` : ''}.`,
     ...rows.map((row) => {
       const counts = row.lanes.flatMap(({ name, said }) =>
         said ? `${labelledValueText(said)} ${proxy ? 'by' : 'to'} ${name}` : [],

@@ -77,7 +77,7 @@ function rejectionMarks({ x, y, width, height }: Box): Mark[] {
   const textStyle = { size: 15, ink: 'bad', isBold: true, align: 'middle' } as const;
   return [
     ...turns,
-    ...paragraph('refused, try again', { x: x + width / 2, y: middle + 70 }, width, 2, textStyle),
+    ...paragraph('rejected, will retry', { x: x + width / 2, y: middle + 70 }, width, 2, textStyle),
   ];
 }
 
@@ -125,7 +125,7 @@ function doorMarks(
     isLow ? middle - 8 : middle - 38,
     inPerSec > 0 ? 'acc' : 'ink2',
   );
-  const most = mostPerSec === undefined || isLow ? '' : `has room for ${formatCount(mostPerSec)}/s`;
+  const most = mostPerSec === undefined || isLow ? '' : `capacity: ${formatCount(mostPerSec)}/s`;
   const limit = most ? paragraph(most, { x: left, y: middle + 24 }, room, 2, { size: 15 }) : [];
   return [...posts, ...arrow, ...(height >= 36 ? admittedMarks : []), ...limit];
 }
@@ -217,7 +217,7 @@ export const drawer: WidgetRenderer<Crowd> = {
     ...parts.map(({ count, says }) => `${formatCount(count)} ${says[0] ?? ''}.`),
     ...(door
       ? [
-          `In a second, ${formatCount(door.inPerSec)} are ${door.says}, and ${formatCount(door.refusedPerSec)} refused.`,
+          `In a second, ${formatCount(door.inPerSec)} are ${door.says}, and ${formatCount(door.refusedPerSec)} rejected.`,
         ]
       : []),
   ],

@@ -221,8 +221,8 @@ function describeRow({ name = 'it', side, spans, idle, note, vacancy }: Lease, n
         joined([
           token === undefined ? '' : `token ${token}`,
           says[0],
-          untilUs > nowUs ? ahead?.[0] : `${end ?? 'ended'} ${formatSince(nowUs - untilUs)} ago`,
-          stale && 'believed after its end',
+          untilUs > nowUs ? ahead?.[0] : `${end ?? 'expired'} ${formatSince(nowUs - untilUs)} ago`,
+          stale && 'assumed after expiry',
         ]),
       ),
   ];

@@ -8,13 +8,13 @@ import { drawRows } from './rows';
 const STATES: Readonly<Record<Entry['state'], string>> = {
   settled: '',
   fresh: 'new',
-  tentative: 'not yet certain',
-  due: 'not here yet',
-  late: 'came late',
-  harm: 'harmed',
+  tentative: 'tentative',
+  due: 'not arrived yet',
+  late: 'arrived late',
+  harm: 'affected',
   gap: 'missing',
-  good: 'went well',
-  waits: 'waits',
+  good: 'succeeded',
+  waits: 'pending',
 };
 /** Screen readers get this many of a log's newest entries. */
 const MAX_DESCRIBED_ENTRIES = 6;

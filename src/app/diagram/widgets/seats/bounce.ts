@@ -32,7 +32,7 @@ export function bounceMarks({ refused = 0, sender }: Wall, { x, y }: Point): Mar
       { x: x - 140, y: y - 28 },
       itemMarks({ text: 'call', ...sender, look: 'asks' }, 28, 104),
     ),
-    text(`${formatNumber(refused)} refused`, { x: x - 144, y: y + 20 }, type),
+    text(`${formatNumber(refused)} rejected`, { x: x - 144, y: y + 20 }, type),
     text('in the last second', { x: x - 144, y: y + 40 }, { align: 'middle' }),
   ];
 }

@@ -152,13 +152,13 @@ export const drawer: WidgetRenderer<Seats> = {
   widthNeeds: (data) => ({ least: hasQueue(data) ? 190 : 140, grows: 1 }),
   draw,
   describe: (data, nowUs) => [
-    `${formatNumber(data.taken)} of ${formatNumber(data.count)} ${data.word}s are busy. ` +
-      `In the queue: ${formatNumber(data.queue.length)}, of which ${formatNumber(data.queue.gone)} have no caller any more.`,
+    `${formatNumber(data.taken)} of ${formatNumber(data.count)} ${data.word}s are busy. In the queue: ` +
+`${formatNumber(data.queue.length)}, of which ${formatNumber(data.queue.gone)} have already timed out.`,
     ...(data.note?.words.slice(0, 1) ?? []),
     ...data.seats.flatMap((seat, i) => {
       if (!seat) return [];
       const verb = seat.waitsFor === undefined ? 'has worked' : `has waited for ${seat.waitsFor}`;
-      const whom = seat.look === 'gone' ? ', for a caller who has given up' : '';
+      const whom = seat.look === 'gone' ? ', for a caller that has timed out' : '';
       return `The ${data.word} ${i + 1} ${verb} for ${formatSince(nowUs - seat.sinceUs)}${whom}.`;
     }),
   ],

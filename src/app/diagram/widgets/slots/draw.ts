@@ -41,10 +41,10 @@ function draw(data: Slots, place: DrawContext<Slots>): Mark[] {
 function describe({ slots, more, caption, shelf, funnel, lists = [], envelopes = [] }: Slots): string[] {
   const sentences = [
     caption?.words[0],
-    funnel && `${formatNumber(Math.round(funnel.reach))} requests a second reach it`,
+    funnel && `${formatNumber(Math.round(funnel.reach))} req/s reach it`,
     ...envelopes.map(({ outside, inside }) => `${outside.title}, with ${inside.title}`),
     ...lists.map(({ title, note = '' }) => `${title} ${note}`.trim()),
-    shelf && `${formatNumber(slots.length)} of ${formatNumber(shelf.places)} places are taken`,
+    shelf && `${formatNumber(slots.length)} of ${formatNumber(shelf.places)} slots are used`,
     shelf?.out.length && `Evicted last: ${shelf.out.map(({ title }) => title).join(', ')}`,
     more > 0 && `It holds ${formatNumber(more)} more than these`,
   ].filter(Boolean);

@@ -27,8 +27,8 @@ export function loadMarks({ reach, limit = reach }: Funnel, width: number): Mark
     box(bar, 4, { fill: 'hover' }),
     ...(filled >= 1 ? [box({ ...bar, width: filled }, 4, { fill: isOver ? 'bad' : 'acc' })] : []),
     box({ x, y: 0, width: 2, height: 27 }, 1, { fill: 'ink' }),
-    ...fitText([`${rate} requests/s`, `${rate}/s`], { x: 2, y: 7 }, x - 8, type),
-    ...fitText([`it can serve ${most}/s`, `${most}/s`], { x: x + 8, y: 7 }, width - x - 8),
+    ...fitText([`${rate} req/s`, `${rate}/s`], { x: 2, y: 7 }, x - 8, type),
+    ...fitText([`capacity: ${most}/s`, `${most}/s`], { x: x + 8, y: 7 }, width - x - 8),
   ];
 }
 
@@ -65,7 +65,7 @@ export function funnelMarks(
   );
   const rate = formatNumber(Math.round(reach));
   const at = { x: numberRoom - 4, y: half };
-  const number = isQuiet ? [] : fitText([`${rate} requests/s`, `${rate}/s`], at, numberRoom, NUMBER);
+  const number = isQuiet ? [] : fitText([`${rate} req/s`, `${rate}/s`], at, numberRoom, NUMBER);
   const left = middle + widest + 10;
   return [shape, ...number, ...gridMarks(slots, 0, { x: left, y: 0, width: width - left, height }, Infinity)];
 }

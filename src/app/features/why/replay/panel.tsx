@@ -75,12 +75,12 @@ export function Panel({ replay }: { replay: Replay }) {
             {isFailed
               ? 'Another request that failed'
               : request.fate === 'answered'
-                ? 'One that was harmed'
-                : 'Another harmed request'}
+                ? 'One failed or slow request'
+                : 'Another affected request'}
           </Button>
         )}
         <Button look="ghost" onClick={() => void replayAnother(true)}>
-          <Check size={15} aria-hidden="true" /> One that was answered
+          <Check size={15} aria-hidden="true" /> One that succeeded
         </Button>
         <Button look="ghost" onClick={() => void showDetails()}>
           <List size={15} aria-hidden="true" /> Details

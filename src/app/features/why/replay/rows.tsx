@@ -73,7 +73,7 @@ export function Rows({ replay: { captions, request, tries, act } }: { replay: Re
       )}
       {act && action && (
         <div className={classes(styles.row, styles.act)}>
-          <b>{isOfReport ? 'the fault' : 'your act'}</b>
+          <b>{isOfReport ? 'the fault' : 'your action'}</b>
           {isBefore ? (
             <span className={styles.before}>
               {action}

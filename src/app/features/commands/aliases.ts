@@ -1,0 +1,40 @@
+/** Other names of commands, by command id: the usual terms of the field, and names from earlier releases. */
+const ALIASES: ReadonlyMap<string, readonly string[]> = new Map(
+  Object.entries({
+    'view statechart': ['state machine', 'statechart', 'xstate', 'fsm', 'transitions', 'guards'],
+    'view space-time': ['sequence diagram', 'space-time', 'spacetime', 'lamport diagram', 'message flow'],
+    'view waterfall': ['trace', 'tracing', 'spans'],
+    'view log-grid': ['replicated log'],
+    'view topology': ['architecture'],
+    overview: ['first picture', 'default layout'],
+    'show controls': ['settings', 'knobs', 'configuration', 'parameters', 'options'],
+    'show charts': ['latency', 'throughput', 'error rate', 'p99', 'metrics', 'graphs', 'response time'],
+    restart: ['reset'],
+    sides: ['partition', 'network partition', 'netsplit', 'split brain', 'split the network'],
+    spike: ['traffic spike', 'burst'],
+    heal: ['recover', 'clear faults'],
+    fit: ['show everything'],
+    help: ['keys', 'hotkeys'],
+    'next meaningful': ['next meaningful event'],
+    'previous meaningful': ['previous meaningful event'],
+    'skip to verdict': ['skip to the verdict'],
+    'next stop': ['next stop'],
+    'previous stop': ['previous stop'],
+    twin: ['side by side', 'twin'],
+    sweep: ['parameter sweep'],
+    'kept runs': ['kept runs', 'your kept runs'],
+    'export film': ['film', 'video'],
+    'export space-time svg': ['space-time as svg'],
+    'export space-time png': ['space-time as png'],
+  }),
+);
+
+/** A shorter query is the beginning of too many names. */
+const MIN_QUERY_LENGTH = 3;
+
+/** Whether the query is another name of the command, or the beginning of one. */
+export function matchesAlias(commandId: string, query: string): boolean {
+  const typed = query.toLowerCase();
+  if (typed.length < MIN_QUERY_LENGTH) return false;
+  return (ALIASES.get(commandId) ?? []).some((alias) => alias.startsWith(typed));
+}

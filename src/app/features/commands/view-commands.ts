@@ -1,0 +1,32 @@
+/** Commands that open the views of a lab. */
+import type { Command } from '../../state/actions/action';
+import { chooseViews, showBeside } from '../../state/open-views';
+import type { LabState } from '../../state/run/store';
+import { showCanvas } from '../../state/sheet';
+import { TOPOLOGY } from '../../state/view-choice';
+import { VIEWS, viewTitle } from '../../views/views';
+
+const GROUP = 'Views';
+/** Users search for these in any lab, so they are listed as disabled where the lab lacks them. */
+const COMMON_VIEWS = ['statechart', 'space-time'];
+
+export function viewCommands({ lab, labId }: LabState): Command[] {
+  const available = (lab?.views ?? []).filter((id) => VIEWS[id]);
+  const showOnly = (views: readonly string[]) => () => {
+    chooseViews(labId, views);
+    showCanvas();
+  };
+  return [
+    { id: 'overview', group: GROUP, title: 'Show Overview', run: showOnly([]) },
+    { id: `view ${TOPOLOGY}`, group: GROUP, title: 'Show Topology', run: showOnly([TOPOLOGY]) },
+    ...[...new Set([...available, ...COMMON_VIEWS])].map((id) => ({
+      id: `view ${id}`,
+      group: GROUP,
+      title: `Show ${viewTitle(id)}`,
+      refusal: available.includes(id) ? null : 'This lab does not have this view.',
+      run: () => {
+        showBeside(id);
+      },
+    })),
+  ];
+}
