@@ -4,7 +4,7 @@ export const card: LabCard = {
   title: 'Cache eviction',
   family: 'caching',
   summary:
-    'Compare eleven ways to choose the entry that a full cache removes, on the same reads, with the optimum.',
-  question: 'What should a full cache forget?',
+    'Compare eleven eviction policies on the same reads, and against the optimum.',
+  question: 'What should a full cache evict?',
   order: 1,
 };

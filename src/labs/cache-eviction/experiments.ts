@@ -28,7 +28,7 @@ export const experiments: readonly Experiment[] = [
     id: 'loop',
     title: 'One key too many',
     expect:
-      'Nine keys are read in a loop, and the cache holds eight. LRU, FIFO, CLOCK, SIEVE, ARC and LFU never have a hit. Sampled LRU has some, and random the most. With eight keys all policies except TTL find nearly all.',
+      'Nine keys are read in a loop, and the cache holds eight. LRU, FIFO, CLOCK, SIEVE, ARC and LFU never have a hit. Sampled LRU has some, and random the most. With eight keys all policies except TTL hit on nearly all reads.',
     // Each read comes after the database has answered the last one, so the cache does what its shadow does.
     knobs: {
       'readers.keyOrder': 'loop',
@@ -45,7 +45,7 @@ export const experiments: readonly Experiment[] = [
     id: 'shifting',
     title: 'Popular keys change',
     expect:
-      'Every fifteen seconds other keys are popular. LFU keeps the old ones and has fewer hits than even FIFO. W-TinyLFU forgets old counts in time and stays ahead of LRU.',
+      'Every fifteen seconds other keys are popular. LFU keeps the old ones and has fewer hits than even FIFO. W-TinyLFU ages out old counts in time and stays ahead of LRU.',
     knobs: { 'readers.keyOrder': 'shifting', 'readers.changeEvery': 375, 'readers.keySkew': 1.1 },
     pace: 4,
     untilSec: 60,
@@ -55,7 +55,7 @@ export const experiments: readonly Experiment[] = [
     id: 'uniform',
     title: 'All keys equally popular',
     expect:
-      'When all keys are equally popular, no policy is much better than random: the hit ratio is about the share of the keys that fit into the cache. Only the optimum has twice as many hits.',
+      'When all keys are equally popular, no policy is much better than random: the hit ratio is about the fraction of the keys that fit into the cache. Only the optimum has twice as many hits.',
     knobs: { 'readers.keySkew': 0 },
     pace: 4,
     untilSec: 60,
@@ -63,7 +63,7 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'database',
-    title: 'The load on the database',
+    title: 'Database load',
     expect: 'With W-TinyLFU the database gets at least a tenth fewer reads than with LRU.',
     knobs: { 'cache.policy': 'tinyLfu' },
     beside: { title: 'LRU', knobs: { 'cache.policy': 'lru' } },
@@ -74,8 +74,8 @@ export const experiments: readonly Experiment[] = [
   {
     id: 'more-room',
     title: 'More memory or a better policy',
-    expect: 'Two more places help LRU, but SIEVE has more hits without them.',
-    beside: { title: 'ten places', knobs: { 'cache.capacity': 10 } },
+    expect: 'Two more slots help LRU, but SIEVE has more hits without them.',
+    beside: { title: 'ten slots', knobs: { 'cache.capacity': 10 } },
     pace: 4,
     untilSec: 60,
     nodes: ['cache', 'shadows'],
@@ -84,7 +84,7 @@ export const experiments: readonly Experiment[] = [
     id: 'cold',
     title: 'The cache restarts empty',
     expect:
-      'While the cache is down, no read is answered. Two seconds after its restart the hit ratio is about the same as before.',
+      'While the cache is down, every read fails. Two seconds after its restart the hit ratio is about the same as before.',
     inputs: ['10s..12s crash cache'],
     untilSec: 24,
     nodes: ['cache', 'db'],
@@ -93,7 +93,7 @@ export const experiments: readonly Experiment[] = [
     id: 'evicts-late',
     title: 'Evict too late',
     expect:
-      'An LRU that removes an entry only after it has stored the new one holds one entry more than allowed.',
+      'An LRU that evicts an entry only after it has stored the new one holds one entry more than allowed.',
     knobs: { 'shadows.breaks': 'capacity' },
     beside: { title: 'evict in time', knobs: { 'shadows.breaks': 'nothing' } },
     untilSec: 10,
@@ -101,9 +101,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'serves-ghosts',
-    title: 'Keys without values',
+    title: 'Ghost entries as hits',
     expect:
-      'ARC also remembers keys of removed entries. When it takes such a key for an entry, it reports hits on values that are not stored.',
+      'ARC also keeps ghost entries: the keys of evicted entries. When it treats one as a real entry, it reports hits on values that are not stored.',
     knobs: { 'shadows.breaks': 'ghosts' },
     beside: { title: 'entries only', knobs: { 'shadows.breaks': 'nothing' } },
     untilSec: 10,

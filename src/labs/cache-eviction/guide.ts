@@ -2,7 +2,7 @@ import type { Guide } from '../../scenario/guide';
 
 export const guide: Guide = {
   id: 'tour',
-  title: 'Which key has to go?',
+  title: 'Which key gets evicted?',
   stops: [
     {
       atSec: 10,

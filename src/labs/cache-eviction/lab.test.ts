@@ -86,7 +86,7 @@ describe('the race of the run', BUSY, () => {
 describe('the story', BUSY, () => {
   it.each([
     ['capacity', 'cache-within-capacity', 'evicts too late'],
-    ['ghosts', 'hits-were-stored', 'takes remembered keys for entries'],
+    ['ghosts', 'hits-were-stored', 'serves ghost entries'],
     ['counting', 'optimum-unbeaten', 'counted twice'],
   ])('a mistake with %s breaks its invariant when the story says', (mistake, invariant, words) => {
     const [first] = broken(runFor(lab, 5, { knobs: { 'shadows.breaks': mistake } }));

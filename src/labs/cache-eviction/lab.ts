@@ -16,18 +16,18 @@ const charts: ChartSpec[] = [
   {
     id: 'policies',
     formerId: 'hit-ratio',
-    title: 'Hits by policy',
+    title: 'Hit ratio by policy',
     unit: '%',
-    help: 'Share of about the last hundred reads that found their key: policies that learn, LRU, and the optimum.',
+    help: 'Hit ratio over about the last hundred reads: adaptive policies, LRU, and the optimum.',
     top: 100,
     series: ratios({ LRU: 'lru', SIEVE: 'sieve', ARC: 'arc', 'W-TinyLFU': 'tinyLfu', optimum: 'optimum' }),
   },
   {
     id: 'cache-hits',
-    title: 'Hits of all pages',
+    title: 'Overall hit ratio',
     unit: '',
     top: 1,
-    help: 'Share of the reads that the real cache has answered itself. It stores a key only when the database has answered, and its shadows do so at once. So with fast reads their hits differ.',
+    help: 'Fraction of reads that the real cache served itself. It stores a key only after the database has responded, while the shadow caches do so at once. So at high read rates their hit ratios differ.',
     series: [{ label: 'hits', metric: 'cache.hits', stat: 'ratio', over: 'cache.lookups' }],
   },
   {
@@ -41,8 +41,8 @@ const charts: ChartSpec[] = [
 
 export const lab: Lab = {
   invitation: {
-    is: 'db has fifty keys. The cache has room for eight, and evicts the one that was unused longest.',
-    try: 'Crash db and see which reads are still answered.',
+    is: 'db has fifty keys. The cache has room for eight, and evicts the least recently used one.',
+    try: 'Crash db and see which reads still succeed.',
   },
   firstBreak: 'crash db',
   opening: {
@@ -110,14 +110,14 @@ export const lab: Lab = {
     { target: 'readers.firstKey', range: [0, 10_000], section: 'Reads' },
     { target: 'shadows.ttlMs', range: [10, 120_000], section: 'Shadow caches' },
     { target: 'shadows.breaks', section: 'Shadow caches' },
-    { target: 'db.serviceTimeMs', range: [1, 2000], section: 'Database', title: 'Read time' },
+    { target: 'db.serviceTimeMs', range: [1, 2000], section: 'Database', title: 'Read latency' },
     { target: 'db.workers', range: [1, 100], section: 'Database' },
   ],
   presets: [
     {
       id: 'large',
       title: 'A large cache',
-      help: 'Room for 200 of 2,000 keys, and 400 reads per second. There are too many places to draw, so the race shows lines.',
+      help: 'Room for 200 of 2,000 keys, and 400 reads per second. There are too many slots to draw, so the race shows lines.',
       knobs: {
         'cache.capacity': 200,
         'readers.keys': 2000,
@@ -153,8 +153,8 @@ export const lab: Lab = {
   outcomes: [
     {
       id: 'query-turned-away',
-      title: 'A query refused',
-      help: 'So many reads miss the cache that the queue of the database is full, and it refuses a query.',
+      title: 'A rejected query',
+      help: 'So many reads miss the cache that the database’s queue is full, and it rejects a query.',
       when: { metric: 'db.requests.rejected', above: 0 },
     },
   ],
@@ -168,7 +168,7 @@ export const lab: Lab = {
     { title: 'ARC', file: 'patterns/cache/arc.ts' },
     { title: 'W-TinyLFU', file: 'patterns/cache/tiny-lfu.ts' },
     { title: 'Optimum', file: 'patterns/cache/optimum.ts' },
-    { title: 'Optimum, looking back', file: 'patterns/cache/hindsight.ts' },
+    { title: 'Optimum, in hindsight', file: 'patterns/cache/hindsight.ts' },
     { title: 'Cache', file: 'patterns/cache/cache.ts' },
   ],
 };

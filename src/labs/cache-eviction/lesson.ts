@@ -11,7 +11,7 @@ export const lesson: FixLesson = {
     'links.latencyMs': 15,
   },
   invitation: {
-    is: 'Readers want six popular pages, and the cache has eight places.',
+    is: 'Readers want six popular pages, and the cache has eight slots.',
     try: 'Start scans, which read other pages only once.',
   },
   chart: { opposite: { says: 'hits', metric: 'cache.hits' } },
@@ -20,20 +20,20 @@ export const lesson: FixLesson = {
     inputs: ['0s set readers.keyOrder scans'],
     words: {
       trouble: 'scans begin',
-      during: 'Scans read keys that nobody will want again. Each of them takes a place in {cache}.',
+      during: 'Scans read keys that nobody will want again. Each of them takes a slot in {cache}.',
       outcome:
-        'The scans push the popular pages out of the {cache}. {#total reads} of evicted pages had to wait for the database.',
+        'The scans evict the popular pages from the {cache}. {#total reads} of evicted pages had to wait for the database.',
     },
   },
   impact: { says: 'popular pages missed', metric: 'cache.missedAgain', stat: 'count' },
   cure: {
-    button: 'Evict the least often used',
+    button: 'Switch to LFU eviction',
     setting: 'LFU',
     knobs: { 'cache.policy': 'lfu' },
     words: {
       before: 'with LRU',
       now: 'with LFU',
-      during: 'The same scans, but {cache} counts uses, and evicts the key with the fewest: LFU.',
+      during: 'The same scans, but {cache} counts uses, and evicts the least frequently used key: LFU.',
       outcome:
         'LFU counts uses, so scans only evict each other. Misses of popular pages: {#total.before with LRU}, {#total with LFU}.',
     },
@@ -47,7 +47,7 @@ export const lesson: FixLesson = {
       trouble: 'other pages become popular',
       during: 'Now six other pages are popular. The old ones still have their high counts.',
       outcome:
-        'The price: old favourites keep their places, and new ones evict each other. Misses: {#total.before with LRU}, {#total with LFU}.',
+        'Trade-off: old favourites keep their slots, and new ones evict each other. Misses: {#total.before with LRU}, {#total with LFU}.',
     },
   },
 };

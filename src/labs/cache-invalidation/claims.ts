@@ -32,14 +32,14 @@ export const claims: Claims = {
     const [reads, readsBeside] = [run, other].map(readRate);
     return {
       held: own < others / 3 && reads >= 2 * readsBeside,
-      says: `${shareInWords(own)} of the reads were stale, and ${shareInWords(others)} with ten seconds. The database answered ${reads.toFixed(1)} reads per second, and ${readsBeside.toFixed(1)}.`,
+      says: `${shareInWords(own)} of the reads were stale, and ${shareInWords(others)} with ten seconds. The database served ${reads.toFixed(1)} reads per second, and ${readsBeside.toFixed(1)}.`,
     };
   },
   sliding: (run, other) => {
     const [own, others] = [run, other].map(stalestSec);
     return {
       held: own > 10 && others < 10 && !run.held('no-copy-too-old') && other.held('no-copy-too-old'),
-      says: `The oldest answer had been outdated for ${own.toFixed(1)} s, and for ${others.toFixed(1)} s when the time to live counts from the load.`,
+      says: `The oldest response had been stale for ${own.toFixed(1)} s, and for ${others.toFixed(1)} s when the TTL counts from the load.`,
     };
   },
   'lost-news': (run, other) => {
@@ -60,14 +60,14 @@ export const claims: Claims = {
     const [own, others] = [run, other].map(readRate);
     return {
       held: own < 0.75 * others,
-      says: `The database answered ${own.toFixed(1)} reads per second, and ${others.toFixed(1)} when copies are deleted.`,
+      says: `The database served ${own.toFixed(1)} reads per second, and ${others.toFixed(1)} when entries are invalidated.`,
     };
   },
   tags: (run, other) => {
     const [own, others] = [run, other].map(readRate);
     return {
       held: own >= 1.25 * others,
-      says: `The database answered ${own.toFixed(1)} reads per second, and ${others.toFixed(1)} when only the changed key is deleted.`,
+      says: `The database served ${own.toFixed(1)} reads per second, and ${others.toFixed(1)} when only the changed key is invalidated.`,
     };
   },
   versions: (run, other) => {
@@ -75,7 +75,7 @@ export const claims: Claims = {
     const [took, tookBeside] = [run, other].map((view) => view.mean('responseTimeMs', 5, view.untilSec));
     return {
       held: own === 0 && others > 0 && took >= 1.5 * tookBeside,
-      says: `${shareInWords(own)} of the reads were stale, and ${shareInWords(others)} without versions. An answer took ${took.toFixed(0)} ms, and ${tookBeside.toFixed(0)}.`,
+      says: `${shareInWords(own)} of the reads were stale, and ${shareInWords(others)} without versions. Latency was ${took.toFixed(0)} ms, and ${tookBeside.toFixed(0)}.`,
     };
   },
   'late-fill': (run, other) => {

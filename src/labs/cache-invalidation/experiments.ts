@@ -9,7 +9,7 @@ const lost = ['5s..9s cut bus->app2', '9s set clients.writeRatio 0'];
 export const experiments: readonly Experiment[] = [
   {
     id: 'time-alone',
-    title: 'Expiry alone',
+    title: 'TTL alone',
     expect:
       'With a TTL of ten seconds and no messages at least a tenth of the reads are stale. With invalidation none is.',
     knobs: silent,
@@ -19,7 +19,7 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'shorter',
-    title: 'A shorter time to live',
+    title: 'A shorter TTL',
     expect:
       'With a TTL of one second less than a third as many reads are stale. But the database gets at least twice as many reads.',
     knobs: { ...silent, 'apps.ttlMs': 1000 },
@@ -29,9 +29,10 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'sliding',
-    title: 'Every hit extends the time to live',
+    title: 'Sliding expiry',
     expect:
-      'Popular values never expire, so some answers have been outdated for longer than the TTL. When the TTL counts from the load, that never happens.',
+      'Every hit extends the TTL. Popular values never expire, so some responses have been stale for longer ' +
+'than the TTL. When the TTL counts from the load, that never happens.',
     knobs: { ...silent, 'apps.ttlMode': 'sliding' },
     beside: { title: 'from the load', knobs: { 'apps.ttlMode': 'absolute' } },
     untilSec: 40,
@@ -39,9 +40,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'lost-news',
-    title: 'Messages are lost',
+    title: 'Invalidations are lost',
     expect:
-      'One instance misses the messages of four seconds. Without a TTL it serves its old values for ever. With a TTL they expire within ten seconds.',
+      'One instance misses four seconds of invalidations. Without a TTL it serves stale values for ever. With a TTL they expire within ten seconds.',
     knobs: { 'apps.ttlMs': 0 },
     inputs: lost,
     beside: { title: 'TTL 10 s', knobs: { 'apps.ttlMs': 10_000 } },
@@ -50,9 +51,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'late-news',
-    title: 'Messages are late',
+    title: 'Invalidations are late',
     expect:
-      'Messages take two seconds longer. Some reads are stale, but none for much longer than these two seconds.',
+      'Invalidations take two seconds longer. Some reads are stale, but none for much longer than these two seconds.',
     inputs: ['5s..35s latency bus->app1 2000ms', '5s..35s latency bus->app3 2000ms'],
     untilSec: 40,
     nodes: ['bus'],
@@ -61,7 +62,7 @@ export const experiments: readonly Experiment[] = [
     id: 'update',
     title: 'Send the new value',
     expect:
-      'Copies are replaced instead of deleted, so the database gets less than three quarters as many reads.',
+      'Entries are updated instead of invalidated, so the database gets less than three quarters as many reads.',
     knobs: { 'apps.onNews': 'update' },
     beside: { title: 'invalidation', knobs: { 'apps.onNews': 'invalidate' } },
     untilSec: 40,
@@ -69,9 +70,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'tags',
-    title: 'Delete copies by tag',
+    title: 'Invalidate by tag',
     expect:
-      'One write deletes all copies with the same tag, a tenth of the keys. The database gets at least a quarter more reads.',
+      'One write invalidates all entries with the same tag, a tenth of the keys. The database gets at least a quarter more reads.',
     knobs: { 'apps.onNews': 'tag' },
     beside: { title: 'single keys', knobs: { 'apps.onNews': 'invalidate' } },
     untilSec: 40,
@@ -81,17 +82,17 @@ export const experiments: readonly Experiment[] = [
     id: 'versions',
     title: 'Versioned keys',
     expect:
-      'The instances ask for the current version of each key. No read is stale although there are no messages, but a read takes at least one and a half times as long.',
+      'The instances query the current version of each key. No read is stale although there are no invalidations, but a read takes at least one and a half times as long.',
     knobs: { ...silent, 'apps.versioned': true },
-    beside: { title: 'expiry alone', knobs: { 'apps.versioned': false } },
+    beside: { title: 'TTL alone', knobs: { 'apps.versioned': false } },
     untilSec: 40,
     nodes: ['app1', 'db'],
   },
   {
     id: 'late-fill',
-    title: 'An old value after the delete',
+    title: 'A stale fill after the invalidation',
     expect:
-      'A message overtakes an answer of the database. The old value arrives after the delete and stays in the cache. An instance that remembers the version of the message does not store it.',
+      'An invalidation overtakes a database response. The stale value arrives after the delete and stays in the cache. An instance that remembers the invalidation’s version does not store it.',
     knobs: { 'apps.forgetsNews': true, 'clients.writeRatio': 0.3 },
     inputs: ['2s latency db->app1 400ms'],
     beside: { title: 'remembers versions', knobs: { 'apps.forgetsNews': false } },

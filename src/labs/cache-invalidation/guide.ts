@@ -2,12 +2,12 @@ import type { Guide } from '../../scenario/guide';
 
 export const guide: Guide = {
   id: 'tour',
-  title: 'When a copy is out of date',
+  title: 'When a cache goes stale',
   stops: [
     {
       atSec: 10,
-      caption: 'Three servers keep copies of what is in db. bus tells them what has changed.',
-      text: 'They then delete their old copy. This is invalidation.',
+      caption: 'Three servers cache what is in db. bus tells them what has changed.',
+      text: 'They then delete their cached entry. This is invalidation.',
       pace: 0.05,
       task: { says: 'Crash bus.', does: 'crash bus' },
       shows: [
@@ -25,14 +25,14 @@ export const guide: Guide = {
         answers: [
           { text: 'Errors', when: [{ metric: 'errorsPerSec', stat: 'count', atLeast: 1 }] },
           {
-            text: 'Old values',
+            text: 'Stale values',
             when: [
               { metric: 'errorsPerSec', stat: 'count', atMost: 0 },
               { metric: 'staleReads', stat: 'count', atLeast: 1 },
             ],
           },
           {
-            text: 'Correct answers',
+            text: 'Correct values',
             when: [
               { metric: 'errorsPerSec', stat: 'count', atMost: 0 },
               { metric: 'staleReads', stat: 'count', atMost: 0 },
@@ -45,7 +45,7 @@ export const guide: Guide = {
     {
       atSec: 26,
       caption: 'No request failed, but 127 reads returned an old value.',
-      text: 'Such a read is called stale. A copy now stays until it expires after ten seconds: its time to live.',
+      text: 'Such a read is called stale. An entry now stays until its time to live (TTL) of ten seconds expires.',
       look: { chart: 'stale' },
       shows: [
         { metric: 'staleReads', stat: 'count', atMost: 127, atLeast: 127 },
@@ -56,8 +56,8 @@ export const guide: Guide = {
     {
       run: { knobs: { 'apps.ttlMs': 1000 }, inputs: ['10s crash bus'] },
       atSec: 10.4,
-      caption: 'The same crash, but copies now live for only one second.',
-      text: 'Hits are the reads that the servers answer from a copy.',
+      caption: 'The same crash, but the TTL is now only one second.',
+      text: 'Hits are the reads that the servers serve from their cache.',
       look: { nodes: ['app1', 'app2', 'app3'] },
       pace: 2,
       shows: [{ node: 'bus', up: false }],
@@ -65,7 +65,7 @@ export const guide: Guide = {
     {
       atSec: 26,
       caption: 'Only 13 reads were stale. But now most reads go to db.',
-      text: 'Use messages to keep copies fresh, and a time to live for the day when messages get lost.',
+      text: 'Use invalidation to keep caches fresh, and a TTL for the day when messages get lost.',
       look: { nodes: ['db'], chart: 'database-load' },
       shows: [
         { metric: 'staleReads', stat: 'count', atMost: 13, atLeast: 13 },

@@ -23,8 +23,8 @@ describe('figures of the story', BUSY, () => {
   it.each([
     ['expiry, 10 s', sharedRun(lab, experiment('shorter'), true)],
     ['[expiry, 1 s](#experiment:shorter)', sharedRun(lab, experiment('shorter'))],
-    ['copies deleted', sharedRun(lab, experiment('update'), true)],
-    ['[new value sent along](#experiment:update)', sharedRun(lab, experiment('update'))],
+    ['invalidation', sharedRun(lab, experiment('update'), true)],
+    ['[write-update](#experiment:update)', sharedRun(lab, experiment('update'))],
   ])('%s', (row, session) => {
     const run = runViewOf(session);
     const stale = (100 * run.count('staleReads')) / run.count('reads');
@@ -33,7 +33,7 @@ describe('figures of the story', BUSY, () => {
   });
 
   it.each([
-    ['sliding', 'no-copy-too-old', '*No copy outlives its time to live*'],
+    ['sliding', 'no-copy-too-old', '*No entry outlives its TTL*'],
     ['late-fill', 'no-stale-read', '*No stale read*'],
   ])('%s breaks its invariant when the story says', (id, invariantId, title) => {
     const { sim } = sharedRun(lab, experiment(id));

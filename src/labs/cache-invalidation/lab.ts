@@ -6,7 +6,7 @@ const apps = [1, 2, 3];
 
 export const lab: Lab = {
   invitation: {
-    is: 'Three servers keep copies of what is in db, and bus tells them what has changed.',
+    is: 'Three servers cache what is in db, and bus tells them what has changed.',
     try: 'Crash bus and see how many reads are stale: out of date.',
   },
   firstBreak: 'crash bus',
@@ -96,7 +96,7 @@ export const lab: Lab = {
     { target: 'clients.keys', range: [1, 2000], section: 'Traffic' },
     { target: 'clients.keySkew', section: 'Traffic' },
     { target: 'lb.strategy', section: 'Traffic' },
-    { target: 'db.serviceTimeMs', range: [1, 2000], section: 'Database', title: 'Read time' },
+    { target: 'db.serviceTimeMs', range: [1, 2000], section: 'Database', title: 'Read latency' },
     { target: 'db.writeTimeMs', range: [1, 2000], section: 'Database' },
   ],
   charts: [
@@ -104,26 +104,26 @@ export const lab: Lab = {
       id: 'stale',
       title: 'Stale reads',
       unit: '',
-      help: 'Share of the reads that returned an older value than had been acknowledged when they began.',
+      help: 'Fraction of reads that returned a value older than the last write acknowledged before they began.',
       series: [{ label: 'stale', metric: 'staleReads', stat: 'ratio', over: 'reads', colour: 'bad' }],
     },
     {
       id: 'stale-for',
-      title: 'Age of stale answers',
+      title: 'Age of stale reads',
       unit: 'ms',
-      help: 'For stale reads, the time since a newer value was acknowledged; and the response time of reads.',
+      help: 'For stale reads, the time since a newer value was acknowledged; and read latency.',
       series: [
         { label: 'p50', metric: 'staleForMs', stat: 'p50', colour: 'warn' },
         { label: 'p99', metric: 'staleForMs', stat: 'p99', colour: 'bad' },
-        { label: 'read time', metric: 'responseTimeMs', stat: 'mean', colour: 'muted' },
+        { label: 'latency', metric: 'responseTimeMs', stat: 'mean', colour: 'muted' },
       ],
     },
     {
       id: 'hits-by-instance',
       formerId: 'hit-ratio',
-      title: 'Hits by instance',
+      title: 'Hit ratio by instance',
       unit: '',
-      help: 'Share of the reads that an instance answered from its own copy.',
+      help: 'Fraction of reads that an instance served from its local cache.',
       top: 1,
       series: [{ label: '', metric: 'hits', of: 'apps', stat: 'ratio', over: 'lookups' }],
     },
@@ -145,14 +145,14 @@ export const lab: Lab = {
     {
       id: 'stale-read',
       title: 'A stale read',
-      help: 'A read returns an older value than had been acknowledged when it began.',
+      help: 'A read returns a value older than the last write acknowledged before it began.',
       when: { metric: 'staleReads', above: 0 },
     },
   ],
   experiments,
   code: [
-    { title: 'Copies', file: 'patterns/cache-levels/level.ts' },
-    { title: 'News', file: 'nodes/caching/cache-level/news.ts' },
+    { title: 'Cache entries', file: 'patterns/cache-levels/level.ts' },
+    { title: 'Invalidations', file: 'nodes/caching/cache-level/news.ts' },
     { title: 'Topic', file: 'nodes/pub-sub/topic/index.ts' },
   ],
 };

@@ -17,10 +17,10 @@ export const lesson: FixLesson = {
   },
   picture: facing('db'),
   invitation: {
-    is: 'Three servers keep their own copies of the prices in db.',
+    is: 'Three servers each keep a local cache of the prices in db.',
     try: 'Change some prices. Which price will a reader see?',
   },
-  broken: { 'no-stale-read': 'A reader got an old price' },
+  broken: { 'no-stale-read': 'A reader got a stale price' },
   break: {
     button: 'Change the prices',
     inputs: [WRITES],
@@ -28,37 +28,37 @@ export const lesson: FixLesson = {
       breaks: 'no-stale-read',
       trouble: 'prices change',
       atSec: 5,
-      during: 'A new price goes through one server to {db}. The other servers keep their old copies.',
+      during: 'A new price goes through one server to {db}. The other servers still cache the old one.',
       outcome:
-        'Each change passes only one server, so the others keep older prices. {#total reads} got a price that {db} no longer has.',
+        'Each change passes only one server, so the others cache stale prices. {#total reads} got a price that {db} no longer has.',
     },
   },
   impact: { says: 'stale reads', metric: 'staleReads', stat: 'count' },
   cure: {
-    button: 'Tell every cache',
+    button: 'Invalidate the caches',
     setting: 'invalidation',
     knobs: { 'apps.onNews': 'invalidate' },
     words: {
       atSec: 5,
       picture: facing('bus'),
-      during: 'The same changes. Now {bus} tells the other servers to forget their copy.',
+      during: 'The same changes. Now {bus} tells the other servers to delete their entry.',
       outcome:
-        'The {bus} tells the other servers to forget a changed price. Stale reads: {#total.before without invalidation}, {#total with it}.',
+        'The {bus} tells the other servers to delete a changed price. Stale reads: {#total.before without invalidation}, {#total with it}.',
     },
   },
   price: {
-    button: 'Cut app2 off from the bus',
+    button: 'Cut app2’s link to the bus',
     inputs: [WRITES, '0s cut bus->app2', '0s cut app2->bus'],
     figure: { says: 'stale reads', metric: 'staleReads', stat: 'count' },
     isLimit: true,
     words: {
       breaks: 'no-stale-read',
-      trouble: 'prices change, and app2 is cut off',
+      trouble: 'prices change, and app2 loses the bus',
       atSec: 5,
       picture: facing('bus'),
       during: 'The prices change again, but no message passes between {app2} and {bus}.',
       outcome:
-        'The limit: a lost message leaves an old copy. {app2} is cut off from the {bus}, and {#total read|reads} got an old price.',
+        'The limit: a lost message leaves a stale entry. {app2} cannot reach the {bus}, and {#total read|reads} got a stale price.',
     },
   },
 };

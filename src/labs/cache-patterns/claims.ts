@@ -20,7 +20,7 @@ function cured(run: RunView, other: RunView, least = 10): { held: boolean; says:
   const [own, others] = [run, other].map((view) => view.count('staleReads'));
   return {
     held: own >= least && others === 0 && other.held('no-stale-read'),
-    says: `${own} of ${run.count('reads')} reads were stale, and ${others} in the run beside.`,
+    says: `${own} of ${run.count('reads')} reads were stale, and ${others} in the comparison run.`,
   };
 }
 
@@ -64,7 +64,7 @@ export const claims: Claims = {
     const [own, others] = [run, other].map((view) => view.count('db.writes'));
     return {
       held: own < others * 0.7,
-      says: `The database did ${own} writes instead of ${others}.`,
+      says: `The database processed ${own} writes instead of ${others}.`,
     };
   },
   'write-around': cured,
@@ -84,7 +84,7 @@ export const claims: Claims = {
     const refused = run.count('requests.failed');
     return {
       held: refused > 0 && !run.held(id) && other.held(id) && other.count('requests.failed') > 0,
-      says: `The database refused ${refused} writes, and clients read one of them from the cache.`,
+      says: `The database rejected ${refused} writes, and clients read one of them from the cache.`,
     };
   },
 };

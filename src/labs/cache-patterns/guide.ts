@@ -6,7 +6,7 @@ export const guide: Guide = {
   stops: [
     {
       atSec: 10,
-      caption: 'app reads only from the cache. The cache fetches from db what it lacks.',
+      caption: 'app reads only from the cache. On a miss, the cache loads from db.',
       text: 'This pattern is called read-through. Writes go straight to db.',
       look: { views: ['topology'] },
       task: { says: 'Crash the cache.', does: 'crash cache' },
@@ -18,7 +18,7 @@ export const guide: Guide = {
     {
       atSec: 16,
       caption: 'db is healthy, but 147 requests failed.',
-      text: 'With read-through, app has no way to read around the cache.',
+      text: 'With read-through, app has no way to bypass the cache for reads.',
       look: { views: ['topology'], nodes: ['clients'] },
       shows: [
         { metric: 'errorsPerSec', stat: 'count', atMost: 147, atLeast: 147 },
@@ -29,12 +29,12 @@ export const guide: Guide = {
       run: { knobs: { 'app.strategy': 'cacheAside' }, inputs: ['10s crash cache'] },
       atSec: 10.1,
       caption: 'The same crash, with another pattern: cache-aside.',
-      text: 'Here app asks the cache first. If that gives no value, app reads db itself.',
+      text: 'Here app queries the cache first. On a miss or an error, app reads db itself.',
       question: {
         asks: 'What do the clients notice?',
         answers: [
           {
-            text: 'Slower answers',
+            text: 'Higher latency',
             when: [
               { metric: 'errorsPerSec', stat: 'count', atMost: 0 },
               { metric: 'responseTimeMs', stat: 'mean', fromSec: 12, atLeast: 500 },
@@ -57,7 +57,7 @@ export const guide: Guide = {
     },
     {
       atSec: 16,
-      caption: 'Answers are slower, but none fails. db now carries every read.',
+      caption: 'Latency is higher, but no request fails. db now serves every read.',
       look: { views: ['topology'], nodes: ['app', 'db'] },
       shows: [
         { metric: 'errorsPerSec', stat: 'count', atMost: 0 },
@@ -68,7 +68,7 @@ export const guide: Guide = {
     {
       run: { knobs: { 'app.strategy': 'writeBehind', 'clients.writeRatio': 0.3 } },
       atSec: 9.9,
-      caption: 'A third pattern, write-behind: the cache acknowledges writes and saves them later.',
+      caption: 'A third pattern, write-behind: the cache acknowledges writes and flushes them later.',
       text: 'Writes are fast, because they do not wait for db. Until they are flushed to db, only the cache has them.',
       look: { nodes: ['cache'] },
       task: { says: 'Crash the cache again.', does: 'crash cache' },

@@ -14,6 +14,7 @@ export const words: LabWords = {
     'stale read',
     'lost write',
     'hit ratio',
+    'write coalescing',
   ],
   products: [
     'redis',

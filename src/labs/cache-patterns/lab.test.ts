@@ -218,8 +218,8 @@ describe('races, and their fixes', BUSY, () => {
   it('the story says when its invariants break', () => {
     const both = verdict(runOf('both-at-once'), 'cache-holds-what-database-held');
     const update = verdict(runOf('update-order'), 'no-stale-read');
-    expect(story).toContain(`breaks after ${both.brokenAtSec.toFixed(1)} s. [Update instead`);
-    expect(story).toContain(`*No stale read* breaks after ${update.brokenAtSec.toFixed(1)} s`);
+    expect(story).toContain(`is violated after ${both.brokenAtSec.toFixed(1)} s. [Update instead`);
+    expect(story).toContain(`*No stale read* is violated after ${update.brokenAtSec.toFixed(1)} s`);
   });
 
   it.each(SEEDS)('both at once: what the database refused is served, and not otherwise (seed %d)', (seed) => {

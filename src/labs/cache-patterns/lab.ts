@@ -16,8 +16,8 @@ const race: Pick<Experiment, 'knobs' | 'inputs' | 'untilSec'> = {
 
 export const lab: Lab = {
   invitation: {
-    is: 'app reads from the cache, and the cache fetches from db what it lacks.',
-    try: 'Crash the cache and see who still gets an answer.',
+    is: 'app reads from the cache. On a miss, the cache loads the value from db.',
+    try: 'Crash the cache and see which requests still succeed.',
   },
   opening: {
     cards: ['app', 'cache', 'db'],
@@ -105,7 +105,7 @@ export const lab: Lab = {
     { target: 'cache.flushBatch', range: [1, 1000], section: 'Write-behind' },
     { target: 'cache.coalesce', section: 'Write-behind' },
     { target: 'cache.refreshAtRatio', section: 'Refresh-ahead' },
-    { target: 'db.serviceTimeMs', range: [1, 2000], section: 'Database', title: 'Read time' },
+    { target: 'db.serviceTimeMs', range: [1, 2000], section: 'Database', title: 'Read latency' },
     { target: 'db.writeTimeMs', range: [1, 2000], section: 'Database' },
     { target: 'db.serviceShape', section: 'Database' },
     { target: 'db.workers', range: [1, 100], section: 'Database' },
@@ -116,7 +116,7 @@ export const lab: Lab = {
   presets: [
     {
       id: 'nine-in-ten',
-      title: 'Nine hits in ten',
+      title: '90 % hit ratio',
       help: 'The textbook calculation: links without delay, 1 ms in the cache, 20 ms in the database, and a cache for 900 of 1,000 keys. A read takes 3 ms on average.',
       knobs: {
         'links.latencyMs': 0,
@@ -135,9 +135,9 @@ export const lab: Lab = {
   charts: [
     {
       id: 'response-time',
-      title: 'Read and write time',
+      title: 'Read and write latency',
       unit: 'ms',
-      help: 'Time from a client’s request to the answer of the application.',
+      help: 'Time from a client’s request to the application’s response.',
       scale: 'log',
       series: [
         { label: 'read p50', metric: 'app.readTimeMs', stat: 'p50', colour: 'calm' },
@@ -160,7 +160,7 @@ export const lab: Lab = {
       id: 'stale-reads',
       title: 'Stale reads',
       unit: '',
-      help: 'Share of the reads that returned an older value than had been acknowledged when they began.',
+      help: 'Fraction of reads that returned a value older than the last write acknowledged before they began.',
       series: [{ label: 'stale', metric: 'staleReads', stat: 'ratio', over: 'reads', colour: 'bad' }],
     },
     {
@@ -178,7 +178,7 @@ export const lab: Lab = {
     {
       id: 'stale-read',
       title: 'A stale read',
-      help: 'A read returns an older value than had been acknowledged when it began.',
+      help: 'A read returns a value older than the last write acknowledged before it began.',
       when: { metric: 'staleReads', above: 0 },
     },
     {
@@ -189,8 +189,8 @@ export const lab: Lab = {
     },
     {
       id: 'query-turned-away',
-      title: 'A query refused',
-      help: 'The queue of the database is full, and it refuses a query.',
+      title: 'A rejected query',
+      help: 'The database’s queue is full, and it rejects a query.',
       when: { metric: 'db.requests.rejected', above: 0 },
     },
   ],
@@ -199,7 +199,7 @@ export const lab: Lab = {
       id: 'empty',
       title: 'Empty the cache',
       expect:
-        'In the first second the database gets over 50 % more reads. It can answer them, and its load falls again as the cache fills.',
+        'In the first second the database gets over 50 % more reads. It can serve them, and its load falls again as the cache fills.',
       inputs: ['10s do cache empty'],
       untilSec: 24,
       nodes: ['cache', 'db'],
@@ -208,7 +208,7 @@ export const lab: Lab = {
       id: 'cache-down',
       title: 'The cache is down',
       expect:
-        'With cache-aside the application reads from the database and answers all requests, but more slowly. With read-through it cannot, and requests fail until the cache is back.',
+        'With cache-aside the application reads from the database and serves all requests, but more slowly. With read-through it cannot, and requests fail until the cache is back.',
       knobs: { 'app.strategy': 'cacheAside' },
       inputs: ['6s..14s crash cache'],
       beside: { title: 'read-through', knobs: { 'app.strategy': 'readThrough' } },
@@ -219,7 +219,7 @@ export const lab: Lab = {
       id: 'lost-writes',
       title: 'Crash before the flush',
       expect:
-        'With write-behind a write takes half the time, but a crash just before a flush loses all writes that were not flushed. With write-through no write is lost.',
+        'With write-behind write latency halves, but a crash just before a flush loses all writes that were not flushed. With write-through no write is lost.',
       knobs: { 'app.strategy': 'writeBehind', 'clients.writeRatio': 0.3 },
       inputs: ['9.9s crash cache'],
       beside: { title: 'write-through', knobs: { 'app.strategy': 'writeThrough' } },
@@ -228,9 +228,9 @@ export const lab: Lab = {
     },
     {
       id: 'failed-flush',
-      title: 'The database refuses a flush',
+      title: 'The database rejects a flush',
       expect:
-        'A batch that fails waits and is sent again. When the database accepts writes again, it gets all of them.',
+        'A failed batch stays buffered and is retried. When the database accepts writes again, it gets all of them.',
       knobs: { 'app.strategy': 'writeBehind', 'clients.writeRatio': 0.3 },
       inputs: ['3s..9s set db.writeFailureRatio 1', '14s set clients.writeRatio 0'],
       untilSec: 20,
@@ -238,7 +238,7 @@ export const lab: Lab = {
     },
     {
       id: 'coalescing',
-      title: 'Many writes become one',
+      title: 'Write coalescing',
       expect:
         'Write-behind waits two seconds and writes only the last value of each key. The database gets at most seven tenths of the writes that it gets with write-through.',
       knobs: { 'app.strategy': 'writeBehind', 'clients.writeRatio': 0.3 },
@@ -250,7 +250,7 @@ export const lab: Lab = {
       id: 'write-around',
       title: 'Write around the cache',
       expect:
-        'Writes go straight to the database. The cache keeps its old copies, so reads are stale. With write-through none is.',
+        'Writes go straight to the database. The cache keeps its old entries, so reads are stale. With write-through none is.',
       knobs: { 'app.strategy': 'writeAround', 'clients.writeRatio': 0.2 },
       beside: { title: 'write-through', knobs: { 'app.strategy': 'writeThrough' } },
       untilSec: 30,
@@ -260,7 +260,7 @@ export const lab: Lab = {
       id: 'refresh-ahead',
       title: 'Refresh ahead',
       expect:
-        'There are few, popular keys with a time to live of two seconds. Almost no read has to wait for the database.',
+        'There are few, popular keys with a TTL of two seconds. Almost no read has to wait for the database.',
       knobs: {
         'app.strategy': 'refreshAhead',
         'clients.keys': 8,
@@ -276,7 +276,7 @@ export const lab: Lab = {
       id: 'race',
       title: 'A late fill after a delete',
       expect:
-        'A reader loads the old value, and stores it in the cache after a writer has deleted the key. All clients then read the old value. A lease prevents this.',
+        'A reader loads the old value, and stores it in the cache after a writer has deleted the key. All clients then read the stale value. A lease prevents this.',
       ...race,
       knobs: { ...race.knobs, 'app.fillRule': 'always' },
       beside: { title: 'with leases', knobs: { 'app.fillRule': 'lease' } },
@@ -286,7 +286,7 @@ export const lab: Lab = {
       id: 'versions-and-deletes',
       title: 'Versions do not help with deletes',
       expect:
-        'The cache compares versions and still stores the late old value, because the delete has also removed the version to compare with.',
+        'The cache compares versions and still stores the late, stale value, because the delete has also removed the version to compare with.',
       ...race,
       knobs: { ...race.knobs, 'app.fillRule': 'ifNewer' },
       beside: { title: 'with leases', knobs: { 'app.fillRule': 'lease' } },
@@ -306,7 +306,7 @@ export const lab: Lab = {
       id: 'both-at-once',
       title: 'Write to both at once',
       expect:
-        'The database refuses a write that is already in the cache, so clients read a value that was never stored. When the application writes to the database first, that does not happen.',
+        'The database rejects a write that is already in the cache, so clients read a value that was never stored. When the application writes to the database first, that does not happen.',
       knobs: {
         'app.strategy': 'writeThrough',
         'app.writesInParallel': true,
@@ -319,7 +319,7 @@ export const lab: Lab = {
   ],
   code: [
     { title: 'Strategies', file: 'patterns/caching-strategies/strategies.ts' },
-    { title: 'The cache’s side', file: 'patterns/caching-strategies/through.ts' },
+    { title: 'Inside the cache', file: 'patterns/caching-strategies/through.ts' },
     { title: 'Write buffer', file: 'patterns/caching-strategies/write-buffer.ts' },
     { title: 'Leases', file: 'patterns/cache/lease.ts' },
     { title: 'Cache', file: 'patterns/cache/cache.ts' },

@@ -11,12 +11,12 @@ export const lesson: FixLesson = {
   },
   picture: { opening: { ...lab.opening, unused: [['app', 'db']] } },
   invitation: {
-    is: 'The cache confirms each new price at once, and saves it to db later: write-behind.',
+    is: 'The cache acknowledges each new price at once, and flushes it to db later: write-behind.',
     try: 'Crash the cache in between.',
   },
   broken: {
-    'acknowledged-writes-survive': 'A confirmed write was lost',
-    'no-stale-read': 'A reader got an old price',
+    'acknowledged-writes-survive': 'An acknowledged write was lost',
+    'no-stale-read': 'A reader got a stale price',
   },
   break: {
     button: 'Crash the cache before it can flush',
@@ -27,21 +27,21 @@ export const lesson: FixLesson = {
       trouble: 'cache crashes',
       during: '{cache} has crashed with prices that {db} does not have.',
       outcome:
-        'The {cache} crashed before it saved its writes. {#total confirmed writes} are lost, and {db} still has the old prices.',
+        'The {cache} crashed before it could flush. {#total acknowledged writes} are lost, and {db} still has the old prices.',
       atSec: 1,
     },
   },
   impact: { says: 'lost writes', metric: 'cache.writesLost', stat: 'count' },
   cure: {
-    button: 'Write through',
+    button: 'Use write-through',
     setting: 'write-through',
     knobs: { 'app.strategy': 'writeThrough' },
     words: {
       before: 'with write-behind',
       now: 'with write-through',
-      during: 'The same crash, but a write is confirmed only when {db} has it.',
+      during: 'The same crash, but a write is acknowledged only when {db} has it.',
       outcome:
-        'Now a write is confirmed only when {db} has it. Writes lost: {#total.before with write-behind}, {#total with write-through}.',
+        'Writes are now acknowledged once {db} has them. Writes lost: {#total.before with write-behind}, {#total with write-through}.',
       atSec: 1,
     },
   },
@@ -49,12 +49,12 @@ export const lesson: FixLesson = {
     chart: { title: 'Mean write latency' },
     button: 'Slow the database',
     inputs: ['0s slow db 16'],
-    figure: { says: 'ms for a write', metric: 'app.writeTimeMs', stat: 'mean' },
+    figure: { says: 'ms per write', metric: 'app.writeTimeMs', stat: 'mean' },
     words: {
       trouble: 'db is slow',
       during: 'No crash this time, but {db} is slow. Every write waits for it.',
       outcome:
-        'The price: every write waits for the slow {db}. It takes {#figure.before ms with write-behind}, {#figure ms with write-through}.',
+        'Trade-off: every write waits for the slow {db}. It takes {#figure.before ms with write-behind}, {#figure ms with write-through}.',
     },
   },
 };

@@ -36,17 +36,17 @@ export const experiments: readonly Experiment[] = [
     id: 'single-flight',
     title: 'Single flight',
     expect:
-      'In each server one reader queries the database, and the others wait for its answer. Most needless loads disappear. Some remain, because there are three servers.',
+      'In each server one reader queries the database, and the others wait for its result. Most duplicate loads disappear. Some remain, because there are three servers.',
     knobs: { 'apps.loading': 'singleFlight' },
-    beside: { title: 'every reader loads', knobs: { 'apps.loading': 'everyone' } },
+    beside: { title: 'no protection', knobs: { 'apps.loading': 'everyone' } },
     untilSec: 26,
     nodes: ['app1'],
   },
   {
     id: 'stale',
-    title: 'Serve the old copy during the refresh',
+    title: 'Stale-while-revalidate',
     expect:
-      'With a grace period of 20 s no reader waits for the database once the cache is warm. p99 falls to the time of a cache hit.',
+      'With a grace period of 20 s no reader waits for the database once the cache is warm. p99 falls to the latency of a cache hit.',
     knobs: { 'cache.graceMs': 20_000 },
     beside: { title: 'without grace', knobs: { 'cache.graceMs': 0 } },
     untilSec: 26,
@@ -54,9 +54,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'early',
-    title: 'Refresh the key before it expires',
+    title: 'Probabilistic early refresh',
     expect:
-      'One of the many readers of the popular key renews it shortly before it expires, so it never expires. Less than half as many lookups have to wait.',
+      'One of the many readers of the popular key refreshes it shortly before it expires, so it never expires. Less than half as many lookups have to wait.',
     knobs: { 'cache.earlyRefresh': 1 },
     beside: { title: 'without early refresh', knobs: { 'cache.earlyRefresh': 0 } },
     untilSec: 26,
@@ -82,9 +82,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'cold-start',
-    title: 'Warm up before the traffic',
+    title: 'Warm the cache first',
     expect:
-      'Clients start after eight seconds, and p99 is under 400 ms from the first second. Without warming up this takes more than ten seconds.',
+      'Clients start after eight seconds, and p99 is under 400 ms from the first second. Without cache warming this takes more than ten seconds.',
     ...fromCold,
     knobs: { ...fromCold.knobs, 'apps.warmKeys': 100 },
     beside: { title: 'cold cache', knobs: { 'apps.warmKeys': 0 } },
@@ -95,10 +95,10 @@ export const experiments: readonly Experiment[] = [
     id: 'emptied',
     title: 'The cache is emptied',
     expect:
-      'The database gets more queries than it can answer. Its answers come too late to be cached, so the cache stays empty. With one load per key that is always kept, the system recovers within fifteen seconds.',
+      'The database gets more queries than it can serve. Its responses arrive too late to be cached, so the cache stays empty. With one load per key that is always cached, the system recovers within fifteen seconds.',
     ...emptied,
     beside: {
-      title: 'one load per key, always kept',
+      title: 'one load per key, always cached',
       knobs: { 'apps.loading': 'lock', 'apps.lockMs': 60_000, 'apps.databaseTimeoutMs': 30_000 },
     },
     untilSec: 45,
@@ -108,7 +108,7 @@ export const experiments: readonly Experiment[] = [
     id: 'short-queue',
     title: 'An emptied cache and a short queue',
     expect:
-      'When at most 16 queries may wait, the database answers in time to fill the cache, and the system recovers. With a queue of 100 it never does.',
+      'When at most 16 queries may queue, the database responds in time to fill the cache, and the system recovers. With a queue of 100 it never does.',
     ...emptied,
     knobs: { ...emptied.knobs, 'db.queueCapacity': 16 },
     beside: { title: 'a queue of 100', knobs: { 'db.queueCapacity': 100 } },
@@ -119,9 +119,9 @@ export const experiments: readonly Experiment[] = [
     id: 'missing',
     title: 'The hot page is deleted',
     expect:
-      'A cache that stores only existing keys sends every reader to the database, and most reads fail. A cache that remembers for two seconds that the key is missing answers all of them.',
+      'A cache that stores only existing keys sends every reader to the database, and most reads fail. With negative caching, which remembers the missing key for two seconds, all reads succeed.',
     knobs: { 'db.missingKeys': 1, 'cache.forgetsMissing': true },
-    beside: { title: 'missing key remembered', knobs: { 'cache.forgetsMissing': false } },
+    beside: { title: 'negative caching', knobs: { 'cache.forgetsMissing': false } },
     untilSec: 20,
     nodes: ['cache', 'db'],
   },
@@ -129,9 +129,9 @@ export const experiments: readonly Experiment[] = [
     id: 'look-first',
     title: 'Check first, lock later',
     expect:
-      'Every reader that checks before the lock has arrived loads the key too. When the check and the lock are one step, only one reader loads it.',
+      'Every reader that checks before the lock has arrived loads the key too. When the check and the lock are atomic, only one reader loads it.',
     knobs: { 'apps.looksThenLocks': true },
-    beside: { title: 'in one step', knobs: { 'apps.looksThenLocks': false } },
+    beside: { title: 'atomic lock', knobs: { 'apps.looksThenLocks': false } },
     untilSec: 20,
     nodes: ['app1', 'cache'],
   },
@@ -148,9 +148,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'too-old',
-    title: 'A grace period without an end',
+    title: 'An unlimited grace period',
     expect:
-      'While the database is down, all readers get answers, but from copies older than the promised limit. When the grace period ends in time, reads fail instead.',
+      'While the database is down, all reads succeed, but from entries older than the allowed limit. When the grace period ends in time, reads fail instead.',
     knobs: { 'cache.graceMs': 2000, 'cache.servesTooOld': true },
     inputs: ['10s..22s crash db'],
     beside: { title: 'grace of 2 s', knobs: { 'cache.servesTooOld': false } },

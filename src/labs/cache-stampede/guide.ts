@@ -7,8 +7,8 @@ export const guide: Guide = {
     {
       run: { knobs: { 'apps.loading': 'everyone', 'clients.hotRatio': 1, 'cache.ttlMs': 60000 } },
       atSec: 10,
-      caption: '50 requests a second read the same page. The cache answers them all.',
-      text: 'When the cache lacks the page, a request loads it from db. That takes 250 ms.',
+      caption: '50 requests a second read the same page. The cache serves them all.',
+      text: 'On a cache miss, the request loads the page from db. That takes 250 ms.',
       pace: 0.005,
       task: { says: 'Empty the cache.', does: 'do cache empty' },
       shows: [{ metric: 'db.reads', stat: 'count', fromSec: 5, atMost: 0 }],
@@ -19,7 +19,7 @@ export const guide: Guide = {
       look: { nodes: ['cache'] },
       pace: 0.1,
       question: {
-        asks: 'How often will db be asked for this one page?',
+        asks: 'How often will db be queried for this one page?',
         answers: [
           {
             text: 'Once',
@@ -40,7 +40,7 @@ export const guide: Guide = {
     {
       atSec: 10.7,
       caption: 'db got 25 queries for the same page. This is a cache stampede.',
-      text: 'Until the first answer was back, every request missed the cache and asked db itself.',
+      text: 'Until the first response was back, every request missed the cache and queried db itself.',
       look: { nodes: ['db'] },
       shows: [{ metric: 'db.requests.arrived', stat: 'count', fromSec: 10, atMost: 25, atLeast: 25 }],
     },
@@ -55,7 +55,7 @@ export const guide: Guide = {
     {
       atSec: 11.5,
       caption: 'This time db got one query.',
-      text: 'The price: the other requests had to wait for that one. Serving the old copy meanwhile would avoid the wait.',
+      text: 'Trade-off: the other requests had to wait for that one. Serving the stale entry meanwhile would avoid the wait.',
       look: { nodes: ['db'] },
       shows: [
         { metric: 'db.requests.arrived', stat: 'count', fromSec: 10, atLeast: 1, atMost: 1 },

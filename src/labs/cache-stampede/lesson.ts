@@ -14,8 +14,8 @@ export const lesson: FixLesson = {
     'db.serviceTimeMs': 1000,
   },
   invitation: {
-    is: 'Readers ask for the page “home”. The cache has a copy, so db is idle.',
-    try: 'Let that copy expire.',
+    is: 'Readers request the page “home”, a hot key. It is cached, so db is idle.',
+    try: 'Let that cache entry expire.',
   },
   broken: { 'one-load-at-a-time': 'One page was loaded several times at once' },
   break: {
@@ -24,15 +24,15 @@ export const lesson: FixLesson = {
     words: {
       breaks: 'one-load-at-a-time',
       trouble: 'home expires',
-      during: 'The copy of home has expired. Every reader who misses it asks {db}.',
+      during: 'The entry for home has expired. Every reader misses, and queries {db}.',
       outcome:
-        'The page “home” expired, and every reader went to load it. {#total loads} of one page went to {db}, where one would do.',
+        'A stampede: “home” expired, and every reader missed. {#total loads} of one page went to {db}, where one would do.',
       atSec: 1,
     },
   },
   impact: { says: 'loads at db', metric: 'db.requests.arrived', stat: 'count' },
   cure: {
-    button: 'Let only one reader load it',
+    button: 'Lock the key while it loads',
     setting: 'a lock',
     knobs: { 'apps.loading': 'lock' },
     words: {
@@ -44,14 +44,14 @@ export const lesson: FixLesson = {
   },
   price: {
     chart: { title: 'Readers waiting' },
-    button: 'Lose that one load',
+    button: 'Drop that one load',
     inputs: ['0s do cache expire', '0s..0.3s cut app1->db', '0s..0.3s cut app2->db', '0s..0.3s cut app3->db'],
     figure: { says: 'readers wait', metric: 'app*.inProgress', stat: 'last', toSec: 2.4 },
     words: {
       trouble: 'the load is lost',
       during: 'The key expires again, and for 0.3 s all loads are lost on their way to {db}.',
       outcome:
-        'The price: when the one load is lost, all wait in vain. Readers waiting: {#figure.before without a lock}, {#figure with it}.',
+        'Trade-off: when the one load is lost, all wait in vain. Readers waiting: {#figure.before without a lock}, {#figure with it}.',
     },
   },
 };

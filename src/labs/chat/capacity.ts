@@ -5,7 +5,7 @@ const DAY_SEC = 86_400;
 
 export const capacity: Capacity = {
   scale: 'scale',
-  note: 'The paper counts a mean day without faults. Prices are round guesses, and leave out traffic and the users service.',
+  note: 'The estimate assumes an average day without faults. Prices are rough guesses, and leave out traffic and the users service.',
   steps: [
     {
       title: 'Users',
@@ -18,9 +18,9 @@ export const capacity: Capacity = {
         },
         { id: 'inRun', title: 'Clients in the run', is: 20_000 },
         { id: 'scale', title: 'Scale factor', is: { times: ['online'], over: ['inRun'] } },
-        { id: 'written', title: 'Messages of a client a day', is: 17 },
-        { id: 'readers', title: 'Members of a room online', is: 4 },
-        { id: 'away', title: 'Members of a room offline', is: 1 },
+        { id: 'written', title: 'Messages per client per day', is: 17 },
+        { id: 'readers', title: 'Online members per room', is: 4 },
+        { id: 'away', title: 'Offline members per room', is: 1 },
       ],
     },
     {
@@ -49,10 +49,10 @@ export const capacity: Capacity = {
     {
       title: 'Machines',
       rows: [
-        { id: 'held', title: 'Clients of a gateway', is: 10_000 },
+        { id: 'held', title: 'Clients per gateway', is: 10_000 },
         { id: 'gateways', title: 'Gateways', is: { times: ['online'], over: ['held'], roundsUp: true } },
         { id: 'peak', title: 'Peak factor', is: 3 },
-        { id: 'numbers', title: 'Messages/s of a room server', is: 500 },
+        { id: 'numbers', title: 'Messages/s per room server', is: 500 },
         {
           id: 'servers',
           title: 'Room servers',
@@ -66,13 +66,13 @@ export const capacity: Capacity = {
       rows: [
         {
           id: 'stored',
-          title: 'Messages stored a day',
+          title: 'Messages stored per day',
           is: { times: ['online', 'written'] },
           measured: { metric: 'history.stored', stat: 'rate', times: DAY_SEC },
         },
-        { id: 'bytes', title: 'Bytes of a message', is: 500 },
-        { id: 'copies', title: 'Copies', is: 3 },
-        { id: 'days', title: 'Days kept', is: 365 },
+        { id: 'bytes', title: 'Bytes per message', is: 500 },
+        { id: 'copies', title: 'Replicas', is: 3 },
+        { id: 'days', title: 'Retention in days', is: 365 },
         {
           id: 'tb',
           title: 'TB of history',
@@ -81,13 +81,13 @@ export const capacity: Capacity = {
       ],
     },
     {
-      title: 'Money a month',
+      title: 'Monthly cost',
       rows: [
-        { id: 'machinePrice', title: '$ for a machine', is: 100 },
-        { id: 'diskPrice', title: '$ for a TB', is: 100 },
+        { id: 'machinePrice', title: '$ per machine', is: 100 },
+        { id: 'diskPrice', title: '$ per TB', is: 100 },
         { id: 'machineCost', title: '$ for machines', is: { times: ['machines', 'machinePrice'] } },
         { id: 'diskCost', title: '$ for the history', is: { times: ['tb', 'diskPrice'] } },
-        { id: 'cost', title: '$ in all', is: { sum: ['machineCost', 'diskCost'] } },
+        { id: 'cost', title: '$ total', is: { sum: ['machineCost', 'diskCost'] } },
       ],
     },
   ],

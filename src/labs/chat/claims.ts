@@ -11,7 +11,7 @@ const busy = (run: RunView): number => run.mean('accounts.busyWorkers', 5, 12) /
 
 const perMessage = (run: RunView, fromSec: number, toSec: number): number =>
   run.count('notifier.notifications', fromSec, toSec) / run.count('notifier.notified', fromSec, toSec);
-const verdict = (run: RunView, id: string): string => (run.held(id) ? 'held' : 'broke');
+const verdict = (run: RunView, id: string): string => (run.held(id) ? 'held' : 'was violated');
 
 function repeats(run: RunView): number {
   return [1, 2].reduce((sum, n) => sum + run.count(`server${n}.repeats`), 0);
@@ -23,14 +23,14 @@ export const claims: Claims = {
       [run, other].every((one) => one.count('firstAttempts') === 10_000 && allHeld(one)) &&
       run.count('firstAttemptsRefused') === 9000 &&
       other.count('gateway2.refused') === 0,
-    says: `Of ${text(run, 'firstAttempts')} first attempts ${text(run, 'firstAttemptsRefused')} were refused, and ${text(run, 'gateway2.refused')} attempts in all. With jitter: ${text(other, 'firstAttemptsRefused')} and ${text(other, 'gateway2.refused')}.`,
+    says: `Of ${text(run, 'firstAttempts')} first attempts ${text(run, 'firstAttemptsRefused')} were rejected, and ${text(run, 'gateway2.refused')} attempts in all. With jitter: ${text(other, 'firstAttemptsRefused')} and ${text(other, 'gateway2.refused')}.`,
   }),
   'cut-off': (run, other) => ({
     held:
       run.count('firstAttempts') === 10_000 &&
       run.count('gateway2.refused') === 0 &&
       other.count('firstAttemptsRefused') > 5000,
-    says: `Of ${text(run, 'firstAttempts')} first attempts ${text(run, 'firstAttemptsRefused')} were refused. With a heartbeat each second: ${text(other, 'firstAttemptsRefused')}.`,
+    says: `Of ${text(run, 'firstAttempts')} first attempts ${text(run, 'firstAttemptsRefused')} were rejected. With a heartbeat each second: ${text(other, 'firstAttemptsRefused')}.`,
   }),
   'full-login': (run, other) => ({
     held: busy(run) > 0.5 && busy(other) < busy(run) / 10,
@@ -41,7 +41,7 @@ export const claims: Claims = {
       run.count('presenceNotices') === 9900 &&
       other.count('presenceNotices') >= 100 &&
       [4, 5, 6].every((sec) => other.count('presenceNotices', sec, sec + 1) <= 100),
-    says: `The gateway sent ${text(run, 'presenceNotices')} notices; gathered, ${text(other, 'presenceNotices')}.`,
+    says: `The gateway sent ${text(run, 'presenceNotices')} presence updates; batched, ${text(other, 'presenceNotices')}.`,
   }),
   'users-down': (run) => ({
     held: run.count('errorsPerSec') === 0 && perMessage(run, 2, 4) === 1 && perMessage(run, 9, 12) === 5,
@@ -49,19 +49,19 @@ export const claims: Claims = {
   }),
   'comes-back': (run, other) => ({
     held: allHeld(run) && run.count('writers.fetched', 4) > 0 && !other.held('exactly-the-rest'),
-    says: `Devices fetched ${text(run, 'writers.fetched', 4)} missed messages. Without their last number they got ${text(other, 'writers.fetched', 4)}.`,
+    says: `Devices fetched ${text(run, 'writers.fetched', 4)} missed messages. Without a sequence number they got ${text(other, 'writers.fetched', 4)}.`,
   }),
   'sent-again': (run, other) => ({
     held: allHeld(run) && repeats(run) > 0 && !other.held('shown-once'),
-    says: `Repeats known by their name: ${repeats(run)}. The history stored ${text(run, 'history.stored')} messages; without names, ${text(other, 'history.stored')}.`,
+    says: `Duplicates detected by message ID: ${repeats(run)}. The history stored ${text(run, 'history.stored')} messages; without IDs, ${text(other, 'history.stored')}.`,
   }),
   'old-server': (run, other) => ({
     held: allHeld(run) && run.count('history.fenced') > 0 && !other.held('room-in-order'),
-    says: `Writes that the fence refused: ${text(run, 'history.fenced')}. The order ${verdict(run, 'room-in-order')}; without the fence it ${verdict(other, 'room-in-order')}.`,
+    says: `Writes that fencing rejected: ${text(run, 'history.fenced')}. The order ${verdict(run, 'room-in-order')}; without fencing it ${verdict(other, 'room-in-order')}.`,
   }),
   clocks: (run, other) => ({
     held: !run.held('room-in-order') && allHeld(other),
-    says: `By the clock the order ${verdict(run, 'room-in-order')}; by number it ${verdict(other, 'room-in-order')}.`,
+    says: `By timestamp, the order ${verdict(run, 'room-in-order')}; by sequence number, it ${verdict(other, 'room-in-order')}.`,
   }),
   'gateway-numbers': (run) => ({
     held: !run.held('room-in-order'),

@@ -11,6 +11,8 @@ export const words: LabWords = {
     'fencing',
     'schema evolution',
     'slack',
+    'idempotency key',
+    'deduplication',
   ],
   products: [
     'slack',

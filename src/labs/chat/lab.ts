@@ -5,8 +5,8 @@ import { eachOf, scenario } from './scenario';
 
 export const lab: Lab = {
   invitation: {
-    is: 'Eight writers chat in two rooms. Each gateway also holds 10,000 idle clients.',
-    try: 'Stop gateway1: its clients all turn to gateway2.',
+    is: 'Eight users chat in two rooms. Each gateway also holds 10,000 idle clients.',
+    try: 'Stop gateway1: its clients all reconnect to gateway2.',
   },
   firstBreak: 'do gateway1 endProcess',
   scenario,
@@ -41,9 +41,9 @@ export const lab: Lab = {
   charts: [
     {
       id: 'arrivals',
-      title: 'Arrivals at the gateways',
+      title: 'Connection attempts',
       unit: '/s',
-      help: 'Attempts to connect, and those of them that are refused.',
+      help: 'Connection attempts at the gateways, and those that are rejected.',
       series: [
         {
           label: 'attempts',
@@ -51,33 +51,33 @@ export const lab: Lab = {
           stat: 'rate',
           colour: 'calm',
         },
-        { label: 'refused', metric: eachOf('gateways', 'refused'), stat: 'rate', colour: 'bad' },
+        { label: 'rejected', metric: eachOf('gateways', 'refused'), stat: 'rate', colour: 'bad' },
       ],
     },
     {
       id: 'offline',
       title: 'Clients offline',
       unit: 'clients',
-      help: 'Idle clients that try to get a connection.',
+      help: 'Idle clients that are trying to reconnect.',
       series: [{ label: 'offline', metric: eachOf('crowds', 'offline'), stat: 'last', colour: 'warn' }],
     },
     {
       id: 'logins',
       title: 'Rows read for logins',
       unit: '/s',
-      help: 'The load that clients who connect put on the database of the users.',
+      help: 'The load that connecting clients put on the users database.',
       series: [{ label: 'rows', metric: 'rowsRead', stat: 'rate', colour: 'calm' }],
     },
     {
       id: 'presence',
-      title: 'Notices of presence',
+      title: 'Presence updates',
       unit: '/s',
-      help: 'Notices that tell idle clients who came online.',
-      series: [{ label: 'notices', metric: 'presenceNotices', stat: 'rate', colour: 'calm' }],
+      help: 'Updates that tell idle clients who came online.',
+      series: [{ label: 'updates', metric: 'presenceNotices', stat: 'rate', colour: 'calm' }],
     },
     {
       id: 'delivery',
-      title: 'Messages that reach devices',
+      title: 'Messages delivered',
       unit: '/s',
       help: 'Messages that a gateway has pushed, and missed ones that a device has fetched from the history.',
       series: [
@@ -130,12 +130,12 @@ export const lab: Lab = {
   capacity,
   experiments,
   code: [
-    { title: 'The history of a room', file: 'patterns/chat/room-log.ts' },
+    { title: 'Room history', file: 'patterns/chat/room-log.ts' },
     { title: 'What a device shows', file: 'patterns/chat/timeline.ts' },
     { title: 'A room server', file: 'nodes/chat/room-server/index.ts' },
     { title: 'A device', file: 'nodes/chat/chat-devices/session.ts' },
-    { title: 'Connections of a gateway', file: 'nodes/chat/chat-gateway/connections.ts' },
-    { title: 'Notices of presence', file: 'patterns/chat/presence.ts' },
+    { title: 'Gateway connections', file: 'nodes/chat/chat-gateway/connections.ts' },
+    { title: 'Presence updates', file: 'patterns/chat/presence.ts' },
     { title: 'Event versions', file: 'patterns/chat/events.ts' },
   ],
 };

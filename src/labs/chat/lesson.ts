@@ -12,7 +12,7 @@ export const lesson: FixLesson = {
     },
   },
   invitation: {
-    is: 'Two gateways hold 10,000 clients each. A client that is cut off comes back at once.',
+    is: 'Two gateways hold 10,000 clients each. A disconnected client reconnects at once.',
     try: 'Stop gateway1.',
   },
   break: {
@@ -22,32 +22,32 @@ export const lesson: FixLesson = {
       atSec: 1.8,
       trouble: 'gateway1 stops',
       during:
-        '{gateway1} stopped, and all its clients turn to {gateway2} at once. So far it has refused {#total attempt|attempts}.',
+        '{gateway1} stopped, and all its clients reconnect to {gateway2} at once. So far it has rejected {#total attempt|attempts}.',
       outcome:
-        '{gateway1} stopped, and all its clients come back at once, wave after wave. {gateway2} has refused {#total attempts}.',
+        '{gateway1} stopped, and all its clients reconnect at once, wave after wave. {gateway2} has rejected {#total attempts}.',
     },
   },
-  impact: { says: 'attempts refused', metric: 'gateway*.refused', stat: 'count' },
+  impact: { says: 'attempts rejected', metric: 'gateway*.refused', stat: 'count' },
   cure: {
-    button: 'Come back at random times',
+    button: 'Reconnect with jitter',
     knobs: { 'crowds.jitterSec': 30 },
     setting: 'jitter',
     words: {
       atSec: 1.8,
       during:
-        'Same stop, but each client waits a random time first. Attempts refused: {#total.before without jitter}, {#total with it}.',
+        'Same stop, but each client waits a random time first. Attempts rejected: {#total.before without jitter}, {#total with it}.',
       outcome:
-        'Each client waits a random time, so they come one by one. Attempts refused: {#total.before without jitter}, {#total with it}.',
+        'Each client waits a random time, so they come one by one. Attempts rejected: {#total.before without jitter}, {#total with it}.',
     },
   },
   price: {
-    button: 'What does it cost?',
+    button: 'Show the trade-off',
     figure: { says: 'clients still offline after 15 s', metric: 'crowd*.offline', stat: 'last', toSec: 15 },
     words: {
       during:
-        'Clients wait for their time, although {gateway2} has room. Offline: {#figure.before without jitter}, {#figure with it}.',
+        'Clients wait out their jitter, though {gateway2} has room. Offline: {#figure.before without jitter}, {#figure with it}.',
       outcome:
-        'The price: clients stay away although {gateway2} has room. Still offline: {#figure.before without jitter}, {#figure with it}.',
+        'Trade-off: clients stay away although {gateway2} has room. Still offline: {#figure.before without jitter}, {#figure with it}.',
     },
   },
 };

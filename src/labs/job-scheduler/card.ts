@@ -3,7 +3,7 @@ import type { LabCard } from '../../scenario/types';
 export const card: LabCard = {
   title: 'Job scheduler',
   family: 'systems',
-  summary: 'Run each job once at its time, while schedulers crash and the clock changes for the summer.',
+  summary: 'Run each job once and on time, through scheduler crashes and daylight saving changes.',
   question: 'Why did the job not run?',
   order: 2,
 };

@@ -26,7 +26,7 @@ function invoices(run: RunView, other: RunView, times: number, broken: string) {
   const [byClock, byRule] = [run, other].map((view) => total(view, 'ran', 'invoices'));
   return {
     held: byClock === times && !run.held(broken) && byRule === 1 && isSound(other),
-    says: `Runs of the invoices: ${byClock} by the wall clock, ${byRule} by the calendar day.`,
+    says: `Invoice runs: ${byClock} by the wall clock, ${byRule} by the calendar day.`,
   };
 }
 
@@ -50,19 +50,19 @@ export const claims: Claims = {
   },
   'after-launch': (run, other) => ({
     held: !run.held(ONCE) && isSound(other),
-    says: `With random names ${counted(run, 'results.doubles')} runs took effect twice; with names of job and due time, ${counted(other, 'results.doubles')}.`,
+    says: `With random names ${counted(run, 'results.doubles')} runs were committed twice; with deterministic names, ${counted(other, 'results.doubles')}.`,
   }),
   'before-launch': (run, other) => ({
     held: !run.held(ACCOUNTED) && isSound(other),
-    says: `With random names ${total(run, 'lost')} runs were lost; with names of job and due time, ${total(other, 'lost')}.`,
+    says: `With random names ${total(run, 'lost')} runs were lost; with deterministic names, ${total(other, 'lost')}.`,
   }),
   pause: (run, other) => ({
     held: run.count('results.fencedOff') > 0 && isSound(run) && !other.held(ONCE),
-    says: `The storage refused ${counted(run, 'results.fencedOff')} launches. Without fencing, ${counted(other, 'results.doubles')} runs took effect twice.`,
+    says: `The storage rejected ${counted(run, 'results.fencedOff')} launches. Without fencing, ${counted(other, 'results.doubles')} runs were committed twice.`,
   }),
   worker: (run) => ({
     held: run.count('results.repeats') > 0 && isSound(run),
-    says: `Runs that started again: ${counted(run, 'results.repeats')}. Runs that took effect twice: ${counted(run, 'results.doubles')}.`,
+    says: `Runs that were retried: ${counted(run, 'results.repeats')}. Runs that were committed twice: ${counted(run, 'results.doubles')}.`,
   }),
   queue: (run, other) => ({
     held:
@@ -78,7 +78,7 @@ export const claims: Claims = {
     const [long, short] = [run, other].map((view) => view.quantile('results.delayMin', 1));
     return {
       held: burst >= 1000 && spread < 40 && long > 10 && short < 2 && isSound(run) && isSound(other),
-      says: `The worst minute had ${burst} launches of all jobs, and runs took effect up to ${long.toFixed(0)} minutes late. Spread by hash: ${spread} launches, and ${short.toFixed(1)} minutes.`,
+      says: `The worst minute had ${burst} launches of all jobs, and runs completed up to ${long.toFixed(0)} minutes late. Spread by hash: ${spread} launches, and ${short.toFixed(1)} minutes.`,
     };
   },
   skip: (run, other) => {
@@ -92,14 +92,14 @@ export const claims: Claims = {
         fewer < more &&
         isSound(run) &&
         isSound(other),
-      says: `With skip, alerts ran ${some} times and was skipped ${skipped} times; with allow it ran ${all} times. Runs at once: ${fewer.toFixed(1)} and ${more.toFixed(1)}.`,
+      says: `With skip, alerts ran ${some} times and was skipped ${skipped} times; with allow it ran ${all} times. Concurrent runs: ${fewer.toFixed(1)} and ${more.toFixed(1)}.`,
     };
   },
   replace: (run, other) => {
     const [none, some] = [run, other].map((view) => total(view, 'ran', 'alerts'));
     return {
       held: none === 0 && some > 0 && isSound(run) && isSound(other),
-      says: `With replace, alerts took effect ${none} times and was replaced ${total(run, 'replaced', 'alerts')} times. With skip it took effect ${some} times.`,
+      says: `With replace, alerts completed ${none} times and was replaced ${total(run, 'replaced', 'alerts')} times. With skip it completed ${some} times.`,
     };
   },
 };

@@ -1,7 +1,7 @@
 import type { Experiment } from '../../scenario/types';
 
 const BY_RULE = { title: 'once a calendar day', knobs: { 'schedulers.byWallClock': false } };
-const MADE_NAMES = { title: 'names of job and due time', knobs: { 'schedulers.randomNames': false } };
+const MADE_NAMES = { title: 'deterministic names', knobs: { 'schedulers.randomNames': false } };
 const LONG_RUNS = { 'workers.serviceTimeMs': 1200 };
 
 export const experiments: readonly Experiment[] = [
@@ -9,7 +9,7 @@ export const experiments: readonly Experiment[] = [
     id: 'crash',
     title: 'The leader crashes',
     expect:
-      'Nothing is launched until the lease of 4 s has ended, so runs are missed. With a lease of 1 s, less than half as many are missed.',
+      'Nothing is launched until the lease of 4 s has expired, so runs are missed. With a lease of 1 s, less than half as many are missed.',
     inputs: ['10.6s crash s1'],
     beside: { title: 'lease of 1 s', knobs: { 'schedulers.ttlMs': 1000, 'schedulers.trustMs': 800 } },
     untilSec: 19,
@@ -53,7 +53,9 @@ export const experiments: readonly Experiment[] = [
     id: 'after-launch',
     title: 'A crash just after a launch',
     expect:
-      'The leader crashes before it has noted its launches. With random names the next leader launches them again, and jobs take effect twice. With names of job and due time it finds the results.',
+      'The leader crashes before it has recorded its launches. With random names the next leader launches ' +
+'them again, and runs are committed twice. With deterministic names (job and due time) it finds the ' +
+'results.',
     knobs: { 'schedulers.randomNames': true },
     inputs: ['10.3s crash s1'],
     beside: MADE_NAMES,
@@ -64,7 +66,9 @@ export const experiments: readonly Experiment[] = [
     id: 'before-launch',
     title: 'A crash just before a launch',
     expect:
-      'The leader crashes when it is about to launch. With random names the next leader assumes that the runs were launched, and they are lost. With names of job and due time it finds no results, and launches them.',
+      'The leader crashes when it is about to launch. With random names the next leader assumes that the ' +
+'runs were launched, and they are lost. With deterministic names (job and due time) it finds no ' +
+'results, and launches them.',
     knobs: { 'schedulers.randomNames': true, 'schedulers.guess': 'done' },
     inputs: ['10.2s crash s1'],
     beside: MADE_NAMES,
@@ -75,7 +79,7 @@ export const experiments: readonly Experiment[] = [
     id: 'pause',
     title: 'The leader pauses',
     expect:
-      'The leader pauses when it is about to launch, and launches 7 s later. The storage refuses these runs, because the next leader has taken them over. Without fencing they take effect twice.',
+      'The leader pauses when it is about to launch, and launches 7 s later. The storage rejects these runs, because the next leader has taken them over. Without fencing they are committed twice.',
     inputs: ['10.2s..17.2s pause s1'],
     beside: { title: 'no fencing', knobs: { 'results.ignoresTokens': true } },
     untilSec: 20,
@@ -85,7 +89,7 @@ export const experiments: readonly Experiment[] = [
     id: 'queue',
     title: 'The queue is down',
     expect:
-      'Runs become overdue, and users read stale results. When the queue is back, the leader launches the run that it had begun and the latest one of each job. It counts the others as missed. With catching up on all, none is missed.',
+      'Runs stay pending, and users read stale results. When the queue is back, the leader launches the run that it had begun and the latest one of each job. It counts the others as missed. With catching up on all, none is missed.',
     inputs: ['10.9s..16.5s crash queue'],
     beside: { title: 'catch up on all', knobs: { 'schedulers.catchUp': 'all' } },
     untilSec: 24,
@@ -93,9 +97,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'worker',
-    title: 'A worker loses its answers',
+    title: 'A worker’s acks are lost',
     expect:
-      'The answers of a worker do not reach the queue, so its runs start again on other workers. Each takes effect only once.',
+      'A worker’s acks do not reach the queue, so its runs are retried on other workers. Each is committed only once.',
     inputs: ['10.5s..16s cut w1->queue'],
     untilSec: 18,
     nodes: ['w1', 'queue'],
@@ -104,7 +108,7 @@ export const experiments: readonly Experiment[] = [
     id: 'minute-zero',
     title: '1,000 jobs at minute 0',
     expect:
-      'All hourly reports are launched at 02:00, and the other jobs wait behind them for over 10 minutes. Spread by a hash of their names, no minute has 40 launches, and no run waits 2 minutes.',
+      'All hourly reports are launched at 02:00, and the other jobs queue behind them for over 10 minutes. Spread by a hash of their names, no minute has 40 launches, and no run waits 2 minutes.',
     knobs: { 'job-store.reports': 1000 },
     beside: { title: 'spread by hash', knobs: { 'job-store.spreads': true } },
     pace: 4,
@@ -115,7 +119,7 @@ export const experiments: readonly Experiment[] = [
     id: 'skip',
     title: 'A run takes longer than its interval',
     expect:
-      'A run takes 1.2 minutes, but alerts is due each minute. When the leader skips, every second run of alerts is left out. When it allows both, all take effect, and keep more workers busy.',
+      'A run takes 1.2 minutes, but alerts is due each minute. When the leader skips, every second run of alerts is skipped. When it allows both, all complete, and keep more workers busy.',
     knobs: { ...LONG_RUNS, 'schedulers.overlap': 'skip' },
     beside: { title: 'allow', knobs: { 'schedulers.overlap': 'allow' } },
     untilSec: 20.9,
@@ -125,7 +129,7 @@ export const experiments: readonly Experiment[] = [
     id: 'replace',
     title: 'Each run replaces the last one',
     expect:
-      'A run takes 1.2 minutes, and the next run of alerts replaces it after one. So alerts never takes effect. When the leader skips, every second run does.',
+      'A run takes 1.2 minutes, and the next run of alerts replaces it after one. So alerts never completes. When the leader skips, every second run does.',
     knobs: { ...LONG_RUNS, 'schedulers.overlap': 'replace' },
     beside: { title: 'skip', knobs: { 'schedulers.overlap': 'skip' } },
     untilSec: 20.9,

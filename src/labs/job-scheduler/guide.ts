@@ -6,8 +6,8 @@ export const guide: Guide = {
   stops: [
     {
       atSec: 10.9,
-      caption: 's1 leads. It launches each job at its due time.',
-      text: 'It keeps renewing its lease: the right to lead for 4 s more. A minute of the timetable passes in a second.',
+      caption: 's1 is leader. It launches each job at its due time.',
+      text: 'It keeps renewing its lease: the right to lead for 4 s more. A minute of the schedule passes in a second.',
       look: { nodes: ['s1'] },
       task: { says: 'Crash the leader.', does: 'crash s1' },
       shows: [
@@ -17,8 +17,8 @@ export const guide: Guide = {
     },
     {
       atSec: 17.9,
-      caption: 'For some time nobody led. The new leader counted the missed runs.',
-      text: 'Stored notes told it where to go on. It ran only the latest due time of each job. The earlier ones are missed.',
+      caption: 'For some time there was no leader. The new leader counted the missed runs.',
+      text: 'Launch records told it where to resume. It ran only the latest due time of each job. The earlier ones are missed.',
       shows: [
         { node: 's1', up: false },
         { metric: 'job-store.missed', stat: 'count', atLeast: 1 },
@@ -28,7 +28,7 @@ export const guide: Guide = {
     {
       run: { knobs: { 'job-store.night': 'autumn', 'schedulers.byWallClock': true } },
       atSec: 46.9,
-      caption: 'We start again, in the night when summer time ends. The invoices have run.',
+      caption: 'We start again, in the night when daylight saving ends. The invoices have run.',
       text: 'This scheduler launches a job whenever the wall clock shows its time. At 03:00 the clock goes back one hour.',
       pace: 8,
       question: {
@@ -50,7 +50,7 @@ export const guide: Guide = {
       run: { knobs: { 'job-store.night': 'autumn' } },
       atSec: 107.9,
       caption: 'We start again. Now a daily job is due once a calendar day, so it ran once.',
-      text: 'The price: the scheduler must know the rules of the time zone, and keep them up to date.',
+      text: 'Trade-off: the scheduler must know the rules of the time zone, and keep them up to date.',
       shows: [
         { promise: 'one-effect-per-due-time', held: true },
         { promise: 'due-times-accounted', held: true },

@@ -15,6 +15,7 @@ export const words: LabWords = {
     'fencing token',
     'exactly once',
     'system design',
+    'leader election',
   ],
   products: [
     'quartz',

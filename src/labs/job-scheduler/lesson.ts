@@ -5,7 +5,7 @@ const DONE = { says: 'runs done', metric: 'results.effects' };
 export const lesson: FixLesson = {
   opening: { 'schedulers.catchUp': 'none' },
   invitation: {
-    is: 'One of three schedulers is the leader. Only it launches the jobs, each at its time.',
+    is: 'One of three schedulers is the leader. Only it launches the jobs, each at its due time.',
     try: 'Crash the leader.',
   },
   chart: { opposite: DONE },
@@ -14,9 +14,9 @@ export const lesson: FixLesson = {
     inputs: ['0.7s crash $leader'],
     words: {
       trouble: 'leader crashes',
-      during: 'The leader {$leader} crashes. Nobody launches a job until its lease has run out.',
+      during: 'The leader {$leader} crashes. Nobody launches a job until its lease expires.',
       outcome:
-        'After {$leader} crashed, nobody led for a while. The next leader dropped what was long overdue: {#total runs} were missed.',
+        'After {$leader} crashed, there was no leader for a while. The next one dropped the older runs: {#total runs} were missed.',
     },
   },
   impact: { says: 'runs missed', metric: 'job-store.missed', stat: 'count', toSec: 10.9 },
@@ -28,7 +28,7 @@ export const lesson: FixLesson = {
       during:
         'Same crash, but the next leader catches up. Runs missed: {#total.before without catch-up}, {#total with it}.',
       outcome:
-        'The next leader launched all runs that were overdue. Runs missed: {#total.before without catch-up}, {#total with it}.',
+        'The next leader launched all runs that were pending. Runs missed: {#total.before without catch-up}, {#total with it}.',
     },
   },
   price: {
@@ -41,7 +41,7 @@ export const lesson: FixLesson = {
       during:
         'Runs that are caught up come late. So far: {#total.before late without catch-up}, {#total with it}.',
       outcome:
-        'The price: overdue runs come late, and new runs wait behind them. Late runs: {#total.before without catch-up}, {#total with it}.',
+        'Trade-off: pending runs come late, and new runs queue behind them. Late runs: {#total.before without catch-up}, {#total with it}.',
     },
   },
 };

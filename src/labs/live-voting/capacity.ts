@@ -8,7 +8,7 @@ const rateOf = (ids: readonly string[], metric: string) =>
 
 export const capacity: Capacity = {
   scale: 'scale',
-  note: 'The run is compared with the calm time, not with the rush. Speeds of machines and prices are round guesses.',
+  note: 'The run is compared with baseline traffic, not with the spike. Machine throughput and prices are rough guesses.',
   steps: [
     {
       title: 'Users',
@@ -16,7 +16,7 @@ export const capacity: Capacity = {
         { id: 'viewers', title: 'Viewers', is: 20_000_000 },
         { id: 'inRun', title: 'Viewers in the run', is: VOTERS },
         { id: 'scale', title: 'Scale factor', is: { times: ['viewers'], over: ['inRun'] } },
-        { id: 'share', title: '% who vote in a calm hour', is: 36 },
+        { id: 'share', title: '% who vote in a normal hour', is: 36 },
       ],
     },
     {
@@ -24,7 +24,7 @@ export const capacity: Capacity = {
       rows: [
         {
           id: 'calm',
-          title: 'Calm votes/s',
+          title: 'Baseline votes/s',
           is: { times: ['viewers', 'share'], over: [100, HOUR_SEC] },
           measured: rateOf(GATEWAYS, 'letIn'),
         },
@@ -34,24 +34,24 @@ export const capacity: Capacity = {
           is: { sum: ['calm'] },
           measured: rateOf(TALLIES, 'counted'),
         },
-        { id: 'factor', title: 'Rush factor', is: 100 },
-        { id: 'peak', title: 'Rush votes/s', is: { times: ['calm', 'factor'] } },
-        { id: 'rushSec', title: 'Seconds of the rush', is: 10 },
-        { id: 'rush', title: 'Votes in the rush', is: { times: ['peak', 'rushSec'] } },
+        { id: 'factor', title: 'Spike factor', is: 100 },
+        { id: 'peak', title: 'Spike votes/s', is: { times: ['calm', 'factor'] } },
+        { id: 'rushSec', title: 'Spike duration in s', is: 10 },
+        { id: 'rush', title: 'Votes in the spike', is: { times: ['peak', 'rushSec'] } },
       ],
     },
     {
       title: 'Machines',
       rows: [
-        { id: 'takes', title: 'Votes/s a machine accepts', is: 20_000 },
+        { id: 'takes', title: 'Votes/s per machine', is: 20_000 },
         { id: 'tiers', title: 'Tiers: gateway, intake, log', is: 3 },
         {
           id: 'accepting',
-          title: 'Machines that accept',
+          title: 'Ingest machines',
           is: { times: ['peak', 'tiers'], over: ['takes'], roundsUp: true },
         },
-        { id: 'counts', title: 'Votes/s a tally counts', is: 20_000 },
-        { id: 'countSec', title: 'Seconds to count the rush', is: 40 },
+        { id: 'counts', title: 'Votes/s per tally', is: 20_000 },
+        { id: 'countSec', title: 'Seconds to count the spike', is: 40 },
         {
           id: 'tallies',
           title: 'Tallies',
@@ -65,22 +65,22 @@ export const capacity: Capacity = {
       rows: [
         {
           id: 'logged',
-          title: 'Votes logged in a calm hour',
+          title: 'Votes logged in a normal hour',
           is: { times: ['calm', HOUR_SEC] },
           measured: { ...rateOf(BROKERS, 'written'), times: HOUR_SEC },
         },
-        { id: 'votes', title: 'Votes of a show', is: { sum: ['logged', 'rush'] } },
-        { id: 'bytes', title: 'Bytes of a vote', is: 100 },
-        { id: 'copies', title: 'Copies of a vote', is: 2 },
+        { id: 'votes', title: 'Votes per show', is: { sum: ['logged', 'rush'] } },
+        { id: 'bytes', title: 'Bytes per vote', is: 100 },
+        { id: 'copies', title: 'Replicas per vote', is: 2 },
         { id: 'logGb', title: 'GB of the log', is: { times: ['votes', 'bytes', 'copies'], over: [1e9] } },
       ],
     },
     {
-      title: 'Money for a show',
+      title: 'Cost per show',
       rows: [
-        { id: 'price', title: '$ for a machine an hour', is: 1.5 },
+        { id: 'price', title: '$ per machine-hour', is: 1.5 },
         { id: 'hours', title: 'Hours, with a rehearsal', is: 4 },
-        { id: 'cost', title: '$ in all', is: { times: ['machines', 'price', 'hours'] } },
+        { id: 'cost', title: '$ total', is: { times: ['machines', 'price', 'hours'] } },
       ],
     },
   ],

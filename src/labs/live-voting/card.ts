@@ -3,7 +3,7 @@ import type { LabCard } from '../../scenario/types';
 export const card: LabCard = {
   title: 'Live voting',
   family: 'systems',
-  summary: 'Accept a rush of votes at once, count each voter once, and know when the result is final.',
-  question: 'How do we count a rush of votes?',
+  summary: 'Accept a spike of votes, count each voter once, and know when the result is final.',
+  question: 'How do we count a spike of votes?',
   order: 3,
 };

@@ -43,14 +43,15 @@ export const claims: Claims = {
         run.count('errorsPerSec') === 0 &&
         Math.abs(lag - 9000) < 100 &&
         Math.abs(sec - 115) <= 1,
-      says: `The p99 of voters was ${baseline.toFixed(0)} ms before the rush and ${busy.toFixed(0)} ms in it. ${lag} votes waited, and the tally caught up ${sec - 15} s after the rush.`,
+      says: `Voters’ p99 latency was ${baseline.toFixed(0)} ms before the spike and ${busy.toFixed(0)} ms in it. ${lag} votes were queued, and the tally caught up ${sec - 15} s after the spike.`,
     };
   },
   'by-option': (run, other) => {
     const [own, even] = [run, other].map((view) => at(view, 'votesWaiting'));
     return {
       held: own > 1500 && even < 300 && other.held('tally-is-exact') && !run.held('tally-is-exact'),
-      says: `By option ${own} votes waited at the end, and voters who chose two options counted twice. By voter ${even} waited.`,
+      says: `Partitioned by option, ${own} votes were queued at the end, and voters who chose two options counted ` +
+`twice. By voter, ${even} were.`,
     };
   },
   'saved-apart': (run, other) => {
@@ -58,7 +59,7 @@ export const claims: Claims = {
     const [wrong, right] = [run, other].map((view) => at(view, 'display.shown'));
     return {
       held: twice > 0 && wrong - right === twice && !run.held('tally-is-exact') && isExact(other),
-      says: `Saved apart, the result has ${wrong} votes, and ${twice} of them are double. Saved together, it has ${right}.`,
+      says: `Saved separately, the result has ${wrong} votes, and ${twice} of them are duplicates. Saved atomically, it has ${right}.`,
     };
   },
   'close-at-tally': (run, other) => {
@@ -66,7 +67,7 @@ export const claims: Claims = {
     const [short, whole] = [run, other].map((view) => at(view, 'display.shown'));
     return {
       held: leftOut > 500 && whole - short > 500 && !run.held('tally-is-exact') && isExact(other),
-      says: `By their clock, the tallies left out ${leftOut} accepted votes. Up to the close mark they left out ${sum(other, 'leftOut')}.`,
+      says: `By their clock, the tallies dropped ${leftOut} accepted votes. Up to the close marker they dropped ${sum(other, 'leftOut')}.`,
     };
   },
   'last-vote': (run, other) => {
@@ -93,7 +94,7 @@ export const claims: Claims = {
   },
   'broker-crash': (run, other) => ({
     held: unread(run) > 0 && !run.held('accepted-votes-stay') && unread(other) <= 0 && isExact(other),
-    says: `With acks 1, ${unread(run)} accepted votes were lost. With acks all, ${Math.max(0, unread(other))}.`,
+    says: `With acks=1, ${unread(run)} accepted votes were lost. With acks=all, ${Math.max(0, unread(other))}.`,
   }),
   'thousand-names': (run, other) => {
     const [many, one] = [run, other].map((view) =>
@@ -107,7 +108,8 @@ export const claims: Claims = {
         one > 2500 &&
         gained > at(other, 'display.shown') &&
         isExact(run),
-      says: `Under one name, the gateways refused ${one} votes. Under 1,000 names they refused ${many}, and ${gained} votes of the cheat counted.`,
+      says: `Under one identity, the gateways rejected ${one} votes. Under 1,000 identities they rejected ${many}, ` +
+`and ${gained} of the cheat’s votes counted.`,
     };
   },
 };

@@ -14,7 +14,7 @@ export const experiments: readonly Experiment[] = [
     id: 'rush',
     title: 'A hundred times the votes',
     expect:
-      'For 10 s, 1,000 votes a second reach one partition whose tally counts 100. The p99 of voters rises by at most 25 ms, one round of copying in the log. 9,000 votes wait in the log, and the tally needs 100 s to catch up.',
+      'For 10 s, 1,000 votes a second reach one partition whose tally counts 100. Voters’ p99 latency rises by at most 25 ms, one replication round in the log. Consumer lag reaches 9,000 votes, and the tally needs 100 s to catch up.',
     knobs: { 'log-controller.partitions': 1 },
     inputs: ['5s spike voters 100x 10s'],
     pace: 5,
@@ -33,22 +33,22 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'saved-apart',
-    title: 'Counts and position saved apart',
+    title: 'Counts and offset saved separately',
     expect:
-      'A tally crashes 4 s after its snapshot. With counts saved apart, the votes of those 4 s count twice. With one snapshot for both, the result is exact.',
+      'A tally crashes 4 s after its snapshot. With counts saved separately, the votes of those 4 s count twice. With one snapshot for both, the result is exact.',
     knobs: { 'tallies.savesApart': true, 'voters.ratePerSec': 30 },
-    beside: { title: 'saved together', knobs: { 'tallies.savesApart': false } },
+    beside: { title: 'saved atomically', knobs: { 'tallies.savesApart': false } },
     inputs: ['9s..11s crash tally1', '13s do intake close'],
     untilSec: 16,
     nodes: ['tally1'],
   },
   {
     id: 'close-at-tally',
-    title: 'Close by the clock of the tally',
+    title: 'Close by the tally’s clock',
     expect:
-      'The poll closes at the end of a rush. Tallies that close by their own clock leave out the votes that still wait in the log. Tallies that count up to the close mark lose none.',
+      'The poll closes at the end of a spike. Tallies that close by their own clock drop the votes that are still queued in the log. Tallies that count up to the close marker lose none.',
     knobs: { 'tallies.closesAtSec': 8 },
-    beside: { title: 'close mark', knobs: { 'tallies.closesAtSec': 0 } },
+    beside: { title: 'close marker', knobs: { 'tallies.closesAtSec': 0 } },
     inputs: ['6s spike voters 60x 2s', '8s do intake close'],
     untilSec: 13,
     nodes: ['tally0', 'intake'],
@@ -66,9 +66,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'replay',
-    title: 'Count again',
+    title: 'Replay the log',
     expect:
-      'After the close, all tallies delete their counts and read the log again. They come to the same final result.',
+      'After the close, all tallies delete their counts and replay the log. They come to the same final result.',
     inputs: ['10s do intake close', '13s do tally0 replay', '13s do tally1 replay', '13s do tally2 replay'],
     untilSec: 19,
     nodes: ['tally0', 'display'],
@@ -77,20 +77,21 @@ export const experiments: readonly Experiment[] = [
     id: 'broker-crash',
     title: 'A broker crashes',
     expect:
-      'A broker loses the link to its copy and then crashes. With acks 1, accepted votes are lost. With acks all, every accepted vote is counted.',
+      'A broker loses the link to its replica and then crashes. With acks=1, accepted votes are lost. With acks=all, every accepted vote is counted.',
     knobs: { 'intake.acks': 'leader' },
-    beside: { title: 'acks all', knobs: { 'intake.acks': 'all' } },
+    beside: { title: 'acks=all', knobs: { 'intake.acks': 'all' } },
     inputs: ['5s..11s cut log1->log2', '6s..11s crash log1', '13s do intake close'],
     untilSec: 17,
     nodes: ['log1', 'intake'],
   },
   {
     id: 'thousand-names',
-    title: 'One voter, a thousand names',
+    title: 'One voter, a thousand identities',
     expect:
-      'A cheat sends 100 votes a second for D. Under one name, the rate limit refuses nearly all, and one counts. Under 1,000 names, nearly all pass, D wins, and no promise breaks.',
+      'A cheat sends 100 votes a second for D. Under one identity, the rate limit rejects nearly all, and ' +
+'one counts. Under 1,000 identities, nearly all pass, D wins, and no invariant is violated.',
     knobs: { 'cheats.present': 1, 'cheats.clients': 1000 },
-    beside: { title: 'one name', knobs: { 'cheats.clients': 1 } },
+    beside: { title: 'one identity', knobs: { 'cheats.clients': 1 } },
     inputs: ['30s do intake close'],
     pace: 2,
     untilSec: 33,

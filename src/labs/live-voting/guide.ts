@@ -7,7 +7,7 @@ export const guide: Guide = {
     {
       run: {},
       atSec: 10,
-      caption: 'Votes go into a log with three parts. Each part has its own tally.',
+      caption: 'Votes go into a log with three partitions. Each has its own consumer, a tally.',
       text: 'Gateways and intake accept a vote; tallies, store and display count and show it. The log has two servers, its brokers, and a controller that watches them.',
       pace: 0.1,
       task: { says: 'Send 100 times the votes for five seconds.', does: 'spike voters 100x 5s' },
@@ -15,7 +15,7 @@ export const guide: Guide = {
     },
     {
       atSec: 10.4,
-      caption: 'The rush has begun. Each tally can count only 100 votes a second.',
+      caption: 'The spike has begun. Each tally can count only 100 votes a second.',
       question: {
         asks: 'What happens to the voters?',
         answers: [
@@ -25,7 +25,7 @@ export const guide: Guide = {
             when: [{ metric: 'responseTimeMs', stat: 'p99', fromSec: 11, atLeast: 1000 }],
           },
           {
-            text: 'They are answered almost as fast',
+            text: 'Their latency barely rises',
             when: [
               { metric: 'errorsPerSec', stat: 'count', atMost: 0 },
               { metric: 'responseTimeMs', stat: 'p99', fromSec: 11, atMost: 420 },
@@ -37,8 +37,8 @@ export const guide: Guide = {
     },
     {
       atSec: 16,
-      caption: 'Each vote was accepted as usual. More than 3000 votes wait in the log.',
-      text: 'A vote is accepted as soon as the log has it. Only the display is behind.',
+      caption: 'Each vote was accepted as usual. More than 3000 votes are queued in the log.',
+      text: 'A vote is accepted as soon as the log has it. Only the display lags.',
       pace: 3,
       shows: [
         { metric: 'votesWaiting', stat: 'now', atLeast: 3000 },
@@ -53,7 +53,7 @@ export const guide: Guide = {
     },
     {
       atSec: 37,
-      caption: 'Nobody counts part p1 of the log. Its votes wait there.',
+      caption: 'Nobody consumes partition p1. Its votes queue up in the log.',
       text: 'Only tally1 has the snapshot of these counts, so no other tally takes over.',
       task: { says: 'Close the poll.', does: 'do intake close' },
       shows: [
@@ -64,7 +64,7 @@ export const guide: Guide = {
     {
       atSec: 41,
       caption: 'The poll is closed, but the result is not final. The display waits for p1.',
-      text: 'Every part ends with a close mark. Its tally must count up to there.',
+      text: 'Every partition ends with a close marker. Its tally must count up to there.',
       task: { says: 'Restart tally1.', does: 'restart tally1' },
       shows: [
         { metric: 'intake.late', stat: 'count', atLeast: 1 },
@@ -74,7 +74,7 @@ export const guide: Guide = {
     {
       atSec: 45,
       caption: 'Now the result is final. Each voter counts once, in spite of the crash.',
-      text: 'tally1 went on from its snapshot, which holds its counts together with its position in the log.',
+      text: 'tally1 resumed from its snapshot, which holds its counts together with its log offset.',
       shows: [
         { metric: 'display.final', stat: 'now', atLeast: 1 },
         { promise: 'tally-is-exact', held: true },

@@ -12,6 +12,9 @@ export const words: LabWords = {
     'hot partition',
     'watermark',
     'sybil attack',
+    'consumer lag',
+    'offset',
+    'partition key',
   ],
   products: ['flink', 'kafka streams', 'spark streaming', 'kinesis', 'beam', 'storm', 'kafka', 'redis'],
   symptoms: [

@@ -58,7 +58,7 @@ describe('live voting', { timeout: 60_000 }, () => {
 
   it('after a crash, the display has no news, and the cards of the tallies agree with the chart', () => {
     const session = runFor(lab, 14, { inputs: ['9s..14s crash tally1'] });
-    expect(widgetOf(session, 'display')).toMatchObject({ verdict: { text: 'No news of p1.' } });
+    expect(widgetOf(session, 'display')).toMatchObject({ verdict: { text: 'No report of p1.' } });
     const { world, model } = session.sim;
     const charted = world.metrics.gauges[model.catalog.places.get('votesWaiting')?.index ?? -1];
     expect(charted).toBeGreaterThan(5);
@@ -66,7 +66,7 @@ describe('live voting', { timeout: 60_000 }, () => {
     const parts = crowds.flatMap((one) => (one?.is === 'crowd' ? one.parts : []));
     expect(total(parts.map(({ count }) => count))).toBe(charted);
     session.advance(16 * US_PER_S);
-    expect(widgetOf(session, 'display')).toMatchObject({ verdict: { text: 'Keeps up.' } });
+    expect(widgetOf(session, 'display')).toMatchObject({ verdict: { text: 'Up to date.' } });
   });
 
   it('by option, 12 partitions do the work of 1.7; by voter, of nearly 12', () => {

@@ -23,8 +23,8 @@ export const lab: Lab = {
     { target: 'tallies.savesApart', section: 'Counting' },
     { target: 'tallies.closesAtSec', range: [0, 120], section: 'Counting' },
     { target: 'cheats.present', title: 'Cheats', section: 'Cheating' },
-    { target: 'cheats.clients', title: 'Names of the cheat', range: [1, 10_000], section: 'Cheating' },
-    { target: 'gateways.limiter', title: 'Rate limit for each voter', section: 'Cheating' },
+    { target: 'cheats.clients', title: 'Identities per cheat', range: [1, 10_000], section: 'Cheating' },
+    { target: 'gateways.limiter', title: 'Rate limit per voter', section: 'Cheating' },
   ],
   mainKnobs: [
     'voters.ratePerSec',
@@ -37,10 +37,10 @@ export const lab: Lab = {
   charts: [
     {
       id: 'lag',
-      title: 'Votes that wait in the log',
+      title: 'Consumer lag',
       unit: '',
       help: 'Votes that are in the log and that no tally has reported to the store yet.',
-      series: [{ label: 'waiting', metric: 'votesWaiting', stat: 'last', colour: 'warn' }],
+      series: [{ label: 'lag', metric: 'votesWaiting', stat: 'last', colour: 'warn' }],
     },
     {
       id: 'flow',

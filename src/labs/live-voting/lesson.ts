@@ -17,49 +17,49 @@ export const lesson: FixLesson = {
   opening: { 'log-controller.partitions': 1 },
   picture: { opening: { ...split, unused: idle } },
   invitation: {
-    is: 'Votes go into a log with one partition. Each partition has one tally that counts its votes.',
-    try: 'Start the rush.',
+    is: 'Votes go into a log with one partition. Each partition has one consumer: a tally that counts votes.',
+    try: 'Start the spike.',
   },
   broken: { 'tally-is-exact': 'The result differs from the valid votes' },
   break: {
-    button: 'Start the rush',
+    button: 'Start the spike',
     inputs: ['0s spike voters 25x'],
     words: {
       trouble: '25 times the votes',
       during: '25 times the votes come, and one partition means one tally. Votes not counted yet: {#figure}.',
       outcome:
-        'The log takes every vote, but one partition has only one tally. {#figure votes} wait, while two tallies are idle.',
+        'The log accepts every vote, but one partition has only one tally. {#figure votes} queue up, while two tallies are idle.',
     },
   },
   impact: { says: 'votes not counted yet', metric: 'votesWaiting', stat: 'last' },
   cure: {
-    button: 'Split the log in three',
+    button: 'Use three partitions',
     knobs: { 'log-controller.partitions': 3 },
     words: {
       picture: { opening: split },
       before: 'with one partition',
       now: 'with three',
       during:
-        'Same rush, with three partitions. Votes that wait: {#figure.before with one partition}, {#figure with three}.',
+        'Same spike, with three partitions. Votes queued: {#figure.before with one partition}, {#figure with three}.',
       outcome:
-        'Three partitions let three tallies count at once. Votes that wait: {#figure.before with one partition}, {#figure with three}.',
+        'Three partitions let three tallies count at once. Votes queued: {#figure.before with one partition}, {#figure with three}.',
     },
   },
   price: {
-    button: 'Split by option instead',
+    button: 'Partition by option instead',
     inputs: ['0s spike voters 25x'],
     pitfall: { 'intake.partitionBy': 'option' },
     figure: { says: 'votes not counted yet', metric: 'votesWaiting', stat: 'last' },
     words: {
       picture: { opening: split },
       breaks: 'tally-is-exact',
-      before: 'split by voter',
-      now: 'split by option',
+      before: 'keyed by voter',
+      now: 'keyed by option',
       trouble: '25 times the votes',
       during:
-        'Now the option chooses the partition. Votes that wait: {#figure.before split by voter}, {#figure split by option}.',
+        'Now the option chooses the partition. Votes queued: {#figure.before keyed by voter}, {#figure keyed by option}.',
       outcome:
-        'The pitfall: one tally falls behind, and some voters count twice. Waiting: {#figure.before split by voter}, {#figure by option}.',
+        'The pitfall: one tally falls behind, and some voters count twice. Queued: {#figure.before keyed by voter}, {#figure by option}.',
     },
   },
 };

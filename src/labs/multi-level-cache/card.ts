@@ -3,7 +3,7 @@ import type { LabCard } from '../../scenario/types';
 export const card: LabCard = {
   title: 'Multi-level cache',
   family: 'caching',
-  summary: 'Put several caches in a row, from the browser to the disk, and see which of them are useful.',
+  summary: 'Chain several caches, from the browser to the disk, and see which of them are useful.',
   question: 'How many reads get through to the disk?',
   order: 3,
 };

@@ -32,35 +32,35 @@ export const claims: Claims = {
     );
     return {
       held: own >= 5 * others && took >= 1.5 * tookBeside,
-      says: `The disk answered ${own.toFixed(1)} reads per second, and ${others.toFixed(1)} with all levels. An answer took ${took.toFixed(0)} ms, and ${tookBeside.toFixed(0)}.`,
+      says: `The disk served ${own.toFixed(1)} reads per second, and ${others.toFixed(1)} with all levels. Latency was ${took.toFixed(0)} ms, and ${tookBeside.toFixed(0)}.`,
     };
   },
   'same-size': (run, other) => {
     const [own, others] = [run, other].map((view) => hitRatio(view, 'proxy'));
     return {
       held: own < 0.1 && others >= 2 * own,
-      says: `Behind the CDN the proxy answered ${smallPercent(own)} of the reads that reached it, and ${smallPercent(others)} without the CDN.`,
+      says: `Behind the CDN the proxy served ${smallPercent(own)} of the reads that reached it, and ${smallPercent(others)} without the CDN.`,
     };
   },
   'edge-emptied': (run) => {
     const [before, after] = [diskRate(run, 20, 30), diskRate(run, 30, 33)];
     return {
       held: after >= 3 * before,
-      says: `The disk answered ${after.toFixed(1)} reads per second, and ${before.toFixed(1)} before.`,
+      says: `The disk served ${after.toFixed(1)} reads per second, and ${before.toFixed(1)} before.`,
     };
   },
   'by-key': (run, other) => {
     const [own, others] = [run, other].map((view) => diskRate(view));
     return {
       held: own <= 0.8 * others,
-      says: `The disk answered ${own.toFixed(1)} reads per second, and ${others.toFixed(1)} with a replicated level.`,
+      says: `The disk served ${own.toFixed(1)} reads per second, and ${others.toFixed(1)} with a replicated level.`,
     };
   },
   exclusive: (run, other) => {
     const [own, others] = [run, other].map((view) => diskRate(view));
     return {
       held: own < 0.95 * others,
-      says: `The disk answered ${own.toFixed(1)} reads per second, and ${others.toFixed(1)} when both levels keep copies.`,
+      says: `The disk served ${own.toFixed(1)} reads per second, and ${others.toFixed(1)} when both levels keep copies.`,
     };
   },
   'shared-down': (run, other) => {
@@ -80,14 +80,14 @@ export const claims: Claims = {
   'times-add-up': (run, other) => ({
     held: !run.held('no-copy-too-old') && other.held('no-copy-too-old'),
     says: run.held('no-copy-too-old')
-      ? 'No answer was older than its time to live.'
-      : `Some answers were older than every time to live. When age counts from the database, ${other.held('no-copy-too-old') ? 'none' : 'some'} were.`,
+      ? 'No response was older than its TTL.'
+      : `Some responses were older than every TTL. When age counts from the database, ${other.held('no-copy-too-old') ? 'none' : 'some'} were.`,
   }),
   'old-below': (run, other) => {
     const [own, others] = [run, other].map((view) => hitRatio(view, 'browser'));
     return {
       held: own <= (2 / 3) * others,
-      says: `Browsers answered ${smallPercent(own)} of the reads, and ${smallPercent(others)} with the same time to live everywhere.`,
+      says: `Browsers served ${smallPercent(own)} of the reads, and ${smallPercent(others)} with the same TTL everywhere.`,
     };
   },
 };

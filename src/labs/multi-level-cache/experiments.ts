@@ -14,7 +14,7 @@ export const experiments: readonly Experiment[] = [
     id: 'no-cache',
     title: 'Without any cache',
     expect:
-      'The disk gets more than five times as many reads, and the mean response time is at least one and a half times as long.',
+      'The disk gets more than five times as many reads, and mean latency is at least one and a half times as high.',
     knobs: every('on', false),
     beside: { title: 'all levels on', knobs: every('on', true) },
     untilSec: 40,
@@ -24,7 +24,7 @@ export const experiments: readonly Experiment[] = [
     id: 'same-size',
     title: 'A useless level',
     expect:
-      'The proxy is as large as the CDN in front of it, and answers less than a tenth of the reads that reach it. With the CDN off it answers at least twice that share.',
+      'The proxy is as large as the CDN in front of it, and serves less than a tenth of the reads that reach it. With the CDN off it serves at least twice that fraction.',
     beside: { title: 'CDN off', knobs: { 'cdn.on': false } },
     untilSec: 40,
     nodes: ['proxy', 'cdn'],
@@ -33,7 +33,7 @@ export const experiments: readonly Experiment[] = [
     id: 'edge-emptied',
     title: 'Empty the CDN',
     expect:
-      'A large CDN has answered the reads of popular keys for so long that no level behind it still has them. For three seconds the disk gets at least three times as many reads.',
+      'A large CDN has served the reads of popular keys for so long that no level behind it still has them. For three seconds the disk gets at least three times as many reads.',
     knobs: { 'browser.on': false, 'cdn.capacity': 200, 'cdn.ttlMs': 120_000 },
     inputs: ['30s do cdn empty'],
     pace: 2,
@@ -42,9 +42,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'by-key',
-    title: 'Shared level by key or replicated',
+    title: 'Shared level: sharded or replicated',
     expect:
-      'When each key is on one of two shared nodes, the disk gets at most four fifths of the reads that it gets when both nodes store the same keys.',
+      'When keys are sharded over two shared nodes, the disk gets at most four fifths of the reads that it gets when both nodes store the same keys.',
     knobs: { ...behind, 'buffer.on': false, 'shared.capacity': 40 },
     beside: { title: 'replicated', knobs: { 'apps.spread': 'inTurn', 'shared.copiesToPeers': true } },
     untilSec: 60,
@@ -52,11 +52,11 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'exclusive',
-    title: 'Move entries instead of copying them',
+    title: 'Exclusive caching',
     expect:
       'Instances take entries out of the shared level, and return those that they evict. Together the two levels store more keys, and the disk gets fewer reads.',
     knobs: { ...behind, 'apps.takes': 'entry', 'shared.capacity': 24, 'buffer.on': false },
-    beside: { title: 'copies', knobs: { 'apps.takes': 'copy' } },
+    beside: { title: 'inclusive', knobs: { 'apps.takes': 'copy' } },
     untilSec: 60,
     nodes: ['app1', 'app2', 'shared1'],
   },
@@ -64,7 +64,7 @@ export const experiments: readonly Experiment[] = [
     id: 'shared-down',
     title: 'The shared level is down',
     expect:
-      'When instances bypass the shared level, every read is answered, but more slowly. Otherwise reads fail until it is back.',
+      'When instances bypass the shared level, every read succeeds, but more slowly. Otherwise reads fail until it is back.',
     inputs: ['8s..16s crash shared1', '8s..16s crash shared2'],
     beside: { title: 'no bypass', knobs: { 'apps.around': '' } },
     untilSec: 24,
@@ -74,7 +74,7 @@ export const experiments: readonly Experiment[] = [
     id: 'other-instance',
     title: 'Another instance has written',
     expect:
-      'Each instance updates only its own copy, so reads at the other one are stale. With a TTL of one second less than half as many are.',
+      'Each instance updates only its own cache, so reads at the other one are stale. With a TTL of one second less than half as many are.',
     knobs: { ...behind, 'clients.writeRatio': 0.1, 'apps.spread': 'first' },
     beside: { title: 'TTL 1 s', knobs: { 'apps.ttlMs': 1000 } },
     untilSec: 40,
@@ -82,9 +82,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'times-add-up',
-    title: 'Every level restarts the age',
+    title: 'Every level resets the age',
     expect:
-      'Each cache counts the age of a copy from the moment at which it got it. So some answers are older than any time to live. When age counts from the database, none is.',
+      'Each cache counts the age of an entry from when it received it. So some responses are older than any TTL. When age counts from the database, none is.',
     knobs: every('agesAnew', true),
     beside: { title: 'age from the database', knobs: every('agesAnew', false) },
     untilSec: 60,
@@ -92,9 +92,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'old-below',
-    title: 'A long time to live at a lower level',
+    title: 'A long TTL at a lower level',
     expect:
-      'Copies live four times as long in the shared level, so they are often too old for the levels above. Browsers answer at most two thirds as many reads as before.',
+      'Entries live four times as long in the shared level, so they are often too old for the levels above. Browsers serve at most two thirds as many reads as before.',
     knobs: { 'shared.ttlMs': 80_000 },
     beside: { title: 'the same for all levels', knobs: { 'shared.ttlMs': 20_000 } },
     untilSec: 90,

@@ -6,14 +6,14 @@ export const guide: Guide = {
   stops: [
     {
       atSec: 20,
-      caption: 'A read goes from cache to cache until one has a copy. That is a hit.',
+      caption: 'A read goes from cache to cache until one has the key. That is a hit.',
       text: 'Only the reads that miss every cache reach the disk.',
       shows: [{ metric: 'disk.reads', stat: 'rate', fromSec: 10, atMost: 10 }],
     },
     {
       atSec: 24,
       caption: 'proxy is as large as cdn in front of it, but it has far fewer hits.',
-      text: 'cdn has already answered the reads of the popular keys.',
+      text: 'cdn has already served the reads of the popular keys.',
       look: { nodes: ['cdn', 'proxy'] },
       pace: 0.05,
       task: { says: 'Switch cdn off.', does: 'set cdn.on false' },
@@ -55,8 +55,8 @@ export const guide: Guide = {
     },
     {
       atSec: 46,
-      caption: '68 reads returned an old value.',
-      text: 'Each level is one more place where a copy can be out of date. Keep only the levels that earn their hits.',
+      caption: '68 reads returned a stale value.',
+      text: 'Each level is one more place where an entry can be stale. Keep only the levels that earn their hits.',
       look: { chart: 'stale' },
       shows: [{ metric: 'staleReads', stat: 'count', atMost: 68, atLeast: 68 }],
     },

@@ -59,7 +59,7 @@ describe('the mistake that is built in', BUSY, () => {
     if (!one) throw new Error('The experiment has gone.');
     const { sim } = sharedRun(lab, one);
     const { brokenAtUs } = invariantStatuses(sim)[lab.invariants.indexOf('no-copy-too-old')];
-    expect(story).toContain(`breaks after ${(brokenAtUs / US_PER_S).toFixed(1)} s with seed 7`);
+    expect(story).toContain(`is violated after ${(brokenAtUs / US_PER_S).toFixed(1)} s with seed 7`);
   });
 });
 

@@ -29,8 +29,8 @@ const LEVELS = [
 
 export const lab: Lab = {
   invitation: {
-    is: 'A read passes up to six caches before it comes to the disk.',
-    try: 'Crash the disk and see how many reads still get an answer.',
+    is: 'A read passes up to six caches before it reaches the disk.',
+    try: 'Crash the disk and see how many reads still succeed.',
   },
   firstBreak: 'crash disk',
   opening: {
@@ -121,9 +121,9 @@ export const lab: Lab = {
   },
   knobs: [
     ...LEVELS.map(({ id, name }) => ({ target: `${id}.on`, title: `${name} on`, section: 'Levels' })),
-    { target: 'apps.spread', title: 'Apps ask the shared level', section: 'Shared level' },
+    { target: 'apps.spread', title: 'Apps query the shared level', section: 'Shared level' },
     { target: 'shared.copiesToPeers', section: 'Shared level' },
-    { target: 'apps.takes', title: 'Apps take', section: 'Shared level' },
+    { target: 'apps.takes', title: 'App caches are', section: 'Shared level' },
     { target: 'clients.ratePerSec', range: [1, 400], section: 'Traffic' },
     { target: 'clients.keys', range: [1, 10_000], section: 'Traffic' },
     { target: 'clients.keySkew', section: 'Traffic' },
@@ -138,22 +138,22 @@ export const lab: Lab = {
       target: `${id}.ttlMs`,
       title: `${name} TTL`,
       range: [0, 120_000] as const,
-      section: 'Times to live',
+      section: 'TTLs',
     })),
     { target: 'apps.onWrite', section: 'Writes' },
-    { target: 'cdn.agesAnew', title: 'CDN restarts the age', section: 'Break a rule' },
-    { target: 'proxy.agesAnew', title: 'Proxy restarts the age', section: 'Break a rule' },
-    { target: 'apps.agesAnew', title: 'Apps restart the age', section: 'Break a rule' },
-    { target: 'disk.serviceTimeMs', range: [1, 2000], section: 'Disk', title: 'Read time' },
+    { target: 'cdn.agesAnew', title: 'CDN resets the age', section: 'Deliberate bugs' },
+    { target: 'proxy.agesAnew', title: 'Proxy resets the age', section: 'Deliberate bugs' },
+    { target: 'apps.agesAnew', title: 'Apps reset the age', section: 'Deliberate bugs' },
+    { target: 'disk.serviceTimeMs', range: [1, 2000], section: 'Disk', title: 'Read latency' },
   ],
   // Every read passes the browser, also while its cache is off. So one that fails further down is a miss.
   hits: { of: 'all levels', over: 'browser.lookups' },
   charts: [
     {
       id: 'answered',
-      title: 'Answers by level',
+      title: 'Responses by level',
       unit: '',
-      help: 'Share of all answers that each level gave from a copy. The others came from the disk.',
+      help: 'Fraction of all responses that each level served from its cache. The rest came from the disk.',
       top: 1,
       series: [
         { label: 'browser', metric: 'browser.hits', stat: 'ratio', over: 'reads' },
@@ -168,9 +168,9 @@ export const lab: Lab = {
       id: 'disk',
       title: 'Disk',
       unit: '/s',
-      help: 'Reads of clients, and reads that reach the disk.',
+      help: 'Client reads, and reads that reach the disk.',
       series: [
-        { label: 'asked', metric: 'requests.arrived', stat: 'rate', colour: 'muted' },
+        { label: 'client reads', metric: 'requests.arrived', stat: 'rate', colour: 'muted' },
         { label: 'disk reads', metric: 'disk.reads', stat: 'rate', colour: 'warn' },
       ],
     },
@@ -178,7 +178,7 @@ export const lab: Lab = {
       id: 'stale',
       title: 'Stale reads',
       unit: '',
-      help: 'Share of the reads that returned an older value than had been acknowledged when they began.',
+      help: 'Fraction of reads that returned a value older than the last write acknowledged before they began.',
       series: [{ label: 'stale', metric: 'staleReads', stat: 'ratio', over: 'reads', colour: 'bad' }],
     },
   ],
@@ -189,13 +189,13 @@ export const lab: Lab = {
     {
       id: 'stale-read',
       title: 'A stale read',
-      help: 'A read returns an older value than had been acknowledged when it began.',
+      help: 'A read returns a value older than the last write acknowledged before it began.',
       when: { metric: 'staleReads', above: 0 },
     },
     {
       id: 'read-failed',
-      title: 'A read without an answer',
-      help: 'Neither the next level nor the bypass answers in time.',
+      title: 'A failed read',
+      help: 'Neither the next level nor the bypass responds in time.',
       when: { metric: 'requests.timedOut', above: 0 },
     },
   ],

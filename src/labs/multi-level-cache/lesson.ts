@@ -31,7 +31,7 @@ export const lesson: FixLesson = {
     is: 'A read passes six caches on its way to the disk. All six are switched off.',
     try: 'Send a crowd of readers.',
   },
-  broken: { 'no-stale-read': 'A reader got an old page' },
+  broken: { 'no-stale-read': 'A reader got a stale page' },
   break: {
     button: 'Send a crowd',
     inputs: ['0s set clients.ratePerSec 200'],
@@ -39,7 +39,7 @@ export const lesson: FixLesson = {
       trouble: 'a crowd of readers',
       during: 'The reads of the crowd fall through all levels to {disk}.',
       outcome:
-        'No level answers a read, so the whole crowd reaches {disk}. It cannot keep up: {#total reads} failed.',
+        'No level serves a read, so the whole crowd reaches {disk}. It cannot keep up: {#total reads} failed.',
     },
   },
   impact: { says: 'reads failed', metric: 'errorsPerSec', stat: 'count' },
@@ -47,9 +47,9 @@ export const lesson: FixLesson = {
     button: 'Switch the levels on',
     setting: 'the caches',
     words: {
-      during: 'The same crowd. Each level answers the keys that it holds, and passes only the rest on.',
+      during: 'The same crowd. Each level serves the keys that it holds, and passes only the rest on.',
       outcome:
-        'Each level answers a part, and little is left for {disk}. Reads failed: {#total.before without the caches}, {#total with them}.',
+        'Each level serves a part, and little is left for {disk}. Reads failed: {#total.before without the caches}, {#total with them}.',
     },
     knobs: {
       'browser.on': true,
@@ -64,14 +64,14 @@ export const lesson: FixLesson = {
     isDamage: true,
     button: 'Change some pages',
     inputs: ['0s set clients.writeRatio 0.1'],
-    figure: { says: 'reads of an old page', metric: 'staleReads', stat: 'count' },
+    figure: { says: 'stale reads', metric: 'staleReads', stat: 'count' },
     words: {
       breaks: 'no-stale-read',
       trouble: 'pages are changed',
       picture: { opening: versions },
       during: 'Now some requests change a page. A change does not reach every cache.',
       outcome:
-        'The price: a change does not reach every cache. Reads of an old page: {#total.before without the caches}, {#total with them}.',
+        'Trade-off: a change does not reach every cache. Stale reads: {#total.before without the caches}, {#total with them}.',
     },
   },
 };

@@ -4,7 +4,7 @@ const DAY_SEC = 86_400;
 
 export const capacity: Capacity = {
   scale: 'scale',
-  note: 'The paper counts a mean day with push, and the slow messages of the run. Prices are round guesses, and leave out traffic.',
+  note: 'The estimate assumes an average day with push, and the slow messages of the run. Prices are rough guesses, and leave out traffic.',
   steps: [
     {
       title: 'Users',
@@ -12,9 +12,9 @@ export const capacity: Capacity = {
         { id: 'users', title: 'Daily users', is: 50_000_000 },
         { id: 'inRun', title: 'Users in the run', is: 100_000 },
         { id: 'scale', title: 'Scale factor', is: { times: ['users'], over: ['inRun'] } },
-        { id: 'looks', title: 'Looks of a user a day', is: 10 },
-        { id: 'photos', title: 'Photos of a user a day', is: 2 },
-        { id: 'followers', title: 'Followers of an author', is: 75 },
+        { id: 'looks', title: 'Reads per user per day', is: 10 },
+        { id: 'photos', title: 'Photos per user per day', is: 2 },
+        { id: 'followers', title: 'Followers per author', is: 75 },
       ],
     },
     {
@@ -38,7 +38,7 @@ export const capacity: Capacity = {
           is: { times: ['posts', 'followers'] },
           measured: { metric: 'feedWrites', stat: 'rate' },
         },
-        { id: 'sizes', title: 'Sizes of a photo', is: 4 },
+        { id: 'sizes', title: 'Sizes per photo', is: 4 },
         {
           id: 'jobs',
           title: 'Resize jobs/s',
@@ -51,7 +51,7 @@ export const capacity: Capacity = {
       title: 'Machines',
       rows: [
         // 200 ms of work, and two calls of 100 ms.
-        { id: 'jobSec', title: 'Seconds for a job', is: 0.4 },
+        { id: 'jobSec', title: 'Seconds per job', is: 0.4 },
         {
           id: 'resizing',
           title: 'Busy resize workers',
@@ -62,7 +62,7 @@ export const capacity: Capacity = {
           },
         },
         // Four or five calls of 100 ms for a read, two and the upload for a post.
-        { id: 'requestSec', title: 'Seconds for a request', is: 0.47 },
+        { id: 'requestSec', title: 'Seconds per request', is: 0.47 },
         { id: 'requests', title: 'Requests/s', is: { sum: ['reads', 'posts'] } },
         {
           id: 'serving',
@@ -72,7 +72,7 @@ export const capacity: Capacity = {
         },
         { id: 'busy', title: 'Busy workers', is: { sum: ['resizing', 'serving'] } },
         { id: 'peak', title: 'Peak factor', is: 2.5 },
-        { id: 'workers', title: 'Workers of a machine', is: 32 },
+        { id: 'workers', title: 'Workers per machine', is: 32 },
         {
           id: 'machines',
           title: 'Machines',
@@ -85,16 +85,16 @@ export const capacity: Capacity = {
       rows: [
         {
           id: 'stored',
-          title: 'Photos stored a day',
+          title: 'Photos stored per day',
           is: { times: ['users', 'photos'] },
           measured: { metric: 'photos.stored', stat: 'rate', times: DAY_SEC },
         },
-        { id: 'photoMb', title: 'MB of a photo with sizes', is: 2 },
-        { id: 'days', title: 'Days kept', is: 365 },
+        { id: 'photoMb', title: 'MB per photo, all sizes', is: 2 },
+        { id: 'days', title: 'Retention in days', is: 365 },
         { id: 'photosTb', title: 'TB of photos', is: { times: ['stored', 'photoMb', 'days'], over: [1e6] } },
-        { id: 'ids', title: 'Ids in a feed', is: 1000 },
-        { id: 'idBytes', title: 'Bytes of an id', is: 8 },
-        { id: 'copies', title: 'Copies of a feed', is: 3 },
+        { id: 'ids', title: 'Ids per feed', is: 1000 },
+        { id: 'idBytes', title: 'Bytes per id', is: 8 },
+        { id: 'copies', title: 'Replicas per feed', is: 3 },
         {
           id: 'feedsGb',
           title: 'GB of feeds',
@@ -103,15 +103,15 @@ export const capacity: Capacity = {
       ],
     },
     {
-      title: 'Money a month',
+      title: 'Monthly cost',
       rows: [
-        { id: 'machinePrice', title: '$ for a machine', is: 1000 },
-        { id: 'diskPrice', title: '$ for a TB of photos', is: 20 },
-        { id: 'memoryPrice', title: '$ for a GB of feeds', is: 10 },
+        { id: 'machinePrice', title: '$ per machine', is: 1000 },
+        { id: 'diskPrice', title: '$ per TB of photos', is: 20 },
+        { id: 'memoryPrice', title: '$ per GB of feeds', is: 10 },
         { id: 'machineCost', title: '$ for machines', is: { times: ['machines', 'machinePrice'] } },
         { id: 'photoCost', title: '$ for photos', is: { times: ['photosTb', 'diskPrice'] } },
         { id: 'feedCost', title: '$ for feeds', is: { times: ['feedsGb', 'memoryPrice'] } },
-        { id: 'cost', title: '$ in all', is: { sum: ['machineCost', 'photoCost', 'feedCost'] } },
+        { id: 'cost', title: '$ total', is: { sum: ['machineCost', 'photoCost', 'feedCost'] } },
       ],
     },
   ],

@@ -27,7 +27,7 @@ export const claims: Claims = {
     const reached = run.count('feedWrites') / 75;
     return {
       held: waited > 4000 && failed === 0 && reached === run.count('posts.posted'),
-      says: `Posts waited up to ${msAsSeconds(waited)}, and ${whole(failed)} requests failed. ${whole(reached)} of ${whole(run.count('posts.posted'))} posts reached their feeds.`,
+      says: `Posts were queued up to ${msAsSeconds(waited)}, and ${whole(failed)} requests failed. ${whole(reached)} of ${whole(run.count('posts.posted'))} posts reached their feeds.`,
     };
   },
   'hot-feed': (run, other) => {
@@ -38,25 +38,25 @@ export const claims: Claims = {
     ];
     return {
       held: all === run.count('posts.ready') && bounded > 0 && bounded < all / 5 && bounded + gaps === all,
-      says: `The hot feed got ${whole(all)} writes; with the limit ${whole(bounded)}, and ${whole(gaps)} posts were left out.`,
+      says: `The hot feed got ${whole(all)} writes; with the limit ${whole(bounded)}, and ${whole(gaps)} posts were dropped.`,
     };
   },
   answer: (run, other) => ({
     held: !run.held('answer-after-post') && other.held('answer-after-post') && other.count('answersHeld') > 0,
-    says: `${whole(run.count('answersEarly'))} reads showed the answer without the photo; in the other run, ${whole(other.count('answersHeld'))} held it back.`,
+    says: `${whole(run.count('answersEarly'))} reads showed the reply without the photo; in the other run, ${whole(other.count('answersHeld'))} held it back.`,
   }),
   pull: (run, other) => {
     const ratio = workOf(run) / workOf(other);
     return {
       held: run.count('feedWrites') === 0 && ratio > 4.5 && ratio < 5.5,
-      says: `Pull asked ${whole(workOf(run))} authors, and push wrote ${whole(workOf(other))} ids into feeds.`,
+      says: `Pull queried ${whole(workOf(run))} authors, and push wrote ${whole(workOf(other))} ids into feeds.`,
     };
   },
   'by-follow': (run) => {
     const [push, pull, hybrid] = ['push', 'pull', 'hybrid'].map((way) => run.count(`posts.${way}Cost`));
     return {
       held: workOf(run) > 0 && workOf(run) < Math.min(push, pull, hybrid),
-      says: `By follow cost ${whole(workOf(run))}; push ${whole(push)}, hybrid ${whole(hybrid)}, and pull ${whole(pull)}.`,
+      says: `Per-follow cost ${whole(workOf(run))}; push ${whole(push)}, hybrid ${whole(hybrid)}, and pull ${whole(pull)}.`,
     };
   },
   overtakes: (run, other) => {

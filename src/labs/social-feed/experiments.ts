@@ -8,7 +8,7 @@ export const experiments: readonly Experiment[] = [
     id: 'celebrity',
     title: 'A celebrity posts',
     expect:
-      'By push her photo needs 10 s to reach 100,000 feeds, and other posts of her writer wait behind it; by hybrid no post waits.',
+      'With push, her photo needs 10 s to reach 100,000 feeds, and other posts of her writer queue behind it; with hybrid no post waits.',
     inputs: ['5s do posts celebrity'],
     beside: { title: 'Hybrid', knobs: { 'posts.way': 'hybrid' } },
     untilSec: 18,
@@ -16,18 +16,18 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'fetch',
-    title: 'Her readers fetch the photo',
+    title: 'Her readers pull the photo',
     expect:
-      'When readers fetch her photo, her writer catches up within two seconds, and each read shows the photo.',
+      'When readers pull her photo, her writer catches up within two seconds, and each read shows the photo.',
     inputs: ['2s do posts celebrity', '7s do posts fetch'],
     untilSec: 12,
     nodes: ['posts', 'w4'],
   },
   {
     id: 'writer-down',
-    title: 'A writer is down',
+    title: 'A feed writer is down',
     expect:
-      'While a writer is down, the posts of its authors wait and no request fails; afterwards each post is in its feeds.',
+      'While a writer is down, the posts of its authors queue up and no request fails; afterwards each post is in its feeds.',
     inputs: ['2s..10s crash w1', '10s spike authors 0x 10s'],
     untilSec: 13,
     nodes: ['w1'],
@@ -36,15 +36,15 @@ export const experiments: readonly Experiment[] = [
     id: 'pull',
     title: 'Pull everything',
     expect:
-      'Pull writes no feed, but costs about five times as much as push, because users look five times as often as they post.',
+      'Pull writes no feed, but costs about five times as much as push, because users read five times as often as they post.',
     knobs: { 'posts.way': 'pull' },
     beside: { title: 'Push', knobs: { 'posts.way': 'push' } },
     untilSec: 20,
   },
   {
     id: 'by-follow',
-    title: 'Choose for each follow',
-    expect: 'By follow does less work than push, pull and hybrid on the same traffic.',
+    title: 'Push or pull per follow',
+    expect: 'Per-follow does less work than push, pull and hybrid on the same traffic.',
     knobs: { 'posts.way': 'follow' },
     untilSec: 20,
   },
@@ -52,7 +52,7 @@ export const experiments: readonly Experiment[] = [
     id: 'hot-feed',
     title: 'A hot feed',
     expect:
-      'A reader who follows 100 times as many authors gets each post; a limit of a tenth of the follows leaves nine of ten out.',
+      'A reader who follows 100 times as many authors gets each post; a limit of a tenth of the follows drops nine of ten.',
     knobs: HOT,
     beside: { title: 'With a limit', knobs: { ...HOT, 'posts.followsLimit': 10_000 } },
     inputs: ['15s spike authors 0x 10s'],
@@ -60,9 +60,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'answer',
-    title: 'An answer before its post',
+    title: 'A reply before its post',
     expect:
-      'The answer of a friend overtakes the photo of nova: readers see it without the photo, unless reads hold it back.',
+      'A friend’s reply overtakes nova’s photo: readers see it without the photo, unless reads hold it back.',
     knobs: { 'readers.ratePerSec': 40, 'posts.showsAnswersEarly': true },
     beside: { title: 'Hold it back', knobs: { 'readers.ratePerSec': 40, 'posts.showsAnswersEarly': false } },
     inputs: ['1s do posts celebrity', '2s do posts answer'],
@@ -72,7 +72,7 @@ export const experiments: readonly Experiment[] = [
     id: 'overtakes',
     title: 'A job overtakes its upload',
     expect:
-      'With slow uploads the resize jobs come too early: retries get the photos ready, and without retries none gets ready.',
+      'With slow uploads the resize jobs come too early: with retries the photos get published, and without them none does.',
     knobs: { 'photos.uploadMs': 600, 'resizers.workers': 4 },
     beside: {
       title: 'No retries',

@@ -8,7 +8,8 @@ export const guide: Guide = {
       run: {},
       atSec: 10,
       caption: 'authors send photos to posts. resizers take jobs, and make smaller sizes.',
-      text: 'Then writers copy each post into the feeds of 75 followers: this is called push. readers get their feed from feeds, and a profile from users.',
+      text: 'Then writers copy each post into the feeds of 75 followers: this is push, or fan-out on write. ' +
+'readers get their feed from feeds, and a profile from users.',
       look: {
         views: ['topology'],
         nodes: ['posts', 'jobs'],
@@ -20,25 +21,25 @@ export const guide: Guide = {
     },
     {
       atSec: 12,
-      caption: 'One of the four writers has begun to copy her photo into the feeds of her followers.',
+      caption: 'One of the four writers has begun to fan her photo out to her followers’ feeds.',
       text: 'She has 100,000, and it writes 10,000 feeds a second. Each writer has a quarter of the authors.',
       look: { nodes: ['w4'] },
       question: {
         asks: 'What happens to the posts of the other authors of this writer?',
         answers: [
           { text: 'They arrive as usual', when: [{ metric: 'latePosts', stat: 'now', atMost: 1 }] },
-          { text: 'They wait', when: [{ metric: 'latePosts', stat: 'now', atLeast: 2 }] },
+          { text: 'They queue up', when: [{ metric: 'latePosts', stat: 'now', atLeast: 2 }] },
         ],
       },
       shows: [{ metric: 'feedWrites', stat: 'count', fromSec: 10, atLeast: 2000, atMost: 100_000 }],
     },
     {
       atSec: 17,
-      caption: 'They wait behind her photo. No request has failed, but people get old feeds.',
-      text: 'A writer takes its posts in their order. The other writers are on time. Readers could also ask posts for her photo: this is called pull.',
+      caption: 'They queue behind her photo. No request has failed, but people get stale feeds.',
+      text: 'A writer processes its posts in order. The other writers are on time. Readers could also query posts for her photo: pull, or fan-out on read.',
       look: { nodes: ['w4'] },
       pace: 0.7,
-      task: { says: 'Let her readers fetch the photo.', does: 'do posts fetch' },
+      task: { says: 'Let her readers pull the photo.', does: 'do posts fetch' },
       shows: [
         { metric: 'w4.behindSec', stat: 'now', atLeast: 5 },
         { metric: 'w1.behindSec', stat: 'now', atMost: 0 },
@@ -49,7 +50,7 @@ export const guide: Guide = {
     {
       atSec: 20,
       caption: 'Her writer has dropped the photo, and no post is late. Her followers still see it.',
-      text: 'The price: each read asks one more author. The setting hybrid does this for each author with very many followers.',
+      text: 'Trade-off: each read queries one more author. The setting hybrid does this for each author with very many followers.',
       look: { nodes: ['w4'] },
       shows: [
         { metric: 'latePosts', stat: 'now', atMost: 0 },
@@ -60,7 +61,7 @@ export const guide: Guide = {
     {
       atSec: 24,
       caption: 'Why not pull everything? It costs the most, because people read more than they post.',
-      text: 'The table counts four ways on the same traffic. The way “by follow” costs least.',
+      text: 'The table compares four strategies on the same traffic. “Per-follow” costs least.',
       look: { views: ['matrix'] },
       shows: [
         { metric: 'posts.pullCost', stat: 'rate', atLeast: 750 },
@@ -71,8 +72,8 @@ export const guide: Guide = {
     {
       run: { knobs: { 'posts.way': 'follow' } },
       atSec: 10,
-      caption: 'We start again, by follow: each pair of reader and author takes the cheaper way.',
-      text: 'Above the line the reader looks more often than the author posts, so the post is pushed. Below the line it is pulled.',
+      caption: 'We start again, per-follow: each reader-author pair uses the cheaper strategy.',
+      text: 'Above the line the user reads more often than the author posts, so the post is pushed. Below the line it is pulled.',
       look: { views: ['follow-plane'] },
       shows: [
         { metric: 'posts.authorsAsked', stat: 'count', atLeast: 1 },

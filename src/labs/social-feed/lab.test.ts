@@ -127,9 +127,9 @@ it('the line tells the burst, its fix and its end', () => {
   const lineAt = (sec: number, ...inputs: string[]): string =>
     textOf(narrate(runFor(lab, sec, { inputs: [NOVA, ...inputs] }))?.parts ?? []);
   expect(lineAt(9)).toMatch(
-    /^The celebrity nova posted a photo\. Writer w4 copies it into 100,000 feeds\. \d+ posts wait/,
+    /^The celebrity nova posted a photo\. Writer w4 fans it out to 100,000 feeds\. \d+ posts wait/,
   );
-  expect(lineAt(14)).toContain('All is well again');
+  expect(lineAt(14)).toContain('The system has recovered');
   expect(lineAt(9, '6s do posts fetch')).toMatch(
     /It needs no writer, and \d+ readers got it so far\. No post is late/,
   );

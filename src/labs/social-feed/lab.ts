@@ -5,7 +5,7 @@ import { scenario } from './scenario';
 
 export const lab: Lab = {
   invitation: {
-    is: 'Resizers scale each photo, and writers copy it into the feeds of 75 followers.',
+    is: 'Resizers scale each photo, and writers fan it out to the feeds of 75 followers.',
     try: 'But nova has 100,000 followers: let her post.',
   },
   firstBreak: 'do posts celebrity',
@@ -27,10 +27,10 @@ export const lab: Lab = {
     { target: 'authors.ratePerSec', title: 'Posts', range: [0, 50], section: 'Users' },
     { target: 'cache.capacity', title: 'Profiles in the cache', range: [1, 1000], section: 'Users' },
     { target: 'photos.uploadMs', range: [0, 900], section: 'Photos' },
-    { target: 'jobs.maxAttempts', title: 'Attempts of a job', range: [1, 20], section: 'Photos' },
-    { target: 'resizers.workers', title: 'Workers of a resizer', range: [1, 32], section: 'Photos' },
+    { target: 'jobs.maxAttempts', title: 'Attempts per job', range: [1, 20], section: 'Photos' },
+    { target: 'resizers.workers', title: 'Workers per resizer', range: [1, 32], section: 'Photos' },
     { target: 'resizers.serviceTimeMs', title: 'Resize time', range: [1, 2000], section: 'Photos' },
-    { target: 'resizers.serviceShape', title: 'Resize time shape', section: 'Photos' },
+    { target: 'resizers.serviceShape', title: 'Resize time distribution', section: 'Photos' },
     { target: 'posts.readyEarly', section: 'Photos' },
   ],
   mainKnobs: [
@@ -43,7 +43,7 @@ export const lab: Lab = {
   charts: [
     {
       id: 'behind',
-      title: 'Delay of new posts',
+      title: 'Fan-out lag',
       unit: 's',
       help: 'The age of the oldest post that is not in all its feeds yet, in whole seconds.',
       top: 1,
@@ -51,34 +51,34 @@ export const lab: Lab = {
     },
     {
       id: 'old',
-      title: 'Reads of old feeds',
+      title: 'Stale feed reads',
       unit: '/s',
       help: 'All reads, and those while a writer was a second or more behind.',
       series: [
         { label: 'all reads', metric: ['f1.looks', 'f2.looks', 'f3.looks'], stat: 'rate', colour: 'muted' },
-        { label: 'old feeds', metric: 'oldLooks', stat: 'rate', colour: 'warn' },
+        { label: 'stale feeds', metric: 'oldLooks', stat: 'rate', colour: 'warn' },
       ],
     },
     {
       id: 'work',
-      title: 'Work for feeds',
+      title: 'Fan-out work',
       unit: '/s',
-      help: 'Ids written into feeds, and authors asked for their newest posts.',
+      help: 'Ids written into feeds, and authors queried for their newest posts.',
       series: [
         { label: 'feed writes', metric: 'feedWrites', stat: 'rate', colour: 'calm' },
-        { label: 'authors asked', metric: 'posts.authorsAsked', stat: 'rate', colour: 'warn' },
+        { label: 'authors queried', metric: 'posts.authorsAsked', stat: 'rate', colour: 'warn' },
       ],
     },
     {
       id: 'cost',
-      title: 'Cost of the four ways',
+      title: 'Cost by strategy',
       unit: '/s',
-      help: 'Feed writes and authors asked, as each way would need them for the same traffic. Posts of nova are left out.',
+      help: 'Feed writes and authors queried, as each strategy would need them for the same traffic. Posts of nova are left out.',
       series: [
         { label: 'push', metric: 'posts.pushCost', stat: 'rate', colour: 'calm' },
         { label: 'pull', metric: 'posts.pullCost', stat: 'rate', colour: 'warn' },
         { label: 'hybrid', metric: 'posts.hybridCost', stat: 'rate', colour: 'muted' },
-        { label: 'by follow', metric: 'posts.followCost', stat: 'rate', colour: 'good' },
+        { label: 'per-follow', metric: 'posts.followCost', stat: 'rate', colour: 'good' },
       ],
     },
     {
@@ -88,7 +88,7 @@ export const lab: Lab = {
       help: 'Posts for the one reader who follows very many authors, if there is such a reader.',
       series: [
         { label: 'written', metric: 'hotWrites', stat: 'rate', colour: 'calm' },
-        { label: 'left out', metric: 'posts.hotGaps', stat: 'rate', colour: 'warn' },
+        { label: 'dropped', metric: 'posts.hotGaps', stat: 'rate', colour: 'warn' },
       ],
     },
     {

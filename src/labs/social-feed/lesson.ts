@@ -2,7 +2,7 @@ import type { FixLesson } from '../../scenario/lesson';
 
 export const lesson: FixLesson = {
   invitation: {
-    is: 'A post is copied into the feeds of its author’s 75 followers. But the celebrity nova has 100,000.',
+    is: 'Fan-out pushes each post into 75 followers’ feeds. But the celebrity nova has 100,000.',
     try: 'Let her post, and watch the other posts.',
   },
   break: {
@@ -12,34 +12,34 @@ export const lesson: FixLesson = {
       atSec: 6,
       trouble: 'nova posts a photo',
       during:
-        '{w4} must copy the photo of nova into 100,000 feeds, one by one. So far {#total read has|reads have} got an old feed.',
+        '{w4} must copy nova’s photo into 100,000 feeds, one by one. So far {#total read has|reads have} got a stale feed.',
       outcome:
-        '{w4} copies the photo of nova into 100,000 feeds, and other posts are stuck behind it. {#total reads} got an old feed.',
+        '{w4} copies nova’s photo into 100,000 feeds, and other posts are stuck behind it. {#total reads} got a stale feed.',
     },
   },
-  impact: { says: 'old feeds read', metric: 'oldLooks', stat: 'count' },
+  impact: { says: 'stale feeds read', metric: 'oldLooks', stat: 'count' },
   cure: {
-    button: 'Fetch her posts on reading',
+    button: 'Pull her posts on read',
     knobs: { 'posts.way': 'hybrid' },
     words: {
       atSec: 6,
-      before: 'with copying',
-      now: 'with fetching',
+      before: 'with push',
+      now: 'with pull',
       during:
-        'Same photo, but each read fetches it. Old feeds read: {#total.before with copying}, {#total with fetching}.',
+        'Same photo, but each read pulls it. Stale feeds read: {#total.before with push}, {#total with pull}.',
       outcome:
-        'Each read now fetches nova’s photo, so no post waits. Old feeds read: {#total.before with copying}, {#total with fetching}.',
+        'Each read now pulls nova’s photo, so no post waits. Stale feeds read: {#total.before with push}, {#total with pull}.',
     },
   },
   price: {
-    button: 'What does it cost?',
+    button: 'Show the trade-off',
     inputs: [],
     figure: { says: 'extra fetches', metric: 'posts.authorsAsked', stat: 'count' },
     words: {
       during:
-        'Now nova posts nothing, but each read asks for her posts. Extra fetches: {#total.before with copying}, {#total with fetching}.',
+        'Now nova posts nothing, but each read queries her posts. Extra fetches: {#total.before with push}, {#total with pull}.',
       outcome:
-        'The price: each read asks for her posts, even when she has none. Extra fetches: {#total.before with copying}, {#total with fetching}.',
+        'Trade-off: each read queries her posts, even when she has none. Extra fetches: {#total.before with push}, {#total with pull}.',
     },
   },
 };

@@ -63,7 +63,7 @@ function shown(seen: Watched, read: Sent): Pick<Screen, 'items' | 'verdict'> {
     seen.nowUs - read.message.sentAtUs,
   ];
   if (hasFailed(seen, read)) {
-    const small = answer ? 'an error came back' : 'no answer in time';
+    const small = answer ? 'an error came back' : 'timed out';
     return {
       items: [{ form: 'hole', text: `“${name}” did not load`, small }],
       verdict: { text: 'Gets an error.', stress: 'hurts' },
@@ -71,7 +71,7 @@ function shown(seen: Watched, read: Sent): Pick<Screen, 'items' | 'verdict'> {
   }
   if (!answer)
     return {
-      items: [{ form: 'hole', text: `Loading “${name}”`, small: `asked ${ago(waitedUs)}`, state: 'waits' }],
+      items: [{ form: 'hole', text: `Loading “${name}”`, small: `sent ${ago(waitedUs)}`, state: 'waits' }],
       verdict:
         waitedUs > LONG_SEC * seen.secondUs
           ? { text: 'Waits far too long.', stress: 'hurts' }
@@ -81,8 +81,8 @@ function shown(seen: Watched, read: Sent): Pick<Screen, 'items' | 'verdict'> {
   const thing = seen.names.words?.thing ?? 'page';
   if (!isStale(seen, read)) return { items: [item], verdict: { text: `Gets the ${thing}.`, stress: 'calm' } };
   return {
-    items: [{ end: 'old', ...item, state: 'harm' }],
-    verdict: { text: `Gets an old ${thing}.`, stress: 'hurts' },
+    items: [{ end: 'stale', ...item, state: 'harm' }],
+    verdict: { text: `Gets a stale ${thing}.`, stress: 'hurts' },
   };
 }
 

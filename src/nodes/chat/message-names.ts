@@ -1,6 +1,6 @@
 /** The messages of this room in a sentence, where their type is no noun. */
 export const MESSAGE_NAMES = {
-  connect: 'request to connect',
+  connect: 'connection request',
   connectMany: 'request to connect many clients',
   connected: 'list of open connections',
   catchUp: 'request for missed messages',
@@ -9,10 +9,10 @@ export const MESSAGE_NAMES = {
   push: 'chat message',
   unknown: 'notice of an unknown connection',
   opened: 'count of open connections',
-  number: 'chat message to number',
+  number: 'chat message to sequence',
   rest: 'request for older messages',
   takeRoom: 'claim on a room',
   store: 'chat message to store',
   numbered: 'numbered chat message',
-  posted: 'notice of a chat message',
+  posted: 'chat message event',
 };

@@ -28,13 +28,13 @@ export function withoutWriter({ gone, nodes }: DowntimeContext): string {
   const writers = writersIn(nodes);
   const own = outboxOf(nodes).filter(({ author }) => writers[writerOf(author, writers.length)] === gone);
   const waiting = own.length > 0 ? `. ${counted(own.length, 'post')} ${waits(own.length)} for it` : '';
-  return `new posts of its authors reach no feed, so readers get old feeds${waiting}`;
+  return `new posts of its authors reach no feed, so readers get stale feeds${waiting}`;
 }
 
 export function withoutCopy({ gone, nodes }: DowntimeContext): string | null {
   if (!nodes.some((node) => node.kind === gone.kind && node.up && node !== gone)) return null;
   if (outboxOf(nodes).length === 0) return null;
-  return 'other copies answer the reads, but feeds get old: the writers wait until each copy has each post';
+  return 'other replicas serve the reads, but feeds go stale: the writers wait until every replica has each post';
 }
 
 export function afterAction(acted: NodeActionContext): Sentence {
@@ -54,7 +54,7 @@ function afterPush({ nodes, count }: NodeActionContext, { id, pushed }: Post): S
   if (!outboxOf(nodes).some(({ post }) => post === id)) {
     const waited = `${counted(count('postsHeldUp'), 'post')} of others had to wait`;
     return isWell(nodes)
-      ? { says: `all is well again: it is in all ${feeds}. ${waited}`, tone: 'good' }
+      ? { says: `the system has recovered: it is in all ${feeds}. ${waited}`, tone: 'good' }
       : { says: `it is in all ${feeds}. ${waited}`, tone: 'calm' };
   }
   const writers = writersIn(nodes);
@@ -62,8 +62,8 @@ function afterPush({ nodes, count }: NodeActionContext, { id, pushed }: Post): S
   if (!writer?.up) return { says: 'it reaches no feed while her writer is down', tone: 'bad' };
   const others = heldUp(diskOf(writer, FEED_WRITER)?.backlog ?? []).length;
   const behind =
-    others > 0 ? `. ${counted(others, 'post')} ${waits(others)} behind it, so readers get old feeds` : '';
-  return { says: `writer {${writer.id}} copies it into ${feeds}${behind}`, tone: 'bad' };
+    others > 0 ? `. ${counted(others, 'post')} ${waits(others)} behind it, so readers get stale feeds` : '';
+  return { says: `writer {${writer.id}} fans it out to ${feeds}${behind}`, tone: 'bad' };
 }
 
 function afterPull({ nodes, count }: NodeActionContext): Sentence {
@@ -88,13 +88,13 @@ function afterDeletion({ nodes, count }: NodeActionContext): Sentence {
       says: 'nobody sees it any more, but her writer still copies its id into the feeds',
       tone: 'warn',
     };
-  const left = hidden > 0 ? `: its id is still in feeds, and was left out of ${counted(hidden, 'read')}` : '';
+  const left = hidden > 0 ? `: its id is still in feeds, and was filtered out of ${counted(hidden, 'read')}` : '';
   return { says: `nobody sees it any more${left}`, tone: 'good' };
 }
 
 function afterAnswer({ count }: NodeActionContext): Sentence {
   const [shown, held] = [count('answersEarly'), count('answersHeld')];
-  if (shown > 0) return { says: `${counted(shown, 'reader')} saw the answer without the photo`, tone: 'bad' };
-  if (held === 0) return { says: 'no reader has got the answer before the photo', tone: 'calm' };
-  return { says: `in ${counted(held, 'read')} the answer came first, and was held back`, tone: 'good' };
+  if (shown > 0) return { says: `${counted(shown, 'reader')} saw the reply without the photo`, tone: 'bad' };
+  if (held === 0) return { says: 'no reader has got the reply before the photo', tone: 'calm' };
+  return { says: `in ${counted(held, 'read')} the reply came first, and was held back`, tone: 'good' };
 }

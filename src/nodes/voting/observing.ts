@@ -33,5 +33,5 @@ export function withoutTally({ gone }: DowntimeContext): string | null {
   const open = talliesOf(gone).filter(({ tally }) => !tally.isClosed);
   if (open.length === 0) return null;
   const names = namesOf(open.map(({ partition }) => partition));
-  return `the votes in ${names} wait in the log. No other tally takes over, because only {${gone.id}} has their counts on its disk`;
+  return `the votes in ${names} queue up in the log. No other tally takes over, because only {${gone.id}} has their counts on its disk`;
 }

@@ -96,13 +96,13 @@ function handOver(step: CacheStep): Recipe {
 export const STRATEGIES = {
   cacheAside: {
     title: 'cache-aside',
-    help: 'the application asks the cache, then the database, and fills the cache itself',
+    help: 'the application queries the cache, then the database, and fills the cache itself',
     read: readAside,
     write: writeThenDelete,
   },
   readThrough: {
     title: 'read-through',
-    help: 'the cache fetches what it does not know; writes go to the database and delete the copy',
+    help: 'the cache loads from the database on a miss; writes go to the database and invalidate the entry',
     read: readThrough,
     write: writeThenDelete,
   },
@@ -128,7 +128,7 @@ export const STRATEGIES = {
   },
   refreshAhead: {
     title: 'refresh-ahead',
-    help: 'read-through, and the cache renews popular entries before they expire',
+    help: 'read-through, and the cache refreshes popular entries before they expire',
     read: readThrough,
     write: writeThenDelete,
   },

@@ -39,8 +39,8 @@ function loadArrows(seen: Watched, read: Sent, trip: readonly Sent[]): Arrow[] {
   const asked: Arrow = { from, to, text: `load ${name}|load`, look: 'asks', fate: load.fate };
   if (load.fate === 'lost') return [{ ...asked, note: `lost ${ago(seen.nowUs - sentAtUs)}|lost` }];
   if (reply?.message.status === 'rejected')
-    return [{ ...asked, look: 'wrong', fate: 'turned-back', note: 'the queue is full|refused' }];
-  if (!reply) return [own ? asked : { ...asked, note: 'by the holder of the lock|one for all' }];
+    return [{ ...asked, look: 'wrong', fate: 'turned-back', note: 'the queue is full|rejected' }];
+  if (!reply) return [own ? asked : { ...asked, note: 'by the lock holder|one for all' }];
   const isGood = reply.message.status === 'completed';
   return [
     asked,

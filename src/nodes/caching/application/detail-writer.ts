@@ -67,8 +67,8 @@ function itemOf(seen: Watched, { sent, key, price, end }: Write): ScreenItem {
     slow: { small: `saving for ${lasting(seen.nowUs - sent.message.sentAtUs)} …`, state: 'waits' },
     open: { small: 'saving …' },
     failed: isStored
-      ? { small: `in ${database}, not confirmed` }
-      : { small: 'not confirmed: try again', state: 'waits' },
+      ? { small: `in ${database}, not acked` }
+      : { small: 'not acked: retry', state: 'waits' },
     cached: { small: '“saved”, only in the cache' },
     saved: { small: `saved in ${database}`, state: 'good' },
   };
@@ -79,10 +79,10 @@ function verdictOf(seen: Watched, writes: readonly Write[], thing: string): Scre
   const has = (end: End): boolean => writes.some((one) => one.end === end);
   if (has('lost')) return { text: `These new ${thing}s are lost.`, stress: 'hurts' };
   if (has('slow')) return { text: 'Has to wait.', stress: 'warns' };
-  if (!cacheOf(seen)) return { text: `No confirmed ${thing} is lost.`, stress: 'calm' };
+  if (!cacheOf(seen)) return { text: `No acked ${thing} is lost.`, stress: 'calm' };
   return has('failed')
-    ? { text: 'Has to try again.', stress: 'warns' }
-    : { text: 'Confirmed.', stress: 'calm' };
+    ? { text: 'Has to retry.', stress: 'warns' }
+    : { text: 'Acknowledged.', stress: 'calm' };
 }
 
 function arrowsOf(seen: Watched, { sent, key, price, end }: Write): Arrow[] {
@@ -98,7 +98,7 @@ function arrowsOf(seen: Watched, { sent, key, price, end }: Write): Arrow[] {
     arrows.push({ ...onward, look: 'wrong', fate: 'lost', note: 'never sent: it crashed first|never sent' });
   else if (through) {
     const waits = end === 'slow' && ({ look: 'repeat', note: 'the writer waits for this|waits' } as const);
-    arrows.push({ ...onward, fate: through.fate, note: 'before it confirms', ...waits });
+    arrows.push({ ...onward, fate: through.fate, note: 'before it acks', ...waits });
   } else if (end === 'cached') arrows.push({ ...onward, look: 'repeat', fate: 'on-its-way', note: 'later' });
   if (reply?.message.status !== 'completed') return arrows;
   const note = through
@@ -113,7 +113,7 @@ function arrowsOf(seen: Watched, { sent, key, price, end }: Write): Arrow[] {
 }
 
 export function writer(seen: Watched): Lent {
-  const [writes, { thing = 'value', writer: who = 'one who writes' } = {}] = [
+  const [writes, { thing = 'value', writer: who = 'a writer' } = {}] = [
     writesOf(seen),
     seen.names.words,
   ];

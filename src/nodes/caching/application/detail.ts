@@ -19,7 +19,7 @@ function loadsOf(seen: Application): Slot {
   if (all === 0) return { id: 'loads', title: 'no load', state: 'absent' };
   const [title, lost] = [counted(all, 'load'), lostLoads(seen.node, seen)];
   const of = loads.size === 1 ? keyWord(seen, [...loads.keys()][0]) : counted(loads.size, 'key');
-  if (lost >= all) return { id: 'loads', title, state: 'missed', note: ['lost on the way', 'lost'] };
+  if (lost >= all) return { id: 'loads', title, state: 'missed', note: ['lost in transit', 'lost'] };
   const dots = [
     { look: 'asks', count: loads.size },
     { look: 'repeat', count: all - loads.size },
@@ -72,7 +72,7 @@ function servers(seen: Watched): Slots | null {
     tasks.some(({ heldUpSinceUs }) => heldUpSinceUs >= 0) && seen.node.params.loading !== 'everyone';
   const above: Slot = {
     id: 'cache',
-    title: isHeld ? 'held back' : 'at the cache',
+    title: isHeld ? 'blocked' : 'at the cache',
     state: isHeld ? 'warns' : 'held',
     dots: [{ look: isHeld ? 'repeat' : 'asks', count: others }],
   };
@@ -98,7 +98,7 @@ export const detail = defineDetail<ApplicationState, ApplicationContext['params'
       return { setting: '', said: { value, says: value === 1 ? 'reader waits' : 'readers wait' } };
     const { title } =
       strategy === 'cacheAside' && loading !== 'everyone' ? LOADING[loading] : STRATEGIES[strategy];
-    return { setting: title, said: { value, says: 'requests open' } };
+    return { setting: title, said: { value, says: 'in flight' } };
   },
   parts: { readers },
   lasting: { servers },

@@ -32,17 +32,17 @@ function summary(state: ApplicationState, params: ApplicationContext['params']):
   const { strategy, loading } = params;
   const aside = strategy === 'cacheAside';
   const title =
-    aside && loading !== 'everyone' ? `loads with ${LOADING[loading].title}` : STRATEGIES[strategy].title;
+    aside && loading !== 'everyone' ? `${LOADING[loading].title} on a miss` : STRATEGIES[strategy].title;
   return {
     headline: {
       value: { metric: 'readTimeMs', stat: 'mean' },
       unit: 'ms per read',
-      help: 'mean time per read',
+      help: 'mean read latency',
     },
     chip: { text: title, tone: 'muted' },
     meters: [
       ...(aside ? loadingMeters(state, params) : [WRITE_TIME]),
-      { label: 'in progress', text: String(state.tasks.size + state.sharing) },
+      { label: 'in flight', text: String(state.tasks.size + state.sharing) },
     ],
   };
 }
@@ -53,10 +53,10 @@ export const kind = defineNode({
   glyph: 'service',
   params: applicationParams,
   metrics: {
-    readTimeMs: histogram('ms', 'time from the request of a read to its answer, good or bad', 'less'),
-    writeTimeMs: histogram('ms', 'time from the request of a write to its answer, good or bad', 'less'),
+    readTimeMs: histogram('ms', 'server latency of reads, successful or failed', 'less'),
+    writeTimeMs: histogram('ms', 'server latency of writes, successful or failed', 'less'),
     needlessLoads: counter('loads', 'loads of a key that this or another server was already loading', 'less'),
-    inProgress: gauge('requests', 'requests in progress', 'less', 'memory'),
+    inProgress: gauge('requests', 'requests in flight', 'less', 'memory'),
   },
   traits: [
     timeout('cache', 'cacheTimeoutMs'),
@@ -106,5 +106,5 @@ export const kind = defineNode({
     skew: 'compares no clocks',
     ...(loading === 'lock' ? {} : { drift: 'uses its clock only for timeouts' }),
   }),
-  steps: { events: { askAgain: '{me} has waited for another load, and asks the cache again' } },
+  steps: { events: { askAgain: '{me} has waited for another load, and queries the cache again' } },
 });

@@ -9,14 +9,14 @@ const strategyOptions = Object.entries(STRATEGIES).map(([value, { title, help }]
 
 /** The ways to load a key that is not in the cache. */
 export const LOADING = {
-  everyone: { title: 'everyone', help: 'every request that misses a key loads it' },
+  everyone: { title: 'none', help: 'every request that misses a key loads it' },
   singleFlight: {
     title: 'single flight',
-    help: 'one request per server loads the key; the others on this server wait for its answer',
+    help: 'one request per server loads the key; the others on this server wait for its result',
   },
   lock: {
     title: 'lock',
-    help: 'one request in all loads the key and holds its lock in the cache; the others look again later',
+    help: 'one request across all servers takes the key’s lock in the cache and loads it; the others poll the cache',
   },
 } as const;
 
@@ -41,7 +41,7 @@ export const applicationParams = {
   database: ref({ title: 'Database', help: 'The database that the application uses.' }),
   cacheTimeoutMs: real({
     title: 'Cache timeout',
-    help: 'How long the application waits for the cache. When the cache itself asks the database, that time is added.',
+    help: 'How long the application waits for the cache. When the cache itself queries the database, that time is added.',
     unit: 'ms',
     min: 1,
     max: 600_000,
@@ -59,50 +59,50 @@ export const applicationParams = {
   }),
   fillRule: choice({
     title: 'Accepted writes',
-    help: 'How the cache rejects an old value from a slow reader or writer.',
+    help: 'How the cache rejects a stale value from a slow reader or writer.',
     options: [
-      { value: 'always', title: 'everything', help: 'a late write can put an old value back into the cache' },
+      { value: 'always', title: 'everything', help: 'a late write can put a stale value back into the cache' },
       {
         value: 'ifNewer',
         title: 'newer versions',
-        help: 'an older version is refused; after a delete there is no version to compare',
+        help: 'an older version is rejected; after a delete there is no version to compare',
       },
       {
         value: 'lease',
         title: 'fills with a lease',
-        help: 'a delete cancels the right to write the loaded value',
+        help: 'a delete revokes the lease, the right to write the loaded value',
       },
     ],
     default: 'lease',
     when: { param: 'strategy', is: ['cacheAside'] },
   }),
   loading: choice({
-    title: 'Who loads',
-    help: 'Which request loads a key from the database when the cache lacks it or must refresh it.',
+    title: 'Stampede protection',
+    help: 'Which request loads a key from the database on a cache miss or a refresh.',
     options: loadingOptions,
     default: 'everyone',
     when: aside,
   }),
   lockMs: real({
-    title: 'Lock time',
-    help: 'After this time the lock of a key is free again, even if its owner still works.',
+    title: 'Lock TTL',
+    help: 'After this time a key’s lock expires, even if its holder is still loading.',
     unit: 'ms',
     min: 1,
     max: 600_000,
     default: 3000,
     low: 'the lock would expire before the load ends, and a second load would start.',
-    high: 'after a crash of the lock’s owner, nobody could load the key.',
+    high: 'after a crash of the lock’s holder, nobody could load the key.',
     logScale: true,
     when: locking,
   }),
   askAgainMs: real({
-    title: 'Look again after',
+    title: 'Poll interval',
     help: 'How long a read waits before it checks again for a key that another request is loading.',
     unit: 'ms',
     min: 1,
     max: 60_000,
     default: 100,
-    low: 'readers would ask the cache all the time.',
+    low: 'readers would poll the cache all the time.',
     high: 'readers would notice the loaded value much too late.',
     logScale: true,
     when: locking,
@@ -115,7 +115,7 @@ export const applicationParams = {
     when: locking,
   }),
   warmKeys: int({
-    title: 'Warm up',
+    title: 'Cache warming',
     help: 'Number of keys that a server loads into the cache when it starts. It loads the most popular keys first.',
     unit: 'keys',
     min: 0,
@@ -133,15 +133,15 @@ export const applicationParams = {
   }),
   bypassesCache: onOff({
     title: 'Writes bypass the cache',
-    help: 'Write-around goes straight to the database, and an old copy stays in the cache. Otherwise the cache forwards the write and deletes its copy.',
+    help: 'Write-around goes straight to the database, and a stale entry stays in the cache. Otherwise the cache forwards the write and deletes its entry.',
     default: false,
     when: { param: 'strategy', is: ['writeAround'] },
   }),
   writesInParallel: onOff({
-    title: 'Write both at once',
+    title: 'Write both in parallel',
     help: 'Write-through writes to the cache and the database at the same time.',
     default: false,
-    breaks: 'a write that the database refuses stays in the cache',
+    breaks: 'a write that the database rejects stays in the cache',
     when: { param: 'strategy', is: ['writeThrough'] },
   }),
 };

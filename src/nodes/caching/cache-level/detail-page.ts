@@ -87,7 +87,7 @@ export function versions(seen: Watched): Lent {
       state: number < newest ? 'stale' : 'hit',
     };
   });
-  const slots = held.length > 0 ? held : [{ id: 'none', title: 'no copy', state: 'absent' } as const];
+  const slots = held.length > 0 ? held : [{ id: 'none', title: 'not cached', state: 'absent' } as const];
   const reach = seen.rate('requests.arrived');
   const passed = seen.node === storeOf(seen) ? reach : Math.max(0, reach - seen.rate('hits'));
   return {

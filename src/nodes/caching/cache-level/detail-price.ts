@@ -76,7 +76,7 @@ function writeArrows(seen: Watched, write: Sent): Arrow[] {
     text: `${verb} ${name}|${verb}`,
     look: 'note',
     fate,
-    note: fate === 'lost' ? 'lost: the old copy stays|lost' : undefined,
+    note: fate === 'lost' ? 'lost: stale entry stays|lost' : undefined,
   }));
 }
 
@@ -107,8 +107,8 @@ export function withChange(seen: Watched, slot: Slot): Slot {
   );
   const old = bodyOf(served?.reply?.message).value;
   const was = old === undefined ? undefined : valueWord(seen, key, old);
-  if (slot.state === 'absent') return { ...slot, note: was ? [`forgot ${was}`, 'forgotten'] : ['forgotten'] };
+  if (slot.state === 'absent') return { ...slot, note: was ? [`deleted ${was}`, 'deleted'] : ['deleted'] };
   return was === slot.value
     ? slot
-    : { ...slot, was, note: ['forgot it, loaded anew', 'forgot, reloaded', 'reloaded'] };
+    : { ...slot, was, note: ['deleted, then reloaded', 'deleted, reloaded', 'reloaded'] };
 }

@@ -35,13 +35,13 @@ function copiesOf(seen: Level): Map<number, Slot> {
 
 function head(seen: Level): Pick<CardDetail, 'setting' | 'said'> {
   const { params, shows, members, names, node } = seen;
-  const setting = `${members.length > 1 ? `${members.length} × ` : ''}${counted(params.capacity, 'place')}`;
+  const setting = `${members.length > 1 ? `${members.length} × ` : ''}${counted(params.capacity, 'slot')}`;
   // A lab may say where each level is.
   if (shows.includes('funnel')) return { setting: names.words?.[node.id] ?? setting, said: NO_NUMBER };
   const value = [...copiesOf(seen).values()].filter(({ state }) => state === 'stale').length;
-  const says = value === 1 ? 'stale copy' : 'stale copies';
+  const says = value === 1 ? 'stale entry' : 'stale entries';
   return {
-    setting: params.tells === '' ? setting : 'its own cache',
+    setting: params.tells === '' ? setting : 'local cache',
     said: { value, says, stress: value > 0 ? 'hurts' : 'calm' },
   };
 }
@@ -52,7 +52,7 @@ function copies(seen: Level): Slots {
   const keys = firstKeys([...held.keys(), ...keysAsked(seen)], seen.params.tells === '' ? KEYS_SHOWN : 3);
   const slots = keys.map(
     (key): Slot =>
-      held.get(key) ?? { id: key, title: keyWord(seen, key), state: 'absent', note: ['no copy'] },
+      held.get(key) ?? { id: key, title: keyWord(seen, key), state: 'absent', note: ['not cached'] },
   );
   return {
     is: 'slots',
@@ -68,7 +68,7 @@ function funnel(seen: Level): Slots | null {
   // A level that is off passes everything on. Its rate would repeat the next one, measured a moment earlier.
   const isQuiet = !params.on;
   const percent = Math.round(100 * Math.min(1, hits / Math.max(1, reach)));
-  const slot: Slot = params.on ? { id: 'share', title: `answers ${percent} % of them`, state: 'held' } : OFF;
+  const slot: Slot = params.on ? { id: 'share', title: `serves ${percent} % of them`, state: 'held' } : OFF;
   return {
     is: 'slots',
     slots: [slot],

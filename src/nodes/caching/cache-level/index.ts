@@ -65,12 +65,12 @@ function summary({ level }: CacheLevelState, params: LevelContext['params']): No
     headline: {
       value: { metric: 'hits', stat: 'ratio', over: 'lookups', times: 100 },
       unit: '% hits',
-      help: 'share of the reads at this level that are answered here',
+      help: 'hit ratio: fraction of the reads at this level that it serves itself',
     },
     chip: params.on ? undefined : { text: 'off', tone: 'muted' },
     meters: [
       {
-        label: 'of all answers',
+        label: 'of all reads',
         text: { metric: 'hits', stat: 'ratio', over: 'reads', times: 100 },
         unit: '%',
         ratio: { metric: 'hits', stat: 'ratio', over: 'reads' },
@@ -95,11 +95,11 @@ export const kind = defineNode({
   params: cacheLevelParams,
   metrics: {
     lookups: counter('reads', 'reads that arrived at this level'),
-    hits: counter('reads', 'reads answered from a copy at this level', 'more'),
-    evictions: counter('entries', 'copies evicted because the level was full', 'less'),
+    hits: counter('reads', 'reads served from the cache at this level', 'more'),
+    evictions: counter('entries', 'entries evicted because the level was full', 'less'),
     newsHeard: counter('writes', 'writes by other nodes that this level was told about'),
-    invalidated: counter('entries', 'copies deleted because another node wrote the key'),
-    entries: gauge('entries', 'copies stored', 'neither', 'memory'),
+    invalidated: counter('entries', 'entries invalidated because another node wrote the key'),
+    entries: gauge('entries', 'entries stored', 'neither', 'memory'),
   },
   traits: [timeout(NEXT), brokerSubscription, skippingDead],
   state: stateAtStart,
@@ -116,11 +116,11 @@ export const kind = defineNode({
   actions: {
     empty: {
       title: 'Empty the cache',
-      help: 'Deletes every copy.',
+      help: 'Deletes every entry.',
       refuse: ({ level }: CacheLevelState) =>
         level.copies.size === 0 ? 'The cache is empty already.' : null,
       run: (ctx, state) => {
-        ctx.log(`${ctx.id} deletes ${counted(state.level.copies.size, 'copy', 'copies')}`);
+        ctx.log(`${ctx.id} deletes ${counted(state.level.copies.size, 'entry', 'entries')}`);
         forgetAll(state.level);
         showFill(ctx, state);
         return null;
@@ -137,7 +137,7 @@ export const kind = defineNode({
   noteMeaning: () => 'news',
   narration: {
     explains: ({ params, it, isGone }) =>
-      isGone && it === params.next ? 'caches answer only the keys that they hold, until those expire' : null,
+      isGone && it === params.next ? 'caches serve only the keys that they hold, until those expire' : null,
   },
   unaffectedBy: { skew: 'compares no clocks' },
   steps: {

@@ -35,9 +35,9 @@ export function group(seen: Watched): Lent {
   const isCold = hits < WARM;
   const isStuck = isCold && rate('fills') === 0;
   const caption = isStuck
-    ? remark('hurts', 'the database gives no answer to refill it', 'nothing fills it')
+    ? remark('hurts', 'the database gives no data to refill it', 'nothing fills it')
     : isCold
-      ? remark('warns', 'cold: only answers of the database refill it', 'keys are missing')
+      ? remark('warns', 'cold: only database responses refill it', 'keys are missing')
       : remark('calm', 'warm: most lookups find their key', 'warm');
   const caller = sentOf(seen).findLast(({ message }) => members.some(({ id }) => id === message.to))?.message
     .from;
@@ -85,15 +85,15 @@ export function aside({ node, named, count }: Watched): Lent {
   });
   const slots = [
     step(
-      'Ask the cache',
+      'Query cache',
       'Cache',
       misses > (1 - WARM) * lookups ? 'warns' : 'held',
       `${Math.round(misses)} misses/s`,
     ),
     misses > 0
-      ? step('Ask the database', 'Database', isFailing ? 'stale' : 'held', isFailing ? 'fails' : 'answers')
+      ? step('Query database', 'Database', isFailing ? 'stale' : 'held', isFailing ? 'fails' : 'answers')
       : step(
-          'Ask the database',
+          'Query database',
           'Database',
           'dim',
           `${Math.round(sum(false, 'requests.completed'))} other queries/s`,

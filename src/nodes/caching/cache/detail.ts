@@ -52,11 +52,11 @@ const VICTIMS: Partial<Record<Params['policy'], string>> = {
 
 function settingOf({ capacity, policy, ttlMs }: Params): string {
   const title = evictionOptions.find(({ value }) => value === policy)?.title ?? '';
-  if (capacity > SHELF_PLACES && (ttlMs === 0 || ttlMs >= LONG_LIFE_US / US_PER_MS)) return 'keeps copies';
+  if (capacity > SHELF_PLACES && (ttlMs === 0 || ttlMs >= LONG_LIFE_US / US_PER_MS)) return 'caches values';
   const victim = VICTIMS[policy];
   if (capacity <= SHELF_PLACES)
-    return victim ? `evicts the ${victim} (${title})` : `${counted(capacity, 'place')}, evicts by ${title}`;
-  return `keeps a copy for ${lasting(ttlMs * US_PER_MS)}`;
+    return victim ? `evicts the ${victim} (${title})` : `${counted(capacity, 'slot')}, evicts by ${title}`;
+  return `TTL of ${lasting(ttlMs * US_PER_MS)}`;
 }
 
 /** The slots tell what happens, and the chart has the numbers. */
@@ -70,7 +70,7 @@ function emptySlot(seen: Cache, key: number): Slot {
   const isWanted =
     state.cache.leases.has(key) || usersOf(seen).some((user) => stateOf(user, APPLICATION)?.loads.has(key));
   const expiredUs = peek(state.cache, key)?.expiresAtUs ?? state.expiredAtUs.get(key);
-  const note = expiredUs === undefined ? ['no copy'] : [`expired ${ago(nowUs - expiredUs)}`, 'expired'];
+  const note = expiredUs === undefined ? ['not cached'] : [`expired ${ago(nowUs - expiredUs)}`, 'expired'];
   return { id: key, title: keyWord(seen, key), state: isWanted ? 'missed' : 'absent', note };
 }
 
@@ -78,7 +78,7 @@ function slotOf(seen: Cache, database: SeenNode | undefined, key: number): Slot 
   const { state, nowUs } = seen;
   const [entry, unsaved] = [peek(state.cache, key), unflushed(state.buffer, key)];
   if (unsaved && !(database && rowOf(database, key).version >= unsaved.version)) {
-    const note = [`not in ${database?.id ?? 'the database'} yet`, 'not saved'];
+    const note = [`not in ${database?.id ?? 'the database'} yet`, 'unflushed'];
     return {
       id: key,
       title: keyWord(seen, key),
@@ -120,8 +120,8 @@ function captionOf(seen: Cache, database?: SeenNode): Slots['caption'] {
   if (dirty > 0 || strategy === STRATEGIES.writeBehind)
     return {
       words: [
-        `${title}: the cache confirms a write, and saves it to ${database.id} later`,
-        `${title}: confirms first, saves later`,
+        `${title}: the cache acks a write, and flushes it to ${database.id} later`,
+        `${title}: acks first, flushes later`,
         title,
       ],
     };
@@ -129,7 +129,7 @@ function captionOf(seen: Cache, database?: SeenNode): Slots['caption'] {
   return {
     words: [
       `${title}: a write waits until ${database.id} has it`,
-      `${title}: saves first, then confirms`,
+      `${title}: saves first, then acks`,
       title,
     ],
     stress,
@@ -145,7 +145,7 @@ function copies(seen: Cache): Slots {
   const keys = firstKeys([...held.map(Number), ...keysAsked(seen)], KEYS_SHOWN);
   if (lock.length > 0) {
     const hot: Slot = {
-      note: ['the hot key: readers get this copy', 'the hot key'],
+      note: ['the hot key: readers get this entry', 'the hot key'],
       ...slotOf(seen, database, 0),
       isWide: true,
     };
@@ -168,18 +168,18 @@ function losses(seen: Watched<Params>): Slots {
           id: key,
           title,
           state: 'absent',
-          note: [`safe in ${databaseOf(seen)?.id ?? 'the database'}`, 'no copy'],
+          note: [`safe in ${databaseOf(seen)?.id ?? 'the database'}`, 'not cached'],
         };
       return {
         id: key,
         title,
         state: 'stale',
         value: valueWord(seen, key, lost.value),
-        note: ['never saved', 'lost'],
+        note: ['never flushed', 'lost'],
       };
     },
   );
-  const lost = `${counted(count, 'confirmed write is', 'confirmed writes are')} lost`;
+  const lost = `${counted(count, 'acked write is', 'acked writes are')} lost`;
   const caption: Slots['caption'] =
     count > 0
       ? {
@@ -192,9 +192,9 @@ function losses(seen: Watched<Params>): Slots {
         }
       : {
           words: [
-            `${strategyOf(seen)?.title ?? 'no write waited here'}: no confirmed write is lost`,
-            `${strategyOf(seen)?.title ?? 'crashed'}: only copies are gone`,
-            'only copies are gone',
+            `${strategyOf(seen)?.title ?? 'no write waited here'}: no acked write is lost`,
+            `${strategyOf(seen)?.title ?? 'crashed'}: only the cache is lost`,
+            'only the cache is lost',
           ],
         };
   return { is: 'slots', slots, more: 0, caption };

@@ -9,13 +9,13 @@ type EvictionOption = {
 };
 
 export const evictionOptions = [
-  { value: 'lru', title: 'LRU', help: 'the entry not used for the longest time' },
+  { value: 'lru', title: 'LRU', help: 'the least recently used entry' },
   {
     value: 'sampledLru',
     title: 'Sampled LRU',
-    help: 'of five random entries, the one not used for the longest time',
+    help: 'of five random entries, the least recently used',
   },
-  { value: 'lfu', title: 'LFU', help: 'the entry used least often since it was stored' },
+  { value: 'lfu', title: 'LFU', help: 'the least frequently used entry, counted since it was stored' },
   {
     value: 'allTimeLfu',
     title: 'All-time LFU',
@@ -26,7 +26,7 @@ export const evictionOptions = [
   {
     value: 'clock',
     title: 'CLOCK',
-    help: 'the first entry in a round that was not used since the last round',
+    help: 'the first entry in a sweep that was not used since the last sweep',
   },
   { value: 'sieve', title: 'SIEVE', help: 'like CLOCK, but used entries keep their place in the queue' },
   {

@@ -186,11 +186,11 @@ export const kind = defineNode({
     },
     expire: {
       title: 'Expire the hot key',
-      help: 'Ends the time to live of key 0, the most popular one. All other entries stay.',
+      help: 'Expires key 0, the most popular one. All other entries stay.',
       done: 'The hot key expired in {me}',
       isUnsearched: true,
       run: (ctx, state) => {
-        if (!expire(ctx, state, HOT_KEY)) return 'The cache has no fresh copy of the hot key.';
+        if (!expire(ctx, state, HOT_KEY)) return 'The cache has no fresh entry for the hot key.';
         replicateKey(ctx, state, HOT_KEY);
         ctx.log(`Key ${HOT_KEY} expires in ${ctx.id}`);
         return null;
@@ -221,14 +221,14 @@ export const kind = defineNode({
       },
     ],
     explains: ({ params, it, isGone }) =>
-      isGone && it === params.database ? '{me} can answer only the keys that it still holds' : null,
+      isGone && it === params.database ? '{me} can serve only the keys that it still holds' : null,
   },
   unaffectedBy: { skew: 'measures the age of entries, not the time of day' },
   steps: {
     messages: { ...MESSAGE_NAMES, ...STANDBY_MESSAGES },
     events: {
       lookup: '{me} has looked a key up',
-      flush: 'it is time for {me} to write changed entries to the database',
+      flush: 'it is time for {me} to flush dirty entries to the database',
     },
   },
 });

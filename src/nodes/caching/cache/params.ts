@@ -15,8 +15,8 @@ export const cacheParams = {
     logScale: true,
   }),
   policy: choice({
-    title: 'Eviction',
-    help: 'Which entry is removed when the cache is full.',
+    title: 'Eviction policy',
+    help: 'Which entry is evicted when the cache is full.',
     options: evictionOptions,
     default: 'lru',
     restarts: true,
@@ -32,9 +32,9 @@ export const cacheParams = {
   }),
   ttlMode: choice({
     title: 'TTL counts from',
-    help: 'Whether a hit extends the life of an entry.',
+    help: 'Whether a hit extends an entry’s TTL (sliding expiry).',
     options: [
-      { value: 'absolute', title: 'the time of storing', help: 'an entry expires even if it is used often' },
+      { value: 'absolute', title: 'the write', help: 'an entry expires even if it is used often' },
       { value: 'sliding', title: 'the last hit', help: 'a popular entry never expires' },
     ],
     default: 'absolute',
@@ -46,7 +46,7 @@ export const cacheParams = {
     restarts: true,
   }),
   lookupTimeMs: real({
-    title: 'Lookup time',
+    title: 'Lookup latency',
     help: 'Time of one lookup in the cache.',
     unit: 'ms',
     min: 0,
@@ -56,7 +56,7 @@ export const cacheParams = {
   }),
   workers: int({
     title: 'Parallel lookups',
-    help: 'Lookups that run at the same time. Further lookups wait. 0 sets no limit.',
+    help: 'Lookups that run at the same time. Further lookups are queued. 0 sets no limit.',
     unit: '',
     min: 0,
     max: 1000,
@@ -65,7 +65,7 @@ export const cacheParams = {
   }),
   queueCapacity: int({
     title: 'Queue',
-    help: 'Requests that can wait for a lookup. Further requests are refused. This matters only when parallel lookups are limited.',
+    help: 'Requests that can queue for a lookup. Further requests are rejected. This matters only when parallel lookups are limited.',
     unit: 'requests',
     min: 0,
     max: 100_000,
@@ -120,7 +120,7 @@ export const cacheParams = {
   }),
   refreshAtRatio: real({
     title: 'Refresh at',
-    help: 'Refresh-ahead: a hit refreshes an entry whose age is above this share of its TTL.',
+    help: 'Refresh-ahead: a hit refreshes an entry whose age is above this fraction of its TTL.',
     unit: '× TTL',
     min: 0.05,
     max: 1,

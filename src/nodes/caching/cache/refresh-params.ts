@@ -4,7 +4,8 @@ import { onOff, real } from '../../../kernel/index';
 export const refreshParams = {
   graceMs: real({
     title: 'Grace period',
-    help: 'How long an expired copy is still used while a new one is loaded in the background; 0 switches this off.',
+    help: 'Stale-while-revalidate: how long an expired entry is still served while it is reloaded in the ' +
+'background. 0 switches this off.',
     unit: 'ms',
     min: 0,
     max: 86_400_000,
@@ -13,23 +14,23 @@ export const refreshParams = {
   }),
   earlyRefresh: real({
     title: 'Early refresh',
-    help: 'β of XFetch: readers refresh a copy at random before it expires. Slow loads start earlier. 0 switches this off.',
+    help: 'β of XFetch: readers refresh an entry at random before it expires. Slow loads start earlier. 0 switches this off.',
     unit: '×',
     min: 0,
     max: 10,
     default: 0,
-    high: 'copies would be refreshed much too early.',
+    high: 'entries would be refreshed much too early.',
   }),
   ttlJitterRatio: real({
     title: 'TTL jitter',
-    help: 'The TTL of each copy is shortened by a random share, up to this value.',
+    help: 'The TTL of each entry is shortened by a random fraction, up to this value.',
     unit: '',
     min: 0,
     max: 1,
     default: 0,
   }),
   missingTtlMs: real({
-    title: 'Remember missing',
+    title: 'Negative cache TTL',
     help: 'How long the cache remembers that a key does not exist; 0 switches this off.',
     unit: 'ms',
     min: 0,
@@ -43,15 +44,15 @@ export const refreshParams = {
     default: false,
   }),
   forgetsMissing: onOff({
-    title: 'Store only existing keys',
+    title: 'No negative caching',
     help: 'The cache does not remember that a key does not exist.',
     default: false,
     breaks: 'every read of a key that does not exist goes to the database',
   }),
   servesTooOld: onOff({
     title: 'Unlimited grace period',
-    help: 'An expired copy is used until a newer one is there.',
+    help: 'An expired entry is served until a newer one is there.',
     default: false,
-    breaks: 'while the database is down, the age of the copies has no limit',
+    breaks: 'while the database is down, the age of the entries has no limit',
   }),
 };

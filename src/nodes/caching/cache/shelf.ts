@@ -63,14 +63,14 @@ function metBy(seen: Cache, reads: readonly Read[]): Contents & { wanted?: numbe
 function captionOf({ names }: Cache, slots: readonly Slot[], out: readonly Slot[]): Slots['caption'] {
   const things = `${names.words?.thing ?? 'key'}s`;
   const has = (state: Slot['state']): boolean => slots.some((slot) => slot.state === state);
-  if (out.length === 0) return { words: [`All ${things} that were read have a place`] };
+  if (out.length === 0) return { words: [`All ${things} that were read have a slot`] };
   if (out.every(({ state }) => state === 'absent'))
     return { words: [`Scans evict only each other: the popular ${things} stay`, 'Scans evict each other'] };
   if (has('warns'))
     return {
       words: [
-        `Idle ${things} keep their places, and wanted ${things} are evicted`,
-        `Idle ${things} keep their places`,
+        `Idle ${things} keep their slots, and wanted ${things} are evicted`,
+        `Idle ${things} keep their slots`,
       ],
       stress: 'hurts',
     };
@@ -82,7 +82,7 @@ function captionOf({ names }: Cache, slots: readonly Slot[], out: readonly Slot[
       ],
       stress: 'hurts',
     };
-  return { words: [`More ${things} are read than there are places`] };
+  return { words: [`More ${things} are read than there are slots`] };
 }
 
 /** The last victims, the newest last. Popular keys stay in sight longer than those of scans. */
@@ -128,7 +128,7 @@ export function shelfOf(seen: Cache, slotOf: (key: number) => Slot): Slots {
     return { id, text: keyWord(seen, key), look: isHit ? 'asks' : miss, isHit };
   });
   const safest = SAFEST[params.policy] ?? 'safest';
-  const ends = [safest, safest === '' ? '' : 'next to go'] as const;
+  const ends = [safest, safest === '' ? '' : 'evicted next'] as const;
   const caption = captionOf(seen, slots, out);
   return { is: 'slots', slots, more: 0, caption, shelf: { places: params.capacity, ends, out, reads } };
 }

@@ -21,7 +21,7 @@ export function summary(state: CacheNodeState, params: CacheParams): NodeSummary
     headline: standbyHeadline(state, sizeOf(state.cache)) ?? {
       value: { metric: 'hits', stat: 'ratio', over: 'lookups', times: 100 },
       unit: '% hits',
-      help: 'share of lookups that found their key',
+      help: 'hit ratio: fraction of lookups that found their key',
     },
     chip: roleChip(state) ?? { text: `evicts by ${params.policy.toUpperCase()}`, tone: 'muted' },
     meters: [
@@ -59,7 +59,7 @@ function herdMeter({ toldToLoad }: CacheNodeState): NodeSummary['meters'][number
 
 function waitingMeter({ station }: CacheNodeState): NodeSummary['meters'][number] {
   const waiting = waitingCount(station);
-  return { label: 'waiting', text: String(waiting), tone: waiting > 0 ? 'warn' : 'calm' };
+  return { label: 'queued', text: String(waiting), tone: waiting > 0 ? 'warn' : 'calm' };
 }
 
 /** A mark for each place: free, used, or used by a value that the database does not have yet. */

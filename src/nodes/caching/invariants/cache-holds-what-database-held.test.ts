@@ -47,7 +47,7 @@ describe('the cache holds what the database held', () => {
     const run = watch(onlyHeld, nodesOf({ strategy: 'writeThrough' }), twice, { inputs, untilMs: 1000 });
     expect(verdictOf(run)).toEqual({
       brokenAtMs: -1,
-      says: 'Writes that came to no database: 1. No cache serves one of them.',
+      says: 'Writes that reached no database: 1. No cache serves one of them.',
     });
   });
 

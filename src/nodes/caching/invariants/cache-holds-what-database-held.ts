@@ -17,7 +17,7 @@ export const invariant = defineInvariant<Memo>({
   id: 'cache-holds-what-database-held',
   title: 'Cached values come from the database',
   explain:
-    'A cache serves only values that a database held at some time, or that are on their way there. Old values are allowed.',
+    'A cache serves only values that a database held at some time, or that are on their way there. Stale values are allowed.',
   on: ['send', 'drop', 'node'],
   init: () => ({
     failed: 0,
@@ -38,7 +38,7 @@ export const invariant = defineInvariant<Memo>({
     }
   },
   blames,
-  holds: ({ failed }) => `Writes that came to no database: ${failed}. No cache serves one of them.`,
+  holds: ({ failed }) => `Writes that reached no database: ${failed}. No cache serves one of them.`,
 });
 
 /** Notes a write that a database is asked for, or has finished. @returns whether the message was about such a write */

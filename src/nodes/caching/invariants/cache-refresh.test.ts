@@ -43,7 +43,7 @@ describe('no copy too old', () => {
     const run = watch(noCopyBeyondGrace, nodesOf({}, cache), asks);
     expect(verdictOf(run)).toEqual({
       brokenAtMs: -1,
-      says: '2 copies were served, none of them too old.',
+      says: '2 entries were served, none of them too old.',
     });
   });
 
@@ -54,7 +54,7 @@ describe('no copy too old', () => {
     ]);
     const { brokenAtMs, says } = verdictOf(run);
     expect(brokenAtMs).toBe(511);
-    expect(says).toBe('Key 1 was served when its copy was 0.5 s old; 0.3 s are allowed.');
+    expect(says).toBe('Key 1 was served when its entry was 0.5 s old; 0.3 s are allowed.');
   });
 
   it('a shorter TTL holds for copies that come in after it was set', () => {
@@ -69,7 +69,7 @@ describe('no copy too old', () => {
     );
     expect(verdictOf(run)).toMatchObject({
       brokenAtMs: -1,
-      says: '2 copies were served, none of them too old.',
+      says: '2 entries were served, none of them too old.',
     });
   });
 });
@@ -82,7 +82,7 @@ describe('missing is remembered', () => {
     const run = watch(missingIsRemembered, nodesOf({}, { missingTtlMs: 1000 }, db), asks);
     expect(verdictOf(run)).toEqual({
       brokenAtMs: -1,
-      says: 'The database said 2 times that a key does not exist, and was not asked again too soon.',
+      says: 'The database said 2 times that a key does not exist, and was not queried again too soon.',
     });
   });
 
@@ -90,7 +90,7 @@ describe('missing is remembered', () => {
     const cache = { missingTtlMs: 1000, forgetsMissing: true };
     const { brokenAtMs, says } = verdictOf(watch(missingIsRemembered, nodesOf({}, cache, db), asks));
     expect(brokenAtMs).toBe(216);
-    expect(says).toBe('The database was asked 1 time for what it had just said does not exist.');
+    expect(says).toBe('The database was queried 1 time for what it had just said does not exist.');
   });
 
   it('a write makes an end of it', () => {

@@ -25,7 +25,8 @@ export const invariant = defineRawInvariant<Memo>({
   id: 'missing-is-remembered',
   title: 'Missing keys are remembered',
   explain:
-    'When the database has said that a key does not exist, nobody asks it for that key again until the answer has expired.',
+    'When the database has said that a key does not exist, nobody queries it for that key again until the ' +
+'negative cache entry has expired.',
   on: ['send', 'deliver'],
   init: () => ({ answers: 0, knownUntilUs: new Map<number, number>(), needless: 0, trail: createTrail() }),
   observe: (memo, { kind, subject, atUs }, world) => {
@@ -49,6 +50,6 @@ export const invariant = defineRawInvariant<Memo>({
   blames,
   says: ({ answers, needless }) =>
     needless === 0
-      ? `The database said ${counted(answers, 'time')} that a key does not exist, and was not asked again too soon.`
-      : `The database was asked ${counted(needless, 'time')} for what it had just said does not exist.`,
+      ? `The database said ${counted(answers, 'time')} that a key does not exist, and was not queried again too soon.`
+      : `The database was queried ${counted(needless, 'time')} for what it had just said does not exist.`,
 });

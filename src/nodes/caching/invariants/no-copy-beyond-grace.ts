@@ -42,8 +42,8 @@ function oldestAllowed({ limits }: Memo, node: SeenNode, nowUs: number): number 
 /** The time to live and the grace period limit the age of a copy. */
 export const invariant = defineInvariant<Memo>({
   id: 'no-copy-beyond-grace',
-  title: 'No copy is served beyond its grace period',
-  explain: 'The cache serves no entry that is older than its time to live and the grace period together.',
+  title: 'No entry is served beyond its grace period',
+  explain: 'The cache serves no entry that is older than its TTL and the grace period together.',
   on: ['send'],
   init: () => ({ served: 0, limits: new Map<number, Limit>(), trail: createTrail() }),
   observe: (memo, { subject, atUs }, world) => {
@@ -67,9 +67,9 @@ export const invariant = defineInvariant<Memo>({
     const ageUs = atUs - entry.storedAtUs;
     if (ageUs <= allowedUs) return;
     const [age, allowed] = [ageUs, allowedUs].map((us) => (us / US_PER_S).toFixed(1));
-    memo.broken ||= `Key ${key} was served when its copy was ${age} s old; ${allowed} s are allowed.`;
+    memo.broken ||= `Key ${key} was served when its entry was ${age} s old; ${allowed} s are allowed.`;
     blameTimes(memo.trail, entry.storedAtUs);
   },
   blames,
-  holds: ({ served }) => `${counted(served, 'copy was', 'copies were')} served, none of them too old.`,
+  holds: ({ served }) => `${counted(served, 'entry was', 'entries were')} served, none of them too old.`,
 });

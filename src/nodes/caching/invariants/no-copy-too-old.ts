@@ -24,9 +24,9 @@ function longestTtlUs({ nodes }: SeenWorld): number {
 /** Times to live limit the age of an answer, also when it has passed several caches. */
 export const invariant = defineInvariant<Memo>({
   id: 'no-copy-too-old',
-  title: 'No copy outlives its time to live',
+  title: 'No entry outlives its TTL',
   explain:
-    'No cache answers a read with a value that left the database longer ago than the longest time to live of all levels.',
+    'No cache serves a value that left the database longer ago than the longest TTL of all levels.',
   on: ['send'],
   init: () => ({ answers: 0, allowedUs: 0, trail: createTrail() }),
   observe: (memo, entry, world) => {
@@ -40,9 +40,9 @@ export const invariant = defineInvariant<Memo>({
     memo.allowedUs = Math.max(memo.allowedUs, longestTtlUs(world));
     const ageUs = entry.atUs - leftAtUs;
     if (ageUs <= memo.allowedUs) return;
-    memo.broken ||= `${message.from} answered with a copy ${(ageUs / US_PER_S).toFixed(1)} s old; ${(memo.allowedUs / US_PER_S).toFixed(0)} s are allowed.`;
+    memo.broken ||= `${message.from} served an entry ${(ageUs / US_PER_S).toFixed(1)} s old; ${(memo.allowedUs / US_PER_S).toFixed(0)} s are allowed.`;
     blameTimes(memo.trail, leftAtUs);
   },
   blames,
-  holds: ({ answers }) => `${counted(answers, 'answer was', 'answers were')} young enough.`,
+  holds: ({ answers }) => `${counted(answers, 'response was', 'responses were')} within the TTL.`,
 });

@@ -20,7 +20,7 @@ describe('no stale read', () => {
     const nodes = nodesOf({ strategy: 'cacheAside' });
     expect(verdictOf(watch(noStaleRead, nodes, asks, { inputs, untilMs: 1000 }))).toEqual({
       brokenAtMs: -1,
-      says: '3 reads were answered, none of them stale.',
+      says: '3 reads were served, none of them stale.',
     });
   });
 

@@ -43,6 +43,6 @@ export const invariant = defineRawInvariant<Memo>({
   blames: ({ missed }) => missed,
   says: ({ reads, stale, first }) =>
     stale === 0
-      ? `${counted(reads, 'read was', 'reads were')} answered, none of them stale.`
+      ? `${counted(reads, 'read was', 'reads were')} served, none of them stale.`
       : `${counted(stale, 'read was', 'reads were')} stale. ${first} There were ${counted(reads, 'read')}.`,
 });

@@ -25,7 +25,7 @@ describe('a list of keys', () => {
     expect(readKeyList(text).problems).toEqual([
       'Lines 2, 7, 8, 9, 10 and 1 more are empty.',
       'Line 4 is longer than 250 characters.',
-      'Line 5 is no text: it holds characters that cannot be shown.',
+      'Line 5 is not text: it holds characters that cannot be shown.',
     ]);
   });
 
@@ -87,7 +87,7 @@ describe('a list as books print it', () => {
 
   it('says what it has left out, and how it has read the lines', () => {
     expect(readKeyList('Pages: 7, 0, 1,\n2').problems).toEqual([
-      '“Pages:” is no key and was left out.',
+      '“Pages:” is not a key and was left out.',
       'The lines were read as one list of keys.',
     ]);
     expect(readKeyList('701203').problems).toEqual([expect.stringContaining('only one read')]);
@@ -285,7 +285,7 @@ describe('counted lines', () => {
     const many = readKeyList('3000000 alpha\n1000000 beta\n      1 gamma');
     expect([0, 1].map((key) => many.reads.filter((one) => one === key).length)).toEqual([750_000, 250_000]);
     expect(problems).toEqual([
-      'The list says how often each key was read, and not when: the order of the reads is chance.',
+      'The list says how often each key was read, and not when: the order of the reads is random.',
     ]);
   });
 });
@@ -296,7 +296,7 @@ describe('a file with keys', () => {
     expect(names(Buffer.from('\uFEFFä\nb', 'utf16le'))).toEqual(['ä', 'b']);
     expect(readKeyFile(Buffer.from('ä\nb', 'latin1'))).toMatchObject({
       names: ['ä', 'b'],
-      problems: ['The file is not UTF-8: letters that English does not have may look wrong.'],
+      problems: ['The file is not UTF-8: non-ASCII characters may look wrong.'],
     });
   });
 
@@ -307,7 +307,7 @@ describe('a file with keys', () => {
     expect(problems).toEqual([
       ['The list was not read: it is packed by gzip: unpack it first.'],
       [
-        'The list was not read: it begins like JSON and is none (line 1, column 10: it is cut off: the [ of line 1, column 1 is still open).',
+        'The list was not read: it begins like JSON but is not valid JSON (line 1, column 10: it is cut off: the [ of line 1, column 1 is still open).',
       ],
       ['The list was not read: it is JSON, and not one list of keys.'],
     ]);

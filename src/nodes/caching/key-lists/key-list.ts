@@ -46,7 +46,7 @@ export function readKeyFile(bytes: Uint8Array, column?: number, onWay?: () => vo
   const { text, foreignAt } = read.value;
   const list = readKeyList(text, column, onWay);
   if (foreignAt < 0) return list;
-  const problem = 'The file is not UTF-8: letters that English does not have may look wrong.';
+  const problem = 'The file is not UTF-8: non-ASCII characters may look wrong.';
   return { ...list, problems: [...list.problems, problem] };
 }
 

@@ -54,7 +54,7 @@ export function sequenceOf(lines: readonly string[]): Sequence | null {
     )
       return null;
   }
-  const notes = left.map((words) => `“${words.slice(0, 40)}” is no key and was left out.`);
+  const notes = left.map((words) => `“${words.slice(0, 40)}” is not a key and was left out.`);
   if (keys.filter((line) => line.length > 0).length > 1)
     notes.push('The lines were read as one list of keys.');
   return { keys, notes };

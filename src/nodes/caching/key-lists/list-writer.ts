@@ -9,7 +9,7 @@ const LONGEST = 250;
 const LINES_NAMED = 5;
 
 const LONG = `longer than ${LONGEST} characters`;
-const CONTROL = 'no text: it holds characters that cannot be shown';
+const CONTROL = 'not text: it holds characters that cannot be shown';
 /** The reasons why a line is not a key, for one line and for several. */
 const REASONS = {
   header: ['the header and was left out', 'the header and were left out'],
@@ -111,7 +111,7 @@ export class ListWriter {
     if (!isSorted) return;
     mix(this.reads);
     this.notes.push(
-      'The list says how often each key was read, and not when: the order of the reads is chance.',
+      'The list says how often each key was read, and not when: the order of the reads is random.',
     );
   }
 

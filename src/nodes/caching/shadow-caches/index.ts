@@ -134,7 +134,7 @@ export const kind = defineNode({
   }),
   pictures: [picture],
   noteMeaning: () => 'news',
-  narration: { neededOnly: 'to compare ways to evict' },
+  narration: { neededOnly: 'to compare eviction policies' },
   unaffectedBy: { slow: 'delays no request', skew: 'measures the age of entries, not the time of day' },
   steps: { messages: MESSAGE_NAMES },
 });

@@ -13,24 +13,24 @@ export const shadowParams = {
     restarts: true,
   }),
   breaks: choice({
-    title: 'Deliberate error',
-    help: 'An error in one of the shadow caches.',
+    title: 'Deliberate bug',
+    help: 'A bug in one of the shadow caches.',
     options: [
-      { value: 'nothing', title: 'nothing', help: 'all shadow caches work correctly' },
+      { value: 'nothing', title: 'none', help: 'all shadow caches work correctly' },
       {
         value: 'capacity',
         title: 'LRU evicts late',
-        help: 'LRU removes an entry only after the new one is stored',
+        help: 'LRU evicts an entry only after the new one is stored',
       },
       {
         value: 'ghosts',
-        title: 'ARC uses evicted keys',
+        title: 'ARC hits ghost entries',
         help: 'ARC counts keys it only remembers as stored entries',
       },
       {
         value: 'counting',
         title: 'LRU counts hits twice',
-        help: 'LRU counts a hit when it finds the key and again when it answers',
+        help: 'LRU counts a hit when it finds the key and again when it responds',
       },
     ],
     default: 'nothing',

@@ -18,7 +18,7 @@ const SLOTS_DRAWN = 24;
 export const OPTIMUM = {
   value: 'optimum',
   title: 'Optimum',
-  help: 'the entry that is read again last; only possible when future reads are known',
+  help: 'the entry whose next read is furthest away; only possible when future reads are known',
 } as const;
 
 /** All eviction policies in the race, with their rules in words. */

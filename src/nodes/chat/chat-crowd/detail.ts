@@ -32,12 +32,12 @@ function screen({ members, world, nowUs }: Watched): Screen | null {
   const small = gone && `${seconds(nowUs - gone.sinceUs)} ago`;
   const items: ScreenItem[] = [{ form: 'row', text: 'Connection lost', small }];
   if (next?.isAgain)
-    items.push({ form: 'row', text: 'Refused', small: `by ${client.gateway}`, state: 'harm' });
+    items.push({ form: 'row', text: 'Rejected', small: `by ${client.gateway}`, state: 'harm' });
   items.push(
     next
       ? {
           form: 'value',
-          small: next.isAgain ? 'Tries again in' : 'Reconnects in',
+          small: next.isAgain ? 'Retries in' : 'Reconnects in',
           text: seconds(next.atUs - nowUs),
           isLarge: true,
           state: 'waits',
@@ -45,7 +45,7 @@ function screen({ members, world, nowUs }: Watched): Screen | null {
       : { form: 'row', text: 'Connecting…', state: 'waits' },
   );
   const verdict: Screen['verdict'] = next?.isAgain
-    ? { text: 'You cannot get in.', stress: 'hurts' }
+    ? { text: 'You cannot connect.', stress: 'hurts' }
     : { text: 'You wait for your turn.', stress: 'warns' };
   return { ...phone, status: 'offline', items, verdict };
 }
@@ -62,13 +62,13 @@ function arrows({ members, node, world }: Watched): Arrow[] {
   if (!client.next?.isAgain) return [];
   return [
     { ...there, text: 'connect', look: 'repeat' },
-    { from: client.gateway, to: node.id, text: 'refused', look: 'wrong' },
+    { from: client.gateway, to: node.id, text: 'rejected', look: 'wrong' },
   ];
 }
 
 function follows({ members }: Watched): string | undefined {
   const client = typicalClient(members);
-  return client && `client ${client.share - client.behind} of ${client.share} to come back`;
+  return client && `client ${client.share - client.behind} of ${client.share} to reconnect`;
 }
 
 export const detail = defineDetail({ kind: CHAT_CROWD, lasting: { screen }, arrows, follows });

@@ -161,7 +161,7 @@ function onMessage(ctx: CrowdContext, state: CrowdState, message: Received<ChatM
 
 function chipOf(state: CrowdState): NodeSummary['chip'] {
   if (offlineOf(state) === 0) return { text: 'idle', tone: 'muted' };
-  return state.isRefused ? { text: 'refused', tone: 'bad' } : { text: 'reconnecting', tone: 'warn' };
+  return state.isRefused ? { text: 'rejected', tone: 'bad' } : { text: 'reconnecting', tone: 'warn' };
 }
 
 function summary(state: CrowdState): NodeSummary {
@@ -183,11 +183,11 @@ export const kind = defineNode({
   params: crowdParams,
   metrics: {
     offline: gauge('clients', 'clients without a connection', 'less', 'knowledge'),
-    cutOff: counter('clients', 'connections that ended without a word', 'less'),
+    cutOff: counter('clients', 'connections that dropped silently', 'less'),
   },
   runMetrics: {
-    firstAttempts: counter('attempts', 'first attempts to connect again that got an answer'),
-    firstAttemptsRefused: counter('attempts', 'first attempts to connect again that were refused', 'less'),
+    firstAttempts: counter('attempts', 'first reconnect attempts that got a response'),
+    firstAttemptsRefused: counter('attempts', 'first reconnect attempts that were rejected', 'less'),
   },
   traits: [
     timeout('gateway', TIMEOUTS_MS.gateway),
@@ -213,7 +213,7 @@ export const kind = defineNode({
   }),
   narration: {
     impact: [{ metric: 'offline', one: 'client is offline', many: 'clients are offline' }],
-    whileGone: () => 'its clients are gone, and will all connect at once when it is back',
+    whileGone: () => 'its clients are gone, and will all reconnect at once when it is back',
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   steps: {

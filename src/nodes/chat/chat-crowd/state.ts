@@ -3,7 +3,7 @@ import { int, real, ref } from '../../../kernel/index';
 export const crowdParams = {
   gateways: ref({ title: 'Gateways', help: 'The group that holds the connections.' }),
   clients: int({
-    title: 'Clients in a crowd',
+    title: 'Clients per crowd',
     help: 'At the start they are spread evenly over the gateways.',
     unit: 'clients',
     min: 0,
@@ -13,17 +13,17 @@ export const crowdParams = {
   }),
   jitterSec: real({
     title: 'Jitter',
-    help: 'A client waits a random time up to this before it connects again.',
+    help: 'A client waits a random time up to this before it reconnects.',
     unit: 's',
     min: 0,
     max: 120,
     default: 0,
-    low: 'all clients come back at the same moment.',
+    low: 'all clients reconnect at the same moment.',
     high: 'clients stay offline although the gateway has room.',
   }),
   heartbeatSec: real({
-    title: 'Heartbeat of a client',
-    help: 'The time between two heartbeats. A client notices a silent gateway only at its own.',
+    title: 'Client heartbeat interval',
+    help: 'The time between two heartbeats. A client detects a dead gateway only at its next one.',
     unit: 's',
     min: 0,
     max: 120,

@@ -130,7 +130,7 @@ export const kind = defineNode({
     return {
       headline: {
         value: { metric: 'requests.arrived', stat: 'rate' },
-        unit: 'messages/s',
+        unit: 'msg/s',
         help: 'messages written per second',
       },
       chip:
@@ -166,7 +166,7 @@ export const kind = defineNode({
     events: {
       connect: 'a device of {me} tries to connect',
       message: 'a user of {me} writes a message',
-      heartbeat: 'a device of {me} asks for what it has missed',
+      heartbeat: 'a device of {me} requests missed messages',
     },
   },
 });

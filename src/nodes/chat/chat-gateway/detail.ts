@@ -33,7 +33,7 @@ function door(seen: Gateway): Crowd {
   const goneUs = gone ? nowUs - gone.sinceUs : 0;
   const partOf = (): CrowdPart => {
     if (count === 0) return { state: 'calm', count, says: ['clients are offline', 'offline'] };
-    if (isPressed) return { state: 'harmed', count, says: ['are offline, and try in waves', 'offline'] };
+    if (isPressed) return { state: 'harmed', count, says: ['are offline, and retry in waves', 'offline'] };
     if (goneUs < LONG_US)
       return { state: 'waits', count, says: ['are offline, and come one by one', 'offline'] };
     return { state: 'waits', count, says: [`are still offline after ${lasting(goneUs)}`, 'still offline'] };
@@ -49,7 +49,7 @@ function door(seen: Gateway): Crowd {
       inPerSec: Math.min(mostPerSec, rate('arrivals') - refusedPerSec),
       ...(!isPressed && { mostPerSec }),
       refusedPerSec,
-      says: 'let in',
+      says: 'accepted',
     },
   };
 }
@@ -80,7 +80,7 @@ function connections(seen: Gateway): Crowd {
         count: known - more,
         says: [more > 0 ? 'were here before' : 'are connected', 'online'],
       },
-      { state: 'reached', count: more, says: ['more have come over', 'more'] },
+      { state: 'reached', count: more, says: ['more have moved here', 'more'] },
     ],
   };
 }
@@ -91,12 +91,12 @@ function jitterOf({ world }: Gateway): Strip | undefined {
   if (!crowd) return undefined;
   return sec > 0
     ? { is: 'on', says: [`Jitter: each client first waits a random time, up to ${sec} s`, 'Jitter'] }
-    : { is: 'off', says: ['No jitter: all clients come back at the same moment', 'No jitter'] };
+    : { is: 'off', says: ['No jitter: all clients reconnect at the same moment', 'No jitter'] };
 }
 
 function refusedBy({ count, nowUs }: Gateway): LabelledValue {
   const refused = Math.round(count('refused', nowUs));
-  return { value: grouped(refused), says: 'attempts refused', stress: refused > 0 ? 'hurts' : 'calm' };
+  return { value: grouped(refused), says: 'attempts rejected', stress: refused > 0 ? 'hurts' : 'calm' };
 }
 
 export const detail = defineDetail<GatewayState, GatewayContext['params']>({

@@ -105,7 +105,7 @@ function noteProbe(ctx: GatewayContext, state: GatewayState, server: string, has
   state.silent = hasAnswered ? state.silent.filter((id) => id !== server) : [...state.silent, server];
   // Without devices it has nothing to send, so the change is no news.
   const facts = state.devices.size > 0 ? { about: server } : ({ detail: true } as const);
-  ctx.log(hasAnswered ? `uses ${server} again` : `stops using ${server}`, facts);
+  ctx.log(hasAnswered ? `marks ${server} healthy` : `marks ${server} unhealthy`, facts);
   route(ctx, state);
 }
 
@@ -119,7 +119,7 @@ function tick(ctx: GatewayContext, state: GatewayState): void {
 function chipOf(state: GatewayState, handshakesPerSec: number): NodeSummary['chip'] {
   const limit = `${grouped(handshakesPerSec)} new/s`;
   if (state.isRefusing) return { text: `full: ${limit}`, tone: 'bad' };
-  return { text: openCount(state) + state.waiting === 0 ? 'nobody came' : `max ${limit}`, tone: 'muted' };
+  return { text: openCount(state) + state.waiting === 0 ? 'no clients' : `max ${limit}`, tone: 'muted' };
 }
 
 function summary(state: GatewayState, { backlog, handshakesPerSec }: GatewayContext['params']): NodeSummary {
@@ -129,7 +129,7 @@ function summary(state: GatewayState, { backlog, handshakesPerSec }: GatewayCont
     chip: chipOf(state, handshakesPerSec),
     meters: [
       {
-        label: 'wait to connect',
+        label: 'accept queue',
         text: String(waiting),
         ratio: Math.min(1, waiting / backlog),
         tone: isRefusing ? 'bad' : 'calm',
@@ -144,19 +144,19 @@ export const kind = defineNode({
   glyph: 'gateway',
   params: gatewayParams,
   metrics: {
-    arrivals: counter('attempts', 'attempts to connect'),
-    refused: counter('attempts', 'attempts to connect that were refused', 'less'),
+    arrivals: counter('attempts', 'connection attempts'),
+    refused: counter('attempts', 'connection attempts that were rejected', 'less'),
     connections: gauge('clients', 'open connections', 'neither', 'memory'),
     loginsFailed: counter('logins', 'logins that failed', 'less'),
     reportsFailed: counter(
       'reports',
-      'reports of who is online that the users service did not confirm',
+      'presence reports that the users service did not acknowledge',
       'less',
     ),
   },
   runMetrics: {
-    rowsRead: counter('rows', 'rows read for logins that went well', 'less'),
-    presenceNotices: counter('notices', 'notices of who came online', 'less'),
+    rowsRead: counter('rows', 'rows read for successful logins', 'less'),
+    presenceNotices: counter('notices', 'presence updates sent', 'less'),
   },
   traits: [
     timeout('server', TIMEOUTS_MS.server),
@@ -221,7 +221,7 @@ export const kind = defineNode({
   steps: {
     messages: MESSAGE_NAMES,
     events: {
-      probe: '{me} probes the room servers',
+      probe: '{me} health-checks the room servers',
       check: '{me} has checked a chat message',
       handshake: '{me} finishes the handshakes of new connections',
     },

@@ -27,14 +27,14 @@ function whileOffline({ actor, nodes, count }: NodeActionContext): { says: strin
   if (!next) return { says: 'its clients are offline, and no other gateway runs', tone: 'bad' };
   if (isEmpty(actor))
     return {
-      says: `it runs again, but the clients that are still offline keep trying {${next.id}}`,
+      says: `it runs again, but the clients that are still offline keep retrying {${next.id}}`,
       tone: 'warn',
     };
   if (refused === 0)
-    return { says: `its clients are moving to {${next.id}}, which has refused none of them`, tone: 'warn' };
+    return { says: `its clients are moving to {${next.id}}, which has rejected none of them`, tone: 'warn' };
   const limit = `a gateway opens only ${grouped(Number(next.params.handshakesPerSec))} connections a second`;
   return {
-    says: `${limit}, so {${next.id}} refused ${grouped(refused)} of ${grouped(tried)} first attempts. The crowds keep trying`,
+    says: `${limit}, so {${next.id}} rejected ${grouped(refused)} of ${grouped(tried)} first attempts. The crowds keep retrying`,
     tone: 'bad',
   };
 }
@@ -48,19 +48,19 @@ export const narration: KindNarration = {
     const why = isEmpty(actor)
       ? `. {${actor.id}} runs but is empty: clients keep the connection that they have`
       : '';
-    return { says: `all is well again${why}`, tone: 'good' };
+    return { says: `the system has recovered${why}`, tone: 'good' };
   },
   whileGone: ({ gone, nodes, count }) => {
     if (isKilled(gone))
-      return areOffline(nodes) ? 'its connections closed together, so its clients all connect again' : null;
+      return areOffline(nodes) ? 'its connections closed together, so its clients all reconnect' : null;
     if (!nodes.some((node) => node.kind === CHAT_CROWD && count(node, 'cutOff') > 0)) {
       const shares = nodes.flatMap((node) => stateOf(node, CHAT_CROWD)?.shares ?? []);
       return shares.some(({ gateway, taken }) => gateway === gone.id && taken > 0)
-        ? 'its clients were not told, so they must notice the silence'
+        ? 'its clients were not told, so they must detect the failure'
         : null;
     }
     return areOffline(nodes)
-      ? 'its clients notice the silence one by one, each at its own heartbeat, and go to the next gateway'
+      ? 'its clients detect the failure one by one, each at its own heartbeat, and go to the next gateway'
       : 'all idle clients are online again';
   },
   whenBack: ({ gone }) =>
@@ -70,8 +70,8 @@ export const narration: KindNarration = {
     { metric: 'loginsFailed', one: 'login failed', many: 'logins failed' },
     {
       metric: 'reportsFailed',
-      one: 'report of who is online failed',
-      many: 'reports of who is online failed',
+      one: 'presence report failed',
+      many: 'presence reports failed',
     },
   ],
 };

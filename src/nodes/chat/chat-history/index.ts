@@ -8,7 +8,7 @@ import type { HistoryState } from './state';
 
 const params = {
   writeMs: real({
-    title: 'Write time',
+    title: 'Write latency',
     help: 'How long it takes to store a message. A room stores one at a time.',
     unit: 'ms',
     min: 0,
@@ -16,10 +16,10 @@ const params = {
     default: 5,
   }),
   fences: onOff({
-    title: 'Fence',
-    help: 'Only the server that has taken a room last may write to it.',
+    title: 'Fencing',
+    help: 'Only the server that took over a room last may write to it.',
     default: true,
-    breaks: 'An old room server goes on after a pause, and gives numbers that are already used.',
+    breaks: 'A stale room server resumes after a pause, and assigns sequence numbers that are already used.',
   }),
 };
 
@@ -46,7 +46,7 @@ function write(ctx: HistoryContext, state: HistoryState, { data }: Work): void {
   const { room, epoch, line } = message.body;
   const isStored = append(logOf(state, room), epoch, line, ctx.params.fences);
   ctx.count(isStored ? 'stored' : 'fenced');
-  if (!isStored) ctx.log(`refuses a write of ${message.from}: room ${room} was taken again since`);
+  if (!isStored) ctx.log(`rejects a write from ${message.from}: room ${room} has a newer owner`);
   ctx.reply(message, isStored ? 'completed' : 'rejected');
 }
 
@@ -57,7 +57,7 @@ export const kind = defineNode({
   params,
   metrics: {
     stored: counter('messages', 'messages stored'),
-    fenced: counter('writes', 'writes of an old room server refused'),
+    fenced: counter('writes', 'writes from a stale room server rejected'),
   },
   disk: () => new Map(),
   state: (_ctx: HistoryContext, durable): HistoryState => ({ durable }),
@@ -70,7 +70,7 @@ export const kind = defineNode({
       unit: 'messages',
       help: 'messages stored in all rooms',
     },
-    ...(fences ? {} : { chip: { text: 'no fence', tone: 'warn' } }),
+    ...(fences ? {} : { chip: { text: 'no fencing', tone: 'warn' } }),
     meters: [],
   }),
   inspect: ({ durable }) =>
@@ -80,8 +80,8 @@ export const kind = defineNode({
     impact: [
       {
         metric: 'fenced',
-        one: 'write of an old room server was refused',
-        many: 'writes of old room servers were refused',
+        one: 'write from a stale room server was rejected',
+        many: 'writes from stale room servers were rejected',
       },
     ],
   },

@@ -11,9 +11,9 @@ import type { ChatMessages } from '../messages';
 import type { NotifierState } from './state';
 
 const params = {
-  events: ref({ title: 'Events', help: 'The queue from which it takes events.' }),
+  events: ref({ title: 'Events', help: 'The queue from which it consumes events.' }),
   members: int({
-    title: 'Members of a room',
+    title: 'Members per room',
     help: 'Those of them who are not online get a notification for each message.',
     unit: 'members',
     min: 1,
@@ -72,7 +72,7 @@ export const kind = defineNode({
   glyph: 'service',
   params,
   metrics: {
-    notified: counter('events', 'events of messages that were handled', 'more'),
+    notified: counter('events', 'message events processed', 'more'),
     newerRead: counter('events', 'events of a newer version read'),
     unreadable: counter('deliveries', 'events that could not be read', 'less'),
     notifications: counter('notifications', 'notifications sent'),
@@ -107,5 +107,5 @@ export const kind = defineNode({
     ],
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
-  steps: { events: { ask: '{me} asks the queue for messages' } },
+  steps: { events: { ask: '{me} polls the queue for messages' } },
 });

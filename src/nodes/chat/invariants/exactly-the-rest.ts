@@ -4,14 +4,14 @@ export const invariant = screenInvariant(
   {
     id: 'exactly-the-rest',
     title: 'No message is skipped',
-    explain: 'A device that comes back gets exactly the rest: it goes on with the number after its last one.',
+    explain: 'A device that reconnects gets exactly what it missed: it resumes with the sequence number after its last one.',
   },
   ({ line: { number }, nth }, { timeline: { shown } }) => {
     const before = shown.filter((one) => one.nth < nth);
     const last = Math.max(0, ...before.map(({ line }) => line.number));
     if (number <= last + 1) return null;
     return {
-      says: `goes on with message ${number} after message ${last}`,
+      says: `resumes with message ${number} after message ${last}`,
       earlier: before.find(({ line }) => line.number === last),
     };
   },

@@ -3,9 +3,9 @@ import { screenInvariant } from './support/screens';
 export const invariant = screenInvariant(
   {
     id: 'room-in-order',
-    title: 'All see one order',
+    title: 'All devices see the same order',
     explain:
-      'Every device shows a room in the order of its numbers, and a number means the same message on all devices.',
+      'Every device shows a room in sequence number order, and a number means the same message on all devices.',
   },
   (taken, { timeline: { shown } }, room) => {
     const { number, text } = taken.line;

@@ -19,8 +19,8 @@ const params = {
   gateways: ref({ title: 'Gateways', help: 'The group that gets each numbered message.' }),
   events: ref({ title: 'Events', help: 'The queue that gets an event for each message.' }),
   schema: choice({
-    title: 'Event version',
-    help: 'The form of the event that tells other services of a message.',
+    title: 'Event schema',
+    help: 'The schema version of the event that tells other services of a message.',
     options: [
       { value: 'v1', title: 'v1', help: 'room, sender and text' },
       { value: 'v2', title: 'v2, adds a field', help: 'also the number of the message' },
@@ -79,7 +79,7 @@ function onOutcome(ctx: ServerContext, state: RoomServerState, end: Ended<ChatMe
   if (!room) return;
   if (end.type === 'takeRoom' && isAnswered(end)) {
     room.tenure = { ...end.answer, serials: new Map(end.answer.serials) };
-    ctx.log(`takes room ${id} and goes on with number ${end.answer.last + 1}`);
+    ctx.log(`takes over room ${id} and resumes at sequence number ${end.answer.last + 1}`);
   } else if (line && room.tenure && isGood(end.status)) {
     advance(room.tenure, line);
     announce(ctx, id, line);
@@ -106,10 +106,10 @@ function roomWords(rooms: readonly number[]): string {
 function whileGone({ gone, nodes }: DowntimeContext): string | null {
   const left = roomsAt(nodes, gone.id);
   if (left.length > 0)
-    return `the gateways have not noticed it yet, so the messages of ${roomWords(left)} wait`;
+    return `the gateways have not detected it yet, so the messages of ${roomWords(left)} wait`;
   const owners = nodes.flatMap(({ id }) => {
     const rooms = roomsAt(nodes, id);
-    return rooms.length > 0 ? [`{${id}} has ${roomWords(rooms)}`] : [];
+    return rooms.length > 0 ? [`{${id}} owns ${roomWords(rooms)}`] : [];
   });
   return owners.length > 0 ? `now ${listed(owners)}` : null;
 }
@@ -121,8 +121,8 @@ export const kind = defineNode({
   params,
   metrics: {
     numbered: counter('messages', 'messages numbered and stored'),
-    eventsFailed: counter('events', 'events that the queue did not confirm', 'less'),
-    repeats: counter('messages', 'repeats known by their name'),
+    eventsFailed: counter('events', 'events that the queue did not acknowledge', 'less'),
+    repeats: counter('messages', 'duplicates detected by message ID'),
   },
   traits: [timeout('store', TIMEOUTS_MS.store)],
   state: (ctx: ServerContext): RoomServerState => ({ id: ctx.id, rooms: new Map() }),
@@ -134,7 +134,7 @@ export const kind = defineNode({
     return {
       headline: {
         value: { metric: 'numbered', stat: 'rate' },
-        unit: 'messages/s',
+        unit: 'msg/s',
         help: 'messages numbered per second',
       },
       chip: rooms.length > 0 ? { text: roomWords(rooms), tone: 'calm' } : { text: 'no room', tone: 'muted' },

@@ -11,7 +11,7 @@ export const invariant = defineInvariant<Accounts>({
   id: 'due-times-accounted',
   title: 'No due time is lost',
   explain:
-    'Each due time that a leader has passed has taken effect, is on its way, was skipped or replaced by a rule, or is counted as missed. None disappears without a trace.',
+    'Each due time that a leader has passed has completed, is pending, was skipped or replaced by policy, or is counted as missed. None disappears without a trace.',
   on: ['state', 'timer'],
   init: () => ({
     start: 0,
@@ -29,7 +29,7 @@ export const invariant = defineInvariant<Accounts>({
   blames,
   holds: ({ jobs }) => {
     const { ran, skipped, replaced, missed } = totalsOf([...jobs.values()]);
-    return `${counted(ran, 'run')} took effect, ${skipped + replaced} were left out by a rule, and ${missed} are counted as missed.`;
+    return `${counted(ran, 'run')} completed, ${skipped + replaced} were skipped or replaced, and ${missed} are counted as missed.`;
   },
   picture,
 });

@@ -13,9 +13,10 @@ interface Memo {
 
 export const invariant = defineInvariant<Memo>({
   id: 'one-effect-per-due-time',
-  title: 'No job takes effect twice',
+  title: 'No run is committed twice',
   explain:
-    'A job takes effect at most once for each due time, although it may start twice. A daily job has one due time in a calendar day.',
+    'A job’s result is committed at most once for each due time, although the job may start twice. A daily ' +
+'job has one due time in a calendar day.',
   on: ['state'],
   init: () => ({ seen: new Map<number, number>(), effects: 0, trail: createTrail() }),
   check: (memo, world, only) => {
@@ -32,12 +33,12 @@ export const invariant = defineInvariant<Memo>({
       const { job, due } = latest;
       const key = `${job.name} ${dueOf(job, due)}`;
       if (latest.fate === 'double') {
-        memo.broken ||= `The job ${job.name} of ${timeText(localAt(due))} took effect twice.`;
+        memo.broken ||= `The job ${job.name} of ${timeText(localAt(due))} was committed twice.`;
         blame(memo.trail, world, key);
       }
       mark(memo.trail, world, key);
     }
   },
   blames,
-  holds: ({ effects }) => `${counted(effects, 'run')} took effect, each once.`,
+  holds: ({ effects }) => `${counted(effects, 'run')} committed, each once.`,
 });

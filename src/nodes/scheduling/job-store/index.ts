@@ -55,7 +55,7 @@ const storeParams = {
   }),
   reports: int({
     title: 'Hourly reports',
-    help: 'Further jobs that are due once an hour. When many are due in the same minute, all runs wait behind them.',
+    help: 'Further jobs that are due once an hour. When many are due in the same minute, all runs queue behind them.',
     unit: 'jobs',
     min: 0,
     max: 1000,
@@ -141,7 +141,7 @@ function summary({ station, durable }: JobStoreState, { workers }: StoreContext[
     headline: {
       value: notes.length,
       unit: 'jobs',
-      help: 'jobs with their schedules, and the notes of their launches',
+      help: 'jobs with their schedules, and their launch records',
     },
     chip: missed > 0 ? { text: `${counted(missed, 'run')} missed`, tone: 'calm' } : undefined,
     meters: [
@@ -157,8 +157,8 @@ export const kind = defineNode({
   glyph: 'database',
   params: storeParams,
   metrics: {
-    notes: counter('notes', 'notes written to the disk'),
-    skipped: counter('due times', 'due times skipped because the last run still went', 'less'),
+    notes: counter('notes', 'launch records written to the disk'),
+    skipped: counter('due times', 'due times skipped because the previous run was still running', 'less'),
     missed: counter('due times', 'due times counted as missed', 'less'),
   },
   expects: { received: { jobs: 'token', aboutTo: 'step', launched: 'due' } },
@@ -175,13 +175,13 @@ export const kind = defineNode({
         .slice(0, JOBS.length)
         .map(({ job, through, isOpen }) => [
           job.name,
-          `${isOpen ? 'about to launch' : 'handled up to'} ${clockText(through)}`,
+          `${isOpen ? 'about to launch' : 'processed up to'} ${clockText(through)}`,
         ]),
     ),
   }),
   narration: {
     impact: [{ metric: 'missed', one: 'run was missed', many: 'runs were missed', stays: true }],
-    missed: 'the leader cannot note a launch, so it launches nothing new',
+    missed: 'the leader cannot record a launch, so it launches nothing new',
   },
   unaffectedBy: { skew: 'compares no clocks', drift: 'measures service time by work, not by its clock' },
 });

@@ -19,9 +19,9 @@ const storageParams = {
   serviceTimeMs: { ...stationParams.serviceTimeMs, default: 5 },
   ignoresTokens: onOff({
     title: 'Ignore fencing tokens',
-    help: 'The storage accepts a run from an old leader, although a newer leader has taken that run over.',
+    help: 'The storage accepts a run from a stale leader, although a newer leader has taken that run over.',
     default: false,
-    breaks: 'a leader that was paused makes a job take effect twice',
+    breaks: 'a leader that was paused gets a run committed twice',
   }),
 };
 
@@ -91,7 +91,7 @@ function read(ctx: StorageContext, state: ResultStorageState): void {
 function refuse(ctx: StorageContext, disk: Disk, run: Run): 'refused' {
   disk.refused++;
   ctx.count('fencedOff');
-  ctx.log(`${run.runName}: the launch with token ${run.token} is too old, and is refused`);
+  ctx.log(`${run.runName}: the launch with token ${run.token} is stale, and is rejected`);
   return 'refused';
 }
 
@@ -105,7 +105,7 @@ function takeEffect(ctx: StorageContext, disk: Disk, run: Run, times: number): O
   if (times > 1) {
     disk.doubles++;
     ctx.count('doubles');
-    ctx.log(`${run.runName} has taken effect again`);
+    ctx.log(`${run.runName} was committed again`);
     return 'double';
   }
   if (delayMin < 1) return 'onTime';
@@ -139,7 +139,7 @@ function chipOf({ durable, readAgeMin }: ResultStorageState, ignoresTokens: bool
   if (doubles > 0) return { text: `${doubles} ran twice`, tone: 'bad' };
   if (readAgeMin >= STALE_MIN) return { text: `stale · ${Math.floor(readAgeMin)} min old`, tone: 'warn' };
   if (ignoresTokens) return { text: 'no fencing', tone: 'warn' };
-  return refused > 0 ? { text: `${counted(refused, 'run')} refused`, tone: 'warn' } : undefined;
+  return refused > 0 ? { text: `${counted(refused, 'run')} rejected`, tone: 'warn' } : undefined;
 }
 
 const pool = workerPool([], answer);
@@ -151,15 +151,15 @@ export const kind = defineNode({
   glyph: 'database',
   params: storageParams,
   metrics: {
-    effects: counter('runs', 'runs that took effect'),
+    effects: counter('runs', 'runs committed'),
     late: counter('runs', 'runs that were a minute late or more', 'less'),
-    doubles: counter('runs', 'further effects for one due time', 'less'),
-    repeats: counter('runs', 'repeated launches without effect'),
-    fencedOff: counter('runs', 'launches refused as too old'),
+    doubles: counter('runs', 'duplicate commits for one due time', 'less'),
+    repeats: counter('runs', 'repeated launches that were deduplicated'),
+    fencedOff: counter('runs', 'launches rejected for a stale fencing token'),
     replaced: counter('runs', 'runs replaced by the next one', 'less'),
     staleReads: counter('reads', 'reads of a result that was 2 minutes old or more', 'less'),
     ageMin: gauge('min', 'age of the result that a read gets', 'less'),
-    delayMin: histogram('min', 'time from due time to effect', 'less'),
+    delayMin: histogram('min', 'time from due time to commit', 'less'),
   },
   expects: { received: { findRun: 'runName', lastRun: 'replaces', booking: 'key' } },
   traits: [pool],
@@ -181,7 +181,7 @@ export const kind = defineNode({
     headline: {
       value: state.durable.effects,
       unit: 'runs done',
-      help: 'runs that took effect, double ones too',
+      help: 'runs committed, including duplicates',
     },
     chip: chipOf(state, ignoresTokens),
     meters: [busyMeter(state.station, workers)],
@@ -195,17 +195,17 @@ export const kind = defineNode({
   narration: {
     servesOld: ({ readAgeMin }) => readAgeMin >= STALE_MIN,
     impact: [
-      { metric: 'doubles', one: 'run took effect twice', many: 'runs took effect twice', stays: true },
+      { metric: 'doubles', one: 'run was committed twice', many: 'runs were committed twice', stays: true },
       {
         metric: 'fencedOff',
-        one: 'launch of an old leader was refused',
-        many: 'launches of an old leader were refused',
+        one: 'launch from a stale leader was rejected',
+        many: 'launches from a stale leader were rejected',
       },
       { metric: 'staleReads', one: 'read got a stale result', many: 'reads got stale results' },
       { metric: 'late', one: 'run was late', many: 'runs were late' },
     ],
     explains: ({ me, it, isGone }) =>
-      isGone && it === me ? 'runs cannot take effect, and the queue keeps them for another attempt' : null,
+      isGone && it === me ? 'runs cannot be committed, and the queue keeps them for another attempt' : null,
   },
   unaffectedBy: { skew: 'compares no clocks', drift: 'measures service time by work, not by its clock' },
 });

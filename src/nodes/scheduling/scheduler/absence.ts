@@ -25,11 +25,11 @@ export function whileGone(absence: DowntimeContext): string | null {
   const leader = others.find(({ mode }) => mode === 'holding');
   if (leader === undefined) {
     const stale = countAt(absence, RESULT_STORAGE, 'staleReads') > 0 ? ', and users read stale results' : '';
-    return `no other scheduler may lead until its lease ends. No job is launched${stale}`;
+    return `no other scheduler can become leader until its lease expires. No job is launched${stale}`;
   }
   if (count(leader, 'leasesGot') === 0) return null;
   const cost = costOf(absence);
-  return `its lease has ended, and {${leader.id}} leads now${cost && `. In the gap, ${cost}`}`;
+  return `its lease has expired, and {${leader.id}} is leader now${cost && `. In the gap, ${cost}`}`;
 }
 
 export function whenBack(absence: DowntimeContext): string | null {
@@ -44,5 +44,5 @@ export function explains({
   isGone,
 }: FaultContext<SchedulerState, SchedulerContext['params']>): string | null {
   if (!isGone || it !== params.queue || !state?.lanes) return null;
-  return '{me} cannot launch runs, and tries again each minute. The runs will be late, or missed';
+  return '{me} cannot launch runs, and retries each minute. The runs will be late, or missed';
 }

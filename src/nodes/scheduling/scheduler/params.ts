@@ -13,14 +13,14 @@ export const schedulerParams = {
   lockTimeoutMs: {
     ...lockTimeoutMs,
     title: 'Timeout',
-    help: 'How long the scheduler waits for any answer. It repeats a step of a launch in the next minute.',
+    help: 'How long the scheduler waits for any response. It retries a step of a launch in the next minute.',
   },
-  store: ref({ title: 'Job store', help: 'It has the jobs, and the notes of launches.', restarts: true }),
+  store: ref({ title: 'Job store', help: 'It stores the jobs and the launch records.', restarts: true }),
   queue: ref({ title: 'Queue', help: 'The queue to which runs are launched.', restarts: true }),
-  storage: ref({ title: 'Storage', help: 'It knows which runs have taken effect.', restarts: true }),
+  storage: ref({ title: 'Storage', help: 'It knows which runs are committed.', restarts: true }),
   startMs: real({
     title: 'Start delay',
-    help: 'Time from its start until the scheduler asks for the lease. A random part of the retry interval is added.',
+    help: 'Time from its start until the scheduler requests the lease. A random part of the retry interval is added.',
     unit: 'ms',
     min: 0,
     max: 60_000,
@@ -39,23 +39,23 @@ export const schedulerParams = {
     help: 'Which due times still run when they have passed without a launch. The others are counted as missed.',
     options: [
       { value: 'none', title: 'none', help: 'a job waits for its next due time' },
-      { value: 'latest', title: 'the latest', help: 'one run stands for all that have passed' },
+      { value: 'latest', title: 'the latest', help: 'one run covers all that have passed' },
       { value: 'all', title: 'all', help: `each gets its run, up to ${MOST_CAUGHT_UP} for a job` },
     ],
     default: 'latest',
   }),
   overlap: choice({
-    title: 'If the last run still goes',
-    help: 'What the leader does when a job is due, and its last run has not taken effect yet.',
+    title: 'Concurrency policy',
+    help: 'What the leader does when a job is due, and its previous run has not completed.',
     options: [
       { value: 'allow', title: 'allow', help: 'both run at the same time' },
-      { value: 'skip', title: 'skip', help: 'the new run is left out' },
+      { value: 'skip', title: 'skip', help: 'the new run is skipped' },
       {
         value: 'forbid',
         title: 'forbid',
         help: 'the job waits for the old run and then catches up, as in Kubernetes',
       },
-      { value: 'replace', title: 'replace', help: 'the new run starts, and the storage refuses the old one' },
+      { value: 'replace', title: 'replace', help: 'the new run starts, and the storage rejects the old one' },
     ],
     default: 'allow',
     when: { param: 'randomNames', is: [false] },
@@ -68,12 +68,12 @@ export const schedulerParams = {
   }),
   randomNames: onOff({
     title: 'Random run names',
-    help: 'A run gets a random name at its launch, and not one made of job and due time.',
+    help: 'A run gets a random name at its launch, and not a deterministic one made of job and due time.',
     default: false,
     breaks: 'a new leader cannot find out whether a run was launched, and must guess',
   }),
   guess: choice({
-    title: 'Guess of a new leader',
+    title: 'New leader’s guess',
     help: 'What a new leader does with a run that was about to be launched, when it does not know the name.',
     options: [
       { value: 'again', title: 'launch again', help: 'the job may run twice' },

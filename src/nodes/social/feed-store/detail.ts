@@ -59,7 +59,7 @@ function partsOf(seen: Feeds): CrowdPart[] | null {
     {
       state: 'calm',
       count: photo.audience.count - photo.pushed,
-      says: ['feeds need no copy: readers fetch the photo', 'feeds need no copy', 'need no copy'],
+      says: ['feeds need no copy: readers pull the photo', 'feeds need no copy', 'need no copy'],
     },
   ];
   return photo.pushed === 0 ? parts.slice(2) : parts;
@@ -80,20 +80,20 @@ function shownOf(seen: Feeds, { state }: CrowdPart): Pick<Screen, 'items' | 'ver
   );
   const feed: ScreenItem = isStuck
     ? { form: 'hole', text: 'Posts of some friends are late' }
-    : { form: 'row', text: 'Posts of friends', small: 'copied to the feed' };
+    : { form: 'row', text: 'Posts of friends', small: 'pushed to the feed' };
   if (!photoOf(seen) && state === 'calm')
     return { items: [feed], verdict: { text: 'A read needs one fetch.', stress: 'calm' } };
   if (state === 'lacks')
     return {
       items: [feed, { form: 'hole', text: 'nova’s photo is missing' }],
-      verdict: { text: 'My feed is old.', stress: 'hurts' },
+      verdict: { text: 'My feed is stale.', stress: 'hurts' },
     };
   if (state === 'waits')
     return {
-      items: [feed, { form: 'row', text: 'Posts of nova?', small: 'asked: nothing new', state: 'waits' }],
+      items: [feed, { form: 'row', text: 'Posts of nova?', small: 'pulled: nothing new', state: 'waits' }],
       verdict: { text: 'A read needs two fetches.', stress: 'warns' },
     };
-  const photo = { form: 'photo', text: isFetched(seen) ? 'nova, fetched' : 'nova' } as const;
+  const photo = { form: 'photo', text: isFetched(seen) ? 'nova, pulled' : 'nova' } as const;
   return { items: [feed, photo], verdict: { text: 'I see her photo.', stress: 'calm' } };
 }
 
@@ -108,7 +108,7 @@ function wayOf(seen: Feeds, { state }: CrowdPart): Arrow[] {
       {
         from: writer.id,
         to: feeds,
-        text: 'copy her photo|copy',
+        text: 'push her photo|push',
         look: 'asks',
         note: 'into one feed after the other|feed by feed',
       },
@@ -119,7 +119,7 @@ function wayOf(seen: Feeds, { state }: CrowdPart): Arrow[] {
     ? ({ text: 'her photo|photo', look: 'answers' } as const)
     : ({ text: 'nothing new|none', look: 'dim' } as const);
   return [
-    { from: feeds, to: posts, text: 'fetch nova’s posts|fetch', look, note: 'at every read' },
+    { from: feeds, to: posts, text: 'pull nova’s posts|pull', look, note: 'at every read' },
     { from: posts, to: feeds, ...answer },
   ];
 }
@@ -151,7 +151,7 @@ function phone(readers: Watched): Lent {
   const answer: Arrow = {
     from: to,
     to: from,
-    text: isOld ? 'old feed|old' : 'feed',
+    text: isOld ? 'stale feed|stale' : 'feed',
     look: isOld ? 'wrong' : 'answers',
   };
   return {
@@ -174,7 +174,7 @@ function photo(posts: Watched): Lent {
 }
 
 function settingOf(seen: Feeds): string {
-  if (storeOf(seen)?.params.way === 'hybrid') return 'fetches the posts of celebrities';
+  if (storeOf(seen)?.params.way === 'hybrid') return 'pulls the posts of celebrities';
   if (isFetched(seen)) return 'fan-out on read';
   return storeOf(seen)?.params.way === 'push' ? 'gets a copy of every post' : 'has a feed for each user';
 }

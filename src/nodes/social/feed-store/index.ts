@@ -17,7 +17,7 @@ const params = {
   posts: ref({ title: 'Posts', help: 'The post store that turns ids into posts.' }),
   writers: ref({
     title: 'Feed writers',
-    help: 'The group whose progress tells whether the feeds are old.',
+    help: 'The group whose progress tells whether the feeds are stale.',
     talks: false,
   }),
   feedLength: int({
@@ -94,8 +94,8 @@ export const kind = defineNode({
   onMessage,
   onOutcome,
   summary: ({ station, isOld }, { workers }) => ({
-    headline: { value: { metric: 'looks', stat: 'rate' }, unit: 'reads/s', help: 'feeds read in a second' },
-    chip: isOld ? { text: 'out of date', tone: 'warn' } : undefined,
+    headline: { value: { metric: 'looks', stat: 'rate' }, unit: 'reads/s', help: 'feeds read per second' },
+    chip: isOld ? { text: 'stale', tone: 'warn' } : undefined,
     meters: [busyMeter(station, workers)],
   }),
   inspect: ({ progress }) => ({

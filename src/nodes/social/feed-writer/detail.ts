@@ -22,7 +22,7 @@ function entryOf({ spread, written }: Waiting, at: number, isStuck: boolean): Lo
     return {
       at,
       text: `nova’s photo, for ${feeds}|nova’s photo`,
-      end: `${percent} % copied`,
+      end: `${percent} % pushed`,
       state: 'fresh',
     };
   }
@@ -61,10 +61,10 @@ function backlog(seen: Writer): LogList {
   return {
     is: 'log',
     form: 'list',
-    name: 'it copies posts into feeds, in turn',
+    name: 'it fans posts out to feeds, in order',
     shows: 'oldest',
     entries: waiting.length > 2 || behind.length > 0 ? open : [...doneBy(seen), ...open],
-    empty: 'no post waits',
+    empty: 'queue is empty',
     ...(behind.length > 0 && { said: { value: '', says: 'All are stuck behind nova', stress: 'hurts' } }),
   };
 }
@@ -73,7 +73,7 @@ export const detail = defineDetail<FeedWriterState, Writer['params']>({
   kind: FEED_WRITER,
   head: ({ params }) => ({
     noun: 'writer',
-    setting: `${grouped(params.writesPerSec)} copies a second`,
+    setting: `${grouped(params.writesPerSec)} feed writes/s`,
     said: NO_NUMBER,
   }),
   parts: { backlog },

@@ -23,10 +23,10 @@ import type { FeedWriterState } from './state';
 
 const params = {
   posts: ref({ title: 'Posts', help: 'The post store that has the posts to write.' }),
-  feeds: ref({ title: 'Feeds', help: 'The group of feed stores. Each of them gets every write.' }),
+  feeds: ref({ title: 'Feeds', help: 'The feed store replicas. Each of them gets every write.' }),
   writesPerSec: real({
-    title: 'Speed of a writer',
-    help: 'Into how many feeds it writes in a second. With too few, posts wait longer and longer.',
+    title: 'Writer throughput',
+    help: 'Feed writes per second. If it is too low, the backlog of posts keeps growing.',
     unit: '/s',
     min: 10,
     max: 10_000_000,
@@ -125,14 +125,14 @@ function finishBatch(ctx: Ctx, state: FeedWriterState): void {
     state.durable.finished.push(id);
     ctx.observe(author === CELEBRITY ? 'burstMs' : 'deliveryMs', (ctx.nowUs - sinceUs) / US_PER_MS);
     if (audience.first === HOT_FEED.first) ctx.count('hotWrites');
-    if (author === CELEBRITY) ctx.log(`The photo of nova is in all ${grouped(audience.count)} feeds`);
+    if (author === CELEBRITY) ctx.log(`nova’s photo is in all ${grouped(audience.count)} feeds`);
   }
   state.sent = [];
 }
 
 function summary({ durable: { backlog }, isLate }: FeedWriterState): NodeSummary {
   const burst = backlog.find(isBurst);
-  const late: NodeSummary['chip'] = isLate ? { text: 'is late', tone: 'warn' } : undefined;
+  const late: NodeSummary['chip'] = isLate ? { text: 'lagging', tone: 'warn' } : undefined;
   const percent = burst ? Math.floor((100 * burst.written) / burst.spread.audience.count) : 0;
   return {
     headline: {
@@ -196,9 +196,9 @@ export const kind = defineNode({
   steps: {
     messages: MESSAGE_NAMES,
     events: {
-      poll: 'it is time for {me} to ask for new posts',
+      poll: 'it is time for {me} to poll for new posts',
       batch: '{me} has made a batch of feed entries',
-      again: '{me} sends a batch again',
+      again: '{me} retries a batch',
     },
   },
 });

@@ -18,5 +18,5 @@ export const feedWriterRunMetrics = {
     'time from the publication of a post of the celebrity until it is in its last feed',
     'less',
   ),
-  postsHeldUp: counter('posts', 'posts that came to a writer behind a post of the celebrity', 'less'),
+  postsHeldUp: counter('posts', 'posts queued behind a post of the celebrity', 'less'),
 };

@@ -5,8 +5,8 @@ import { PAGE, postOf } from '../post-store/state';
 
 export const invariant = defineInvariant({
   id: 'answer-after-post',
-  title: 'No answer is shown before its post',
-  explain: 'A reader who is given an answer is also given the post that it answers.',
+  title: 'No reply is shown before its post',
+  explain: 'A reader who is given a reply is also given the post that it replies to.',
   on: ['send'],
   observe: (memo, entry, world) => {
     const message = entry.subject as Sent<SocialMessages>;
@@ -19,8 +19,8 @@ export const invariant = defineInvariant({
     for (const id of shown) {
       const answers = postOf(books, id)?.answers ?? 0;
       if (answers >= oldest && !shown.includes(answers))
-        memo.broken ||= `A reader was given the answer to photo ${answers}, but not the photo.`;
+        memo.broken ||= `A reader was given the reply to photo ${answers}, but not the photo.`;
     }
   },
-  holds: () => 'No reader was given an answer without its post.',
+  holds: () => 'No reader was given a reply without its post.',
 });

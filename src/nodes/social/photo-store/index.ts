@@ -63,7 +63,7 @@ export const kind = defineNode({
     headline: {
       value: { metric: 'stored', stat: 'rate' },
       unit: 'photos/s',
-      help: 'originals stored in a second',
+      help: 'originals stored per second',
     },
     meters: [{ label: 'jobs too early', text: { metric: 'tooEarly', stat: 'rate' }, unit: '/s' }],
   }),

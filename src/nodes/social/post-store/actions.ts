@@ -32,9 +32,9 @@ export const actions: Record<string, NodeAction<PostStoreState, typeof postStore
     },
   },
   fetch: {
-    title: 'Let her readers fetch it',
-    help: 'Her photo is written into no more feeds: each read asks for it. When no photo of nova is on its way, she posts one.',
-    done: 'Readers now fetch nova’s photo',
+    title: 'Let her readers pull it',
+    help: 'Her photo is written into no more feeds: each read pulls it. When no photo of nova is being fanned out, she posts one.',
+    done: 'Readers now pull nova’s photo',
     run: (ctx, state) => {
       const { durable } = state;
       const isOpen = ({ id, audience }: Post): boolean =>
@@ -45,14 +45,14 @@ export const actions: Record<string, NodeAction<PostStoreState, typeof postStore
         photo.pushed = 0;
       }
       durable.outbox = durable.outbox.filter(({ author }) => author !== CELEBRITY);
-      ctx.log('The readers of nova fetch her photo');
+      ctx.log('The readers of nova pull her photo');
       return null;
     },
   },
   answer: {
-    title: 'Let a friend answer nova',
-    help: 'A friend answers her newest photo. A tenth of her followers follow him, and he has another writer.',
-    done: 'A friend answered nova’s photo',
+    title: 'Let a friend reply to nova',
+    help: 'A friend replies to her newest photo. A tenth of her followers follow him, and he has another writer.',
+    done: 'A friend replied to nova’s photo',
     refuse: needsPhoto,
     run: (ctx, state) => {
       const answers = photoOf(state)?.id ?? 0;
@@ -63,7 +63,7 @@ export const actions: Record<string, NodeAction<PostStoreState, typeof postStore
         pushed: audience.count,
       });
       addSpread(ctx, state.durable, post, audience);
-      ctx.log('A friend answers the photo of nova');
+      ctx.log('A friend replies to nova’s photo');
       return null;
     },
   },

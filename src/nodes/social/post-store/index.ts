@@ -71,12 +71,12 @@ export const kind = defineNode({
     headline: {
       value: { metric: 'ready', stat: 'rate' },
       unit: 'posts/s',
-      help: 'posts published in a second',
+      help: 'posts published per second',
     },
     chip: way === 'push' ? undefined : { text: WAY_WORDS[way].title, tone: 'muted' },
     meters: [
       busyMeter(station, workers),
-      { label: 'authors asked', text: { metric: 'authorsAsked', stat: 'rate' }, unit: '/s' },
+      { label: 'authors queried', text: { metric: 'authorsAsked', stat: 'rate' }, unit: '/s' },
     ],
   }),
   inspect: ({ durable: { posts, outbox } }) => ({

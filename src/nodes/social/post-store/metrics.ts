@@ -1,27 +1,27 @@
 import { counter, gauge, type MetricSpec } from '../../../kernel/index';
 
 const cost = (way: string): MetricSpec =>
-  counter('writes', `feed writes and authors asked ${way}, without posts of the celebrity`, 'less');
+  counter('writes', `feed writes and authors queried ${way}, without posts of the celebrity`, 'less');
 
 export const postStoreMetrics = {
-  posted: counter('posts', 'posts taken'),
+  posted: counter('posts', 'posts accepted'),
   ready: counter('posts', 'posts published', 'more'),
-  authorsAsked: counter('authors', 'authors asked for their newest posts', 'less'),
+  authorsAsked: counter('authors', 'authors queried for their newest posts', 'less'),
   behindSec: gauge('s', 'age of the oldest post that is not in all its feeds yet', 'less'),
-  hotGaps: counter('posts', 'posts that were left out of the hot feed', 'less'),
+  hotGaps: counter('posts', 'posts that were dropped from the hot feed', 'less'),
   pushCost: cost('by push'),
   pullCost: cost('by pull'),
   hybridCost: cost('by hybrid'),
-  followCost: cost('by follow'),
+  followCost: cost('per follow'),
 } as const;
 
 /** Of the run, because the narration of an action knows metrics by their full names only. */
 export const postStoreRunMetrics = {
   latePosts: gauge('posts', 'posts that are not in all their feeds a second after their publication', 'less'),
-  answersHeld: counter('reads', 'reads in which an answer was held back, because its post was missing'),
-  answersEarly: counter('reads', 'reads that showed an answer without its post', 'less'),
+  answersHeld: counter('reads', 'reads in which a reply was held back, because its post was missing'),
+  answersEarly: counter('reads', 'reads that showed a reply without its post', 'less'),
   celebrityPosted: counter('posts', 'posts of the celebrity'),
   celebritySeen: counter('reads', 'reads that showed a post of the celebrity', 'more'),
-  deletedHidden: counter('ids', 'ids of deleted posts that were left out of a feed'),
+  deletedHidden: counter('ids', 'ids of deleted posts that were filtered out of a feed'),
   deletedShown: counter('ids', 'ids of deleted posts that were shown', 'less'),
 } as const;

@@ -9,9 +9,9 @@ import { rulesOf, type PostContext, type PostStoreState } from './state';
 
 export const WAY_WORDS: Readonly<Record<Way, { title: string; help: string }>> = {
   push: { title: 'push', help: 'write into each feed' },
-  pull: { title: 'pull', help: 'ask each author' },
+  pull: { title: 'pull', help: 'query each author' },
   hybrid: { title: 'hybrid', help: 'pull celebrities only' },
-  follow: { title: 'by follow', help: 'the cheaper for each follow' },
+  follow: { title: 'per-follow', help: 'the cheaper for each follow' },
 };
 
 const plain = (count: number): MatrixCell => ({ text: grouped(count), tone: 'calm' });
@@ -25,7 +25,7 @@ export const costs: Picture<Matrix, PostStoreState, PostContext['params']> = {
       title: 'Cost of the traffic since the start',
       columns: [
         { title: 'Feed writes' },
-        { title: 'Authors asked' },
+        { title: 'Authors queried' },
         { title: 'Total cost', help: 'in feed writes' },
         { title: 'Burst', help: 'writes for a post of nova' },
       ],
@@ -47,7 +47,7 @@ export const costs: Picture<Matrix, PostStoreState, PostContext['params']> = {
           ],
         };
       }),
-      note: 'All four ways are counted on the same posts and reads. The tick marks the cheapest. Posts of nova are not in the totals.',
+      note: 'All four strategies are counted on the same posts and reads. The tick marks the cheapest. Posts of nova are not in the totals.',
     };
   },
 };

@@ -23,7 +23,7 @@ function matters({ kind }: SeenNode): boolean {
 export const invariant = defineInvariant<Memo>({
   id: 'accepted-votes-stay',
   title: 'No accepted vote is lost',
-  explain: 'A vote that was accepted is in the log of the broker that leads its partition.',
+  explain: 'A vote that was accepted is in the log of its partition’s leader.',
   on: ['state'],
   init: () => ({ found: new Map(), trail: createTrail() }),
   // A log loses only its end. So it is enough to look for the newest vote, and again under each new leader.
@@ -42,7 +42,7 @@ export const invariant = defineInvariant<Memo>({
         memo.found.set(key, { number, epoch });
         if (before?.number !== number) mark(memo.trail, world, key);
         if (has(log, intake.id, number)) continue;
-        memo.broken = `${leader} leads p${partition}, but lacks a vote that ${intake.id} has accepted.`;
+        memo.broken = `${leader} is leader of p${partition}, but lacks a vote that ${intake.id} has accepted.`;
         blame(memo.trail, world, key);
       }
     }

@@ -44,7 +44,7 @@ function countUpTo(memo: Memo, world: SeenWorld, partition: number, position: nu
 export const invariant = defineInvariant<Memo>({
   id: 'tally-is-exact',
   title: 'Each voter counts once',
-  explain: 'The counts of a tally equal the valid votes in the log up to its position: one for each voter.',
+  explain: 'The counts of a tally equal the valid votes in the log up to its offset: one for each voter.',
   on: ['state'],
   init: () => ({ truths: new Map(), voters: new Set(), trail: createTrail() }),
   check: (memo, world, only) => {

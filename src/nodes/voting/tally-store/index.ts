@@ -13,7 +13,7 @@ import type { StoreState } from './state';
 const params = {
   controller: ref({
     title: 'Controller',
-    help: 'The controller of the log. It tells where the partitions end.',
+    help: 'The controller of the log. It reports each partition’s end offset.',
   }),
 };
 
@@ -34,11 +34,11 @@ function askEnds(ctx: StoreContext): void {
 
 export const kind = defineNode({
   kind: TALLY_STORE,
-  title: 'Store of counts',
+  title: 'Count store',
   glyph: 'cache',
   params,
   runMetrics: {
-    votesWaiting: gauge('votes', 'votes in the log that no report includes yet', 'less'),
+    votesWaiting: gauge('votes', 'consumer lag: votes in the log that no report includes yet', 'less'),
   },
   traits: [timeout('ends', 1000), every('measure', MEASURE_MS, askEnds)],
   state: (ctx: StoreContext): StoreState => ({
@@ -84,16 +84,16 @@ export const kind = defineNode({
         many: 'votes in the log wait to be shown',
       },
     ],
-    missed: 'the display keeps its old numbers',
+    missed: 'the display keeps its stale numbers',
     goesOn: VOTING,
   },
-  unaffectedBy: { skew: 'compares no clocks', slow: 'answers from memory' },
+  unaffectedBy: { skew: 'compares no clocks', slow: 'responds from memory' },
   steps: {
     messages: {
       tallied: 'report of counts',
       standings: 'request for the standings',
-      ends: 'question about the ends of partitions',
+      ends: 'request for end offsets',
     },
-    events: { measure: '{me} asks where the partitions end' },
+    events: { measure: '{me} requests the partitions’ end offsets' },
   },
 });

@@ -21,8 +21,8 @@ function verdictOf({ state, world }: Seen<DisplayState>): Screen['verdict'] {
   // What one tally counts in a second is always under way.
   const usual = Number(world.nodes.find(({ kind }) => kind === VOTE_TALLY)?.params.votesPerSec ?? 0);
   return waiting > usual
-    ? { text: `Lacks ${grouped(waiting)} votes.`, stress: 'hurts' }
-    : { text: 'Keeps up.', stress: 'calm' };
+    ? { text: `${grouped(waiting)} votes behind.`, stress: 'hurts' }
+    : { text: 'Up to date.', stress: 'calm' };
 }
 
 /** A tally knows only its own voters. Split by option, a voter who changes sides counts in two partitions. */

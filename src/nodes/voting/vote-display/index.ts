@@ -72,5 +72,5 @@ export const kind = defineNode({
     goesOn: VOTING,
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
-  steps: { events: { look: '{me} asks for the standings' } },
+  steps: { events: { look: '{me} polls for the standings' } },
 });

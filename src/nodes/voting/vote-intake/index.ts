@@ -19,7 +19,7 @@ const params = {
   ...writerParams,
   partitionBy: choice({
     title: 'Partition by',
-    help: 'What decides the partition of a vote.',
+    help: 'The partition key of a vote.',
     options: [
       { value: 'voter', title: 'voter', help: 'the load is even, and one tally sees all votes of a voter' },
       {
@@ -32,13 +32,13 @@ const params = {
     restarts: true,
   }),
   graceMs: real({
-    title: 'Wait after the close',
-    help: 'How long the intake still takes votes that the gateway stamped before the close.',
+    title: 'Grace period after close',
+    help: 'How long the intake still accepts votes that the gateway stamped before the close.',
     unit: 'ms',
     min: 0,
     max: 60_000,
     default: 500,
-    low: 'votes that were cast in time would be turned away.',
+    low: 'votes that were cast in time would be rejected.',
     high: 'the final result would come late.',
   }),
 };
@@ -131,8 +131,8 @@ export const kind = defineNode({
   params,
   metrics: {
     accepted: counter('votes', 'votes that the log has acknowledged', 'more'),
-    late: counter('votes', 'votes answered with: the poll is closed'),
-    sentAgain: counter('batches', 'batches sent again', 'less'),
+    late: counter('votes', 'votes rejected because the poll is closed'),
+    sentAgain: counter('batches', 'batches retried', 'less'),
   },
   traits: [finding],
   disk: (): IntakeState['durable'] => ({
@@ -194,7 +194,7 @@ export const kind = defineNode({
   steps: {
     events: {
       linger: '{me} has gathered records long enough for one batch',
-      again: 'it is time for {me} to send a batch again',
+      again: 'it is time for {me} to retry a batch',
       seal: 'it is time for {me} to seal the vote',
     },
   },

@@ -63,7 +63,7 @@ export function openedLog(seen: Watched): Lent {
     return isReading ? [{ from: node.id, to: tally.id, text: wordsFor(partitions), look: 'asks' }] : [];
   });
   return {
-    setting: count > 1 ? `${count} partitions, split by ${by}` : counted(count, 'partition'),
+    setting: count > 1 ? `${count} partitions, keyed by ${by}` : counted(count, 'partition'),
     said: NO_NUMBER,
     widgets: [{ is: 'log', form: 'row', rows, most: NEWEST }],
     arrows,

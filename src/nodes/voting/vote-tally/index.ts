@@ -66,7 +66,7 @@ export const kind = defineNode({
   glyph: 'service',
   params: tallyParams,
   metrics: {
-    read: counter('records', 'records of the log that were handled', 'more'),
+    read: counter('records', 'log records processed', 'more'),
     counted: counter('votes', 'votes added to the counts', 'more'),
     leftOut: counter('votes', 'votes that were read after the close', 'less'),
     countedTwice: counter('votes', 'votes that the counts held already', 'less'),
@@ -98,12 +98,12 @@ export const kind = defineNode({
   },
   actions: {
     replay: {
-      title: 'Count again from the start',
-      help: 'The tally deletes its counts and snapshots, and reads the whole log again.',
+      title: 'Replay from the start',
+      help: 'The tally deletes its counts and snapshots, and replays the whole log.',
       run: (ctx, state) => {
         state.durable.clear();
         state.readings.clear();
-        ctx.log(`${ctx.id} counts again from the start of the log`);
+        ctx.log(`${ctx.id} replays the log from the start`);
         readAll(ctx, state);
         return null;
       },
@@ -138,11 +138,11 @@ export const kind = defineNode({
     ],
     explains: ({ state, params, isGone }) =>
       !isGone && [...(state?.readings.values() ?? [])].some(({ fetched }) => fetched.length > 50)
-        ? `a tally counts at most ${counted(params.votesPerSec, 'vote')} a second, so the display is behind`
+        ? `a tally counts at most ${counted(params.votesPerSec, 'vote')} a second, so the display lags`
         : null,
     whileGone: withoutTally,
     afterAction: () => ({
-      says: 'its counts start at zero, and the log brings every vote back',
+      says: 'its counts start at zero, and replaying the log restores every vote',
       tone: 'calm',
     }),
   },

@@ -168,7 +168,7 @@ function checkQueues(all: Accounts, world: SeenWorld): void {
     for (const [due, isLaunched] of account.awaited) {
       if (!isLaunched) continue;
       account.awaited.delete(due);
-      lose(all, world, account, due, 'it is noted as launched, but no queue has it');
+      lose(all, world, account, due, 'it is recorded as launched, but no queue has it');
     }
   }
   all.underWay = 0;
