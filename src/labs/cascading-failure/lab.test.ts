@@ -149,9 +149,9 @@ describe('twice the load', BUSY, () => {
 
 describe('figures of the story', BUSY, () => {
   it.each([
-    ['leak', 'pools-conserved', 'Everything taken is returned'],
+    ['leak', 'pools-conserved', 'No resource leaks'],
     ['goes-in-anyway', 'bulkhead-permits', 'No more calls than permits'],
-    ['blindly', 'least-important-first', 'The least important requests are refused first'],
+    ['blindly', 'least-important-first', 'Lowest priority is shed first'],
   ])('%s breaks its invariant when the story says, and the run beside keeps it', (id, invariant, title) => {
     const [own, other] = [false, true].map((beside) => {
       const { sim } = sharedRun(lab, experiment(id), beside);

@@ -352,7 +352,7 @@ describe('replies to calls sent before the trip', () => {
     const rows = traceRows(model, recorder, query);
     expect(rows).toHaveLength(replies.length);
     for (const { text } of rows)
-      expect(text).toMatch(/^caller: call \d+ does not count: sent before the last mode change$/);
+      expect(text).toMatch(/^caller: call \d+ does not count: sent before the last state transition$/);
   });
 
   it('are answers to the client all the same', () => {

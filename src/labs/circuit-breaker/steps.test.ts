@@ -69,7 +69,7 @@ const claims: Claim<Facts>[] = [
     ({ after }, needed) => after?.callsNeeded === Number(needed) && after.calls < after.callsNeeded,
   ],
   [
-    /The limit is (.+), so the breaker opens/,
+    /The threshold is (.+), so the breaker opens/,
     (told, limit) => goes(told, 'closed', 'open') && limit === limitOf(told),
   ],
   [
@@ -77,11 +77,11 @@ const claims: Claim<Facts>[] = [
     ({ after }, time, unit) => after?.settings.openTimeUs === Number(time) * (unit === 's' ? US_PER_S : 1000),
   ],
   [
-    /is open, so it refuses/,
+    /is open, so it rejects/,
     (told) => goes(told, 'open', 'open') && told.sent.every(({ to }) => to !== 'dependency'),
   ],
   [
-    /refuses other calls/,
+    /rejects other calls/,
     (told) => goes(told, 'halfOpen', 'halfOpen') && told.sent.every(({ to }) => to !== 'dependency'),
   ],
   [/is half-open/, (told) => goes(told, 'open', 'halfOpen')],
@@ -155,7 +155,7 @@ describe('the steps of the breaker', { timeout: 120_000 }, () => {
     const session = runFor(lab, 11.2, { inputs: ['10s..11s crash dependency'] });
     const steps = pressNext(session, 12, (step) => saysOf(step).includes('closes'));
     expect(steps.map(saysOf).join(' ')).toMatch(
-      /^The breaker of caller is open[^]*is half-open.*call 1 of 3.*call 2 of 3.*call 3 of 3.*refuses other calls.*1 of the 3.*2 of the 3.*closes/,
+      /^The breaker of caller is open[^]*is half-open.*call 1 of 3.*call 2 of 3.*call 3 of 3.*rejects other calls.*1 of the 3.*2 of the 3.*closes/,
     );
   });
 });

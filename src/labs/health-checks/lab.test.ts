@@ -138,7 +138,7 @@ describe('a gray failure', BUSY, () => {
 
 describe('figures of the story', BUSY, () => {
   it.each([
-    ['deep-liveness', 'never-all-restarted', false, '*Never all servers at once* breaks at'],
+    ['deep-liveness', 'never-all-restarted', false, '*Never all servers at once* is violated at'],
     ['critical', 'no-request-to-unready', true, '*No request to an unready server* at'],
     ['unready-restarted', 'only-dead-restarted', false, '*Only dead servers are restarted* at'],
   ])('%s breaks %s when it says, with the seed of the lab', (id, invariant, beside, words) => {

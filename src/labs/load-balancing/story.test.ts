@@ -15,7 +15,7 @@ function valueOf(id: string, name: string): number {
 describe('figures of the story', () => {
   it('say what a server can do, and what comes', () => {
     const perSec = (valueOf('s1', 'workers') * 1000) / valueOf('s1', 'serviceTimeMs');
-    expect(story).toContain(`can answer ${perSec} requests a second`);
+    expect(story).toContain(`can serve ${perSec} req/s`);
     expect(story).toContain(`send ${valueOf('clients', 'ratePerSec')}.`);
   });
 

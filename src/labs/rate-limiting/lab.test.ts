@@ -142,17 +142,17 @@ describe('figures of the story', BUSY, () => {
     expect(story).toContain(`*The limit holds* after ${brokenSec('each-alone', 'limit-holds')} with seed 7`);
     expect(story).toContain(`after ${brokenSec('read-then-write', 'limit-holds')}: gateways that read`);
     expect(story).toContain(
-      `*No request is refused without need* after ${brokenSec('floored-refill', 'no-needless-refusal')}`,
+      `*No request is rejected needlessly* after ${brokenSec('floored-refill', 'no-needless-refusal')}`,
     );
     expect(story).toContain(
-      `*No window exceeds the limit* breaks at ${brokenSec('boundary', 'no-crowded-window')}`,
+      `*No window exceeds the limit* is violated at ${brokenSec('boundary', 'no-crowded-window')}`,
     );
   });
 
   it('say what the API serves, who shares it, and what a round trip costs', () => {
     const params = (id: string) => lab.scenario.nodes.find((node) => node.id === id)?.params ?? {};
     const { workers, serviceTimeMs } = params('api');
-    expect(story).toContain(`serves ${(Number(workers) * 1000) / Number(serviceTimeMs)} requests`);
+    expect(story).toContain(`serves ${(Number(workers) * 1000) / Number(serviceTimeMs)} req/s`);
     expect(params('clients').clients).toBe(20);
     expect(story).toContain('Twenty-one clients');
     const link = lab.scenario.links.find(({ between }) => between.includes('store'));

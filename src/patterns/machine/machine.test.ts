@@ -178,7 +178,7 @@ describe('nextMode', () => {
 
   it('[MA7] refuses a mode the machine does not have', () => {
     expect(() => nextState(compiledDoor, 'ajar' as 'open', { type: 'slam' })).toThrow(
-      'The machine door has no mode called ajar.',
+      'The machine door has no state called ajar.',
     );
   });
 });
@@ -244,18 +244,18 @@ describe('what cannot be compiled', () => {
     ['context', () => withRoot({ context: { n: 1 } }), /it has context/],
     ['edges of the whole machine', () => withRoot({ on: { go: '.b' } }), /it has on/],
     ['a parallel machine', () => withRoot({ type: 'parallel', initial: undefined }), /it has type/],
-    ['no initial mode', () => withRoot({ initial: undefined, states: {} }), /no initial mode/],
-    ['entry actions', () => withMode({ entry: 'ring' }), /the mode a has entry/],
-    ['exit actions', () => withMode({ exit: 'ring' }), /the mode a has exit/],
-    ['delays', () => withMode({ after: { 10: 'b' } }), /the mode a has after/],
-    ['edges without event', () => withMode({ always: 'b' }), /the mode a has always/],
-    ['invocations', () => withMode({ invoke: [] }), /the mode a has invoke/],
-    ['nested modes', () => withMode({ initial: 'c', states: { c: {} } }), /the mode a has initial/],
-    ['history', () => withMode({ type: 'history' }), /the mode a is of type history/],
+    ['no initial state', () => withRoot({ initial: undefined, states: {} }), /no initial state/],
+    ['entry actions', () => withMode({ entry: 'ring' }), /the state a has entry/],
+    ['exit actions', () => withMode({ exit: 'ring' }), /the state a has exit/],
+    ['delays', () => withMode({ after: { 10: 'b' } }), /the state a has after/],
+    ['edges without event', () => withMode({ always: 'b' }), /the state a has always/],
+    ['invocations', () => withMode({ invoke: [] }), /the state a has invoke/],
+    ['nested modes', () => withMode({ initial: 'c', states: { c: {} } }), /the state a has initial/],
+    ['history', () => withMode({ type: 'history' }), /the state a is of type history/],
     ['a final mode with edges', () => withMode({ type: 'final', on: { go: 'b' } }), /a is final/],
     ['actions', () => withMode({ on: { go: { target: 'b', actions: 'ring' } } }), /a on go has actions/],
-    ['no target', () => withMode({ on: { go: { guard: 'yes' } } }), /a on go must lead to exactly one mode/],
-    ['a target that is no mode', () => withMode({ on: { go: '#bad' } }), /leads to #bad, which is no mode/],
+    ['no target', () => withMode({ on: { go: { guard: 'yes' } } }), /a on go must lead to exactly one state/],
+    ['a target that is not a state', () => withMode({ on: { go: '#bad' } }), /leads to #bad, which is not a state/],
     ['wildcards', () => withMode({ on: { '*': 'b' } }), /a on \* is a wildcard/],
     [
       'a guard without a name',
@@ -275,10 +275,10 @@ describe('what cannot be compiled', () => {
     [
       'a guard that is not there',
       () => withMode({ on: { go: { target: 'b', guard: 'maybe' as 'yes' } } }),
-      /asks maybe, which setup does not have/,
+      /uses maybe, which setup does not have/,
     ],
-    ['no title', () => withMode({ meta: {} }), /the mode a needs a meta.title/],
-    ['no description', () => withMode({ description: '' }), /the mode a needs a description/],
+    ['no title', () => withMode({ meta: {} }), /the state a needs a meta.title/],
+    ['no description', () => withMode({ description: '' }), /the state a needs a description/],
   ];
 
   it.each(cases)('[MA6] %s', (_what, machine, says) => {
@@ -301,7 +301,7 @@ describe('words of a chart', () => {
   });
 
   it('[MA9] are refused when one is missing, or names nothing', () => {
-    expect(() => compileMachine(door, { says: {} })).toThrow('has no words for');
+    expect(() => compileMachine(door, { says: {} })).toThrow('has no label for');
     expect(() => compileMachine(door, { says: { ...says, kick: 'kicks' } })).toThrow('has no kick');
   });
 });

@@ -48,7 +48,7 @@ describe('buffers and demand', () => {
     const [bounded, requested] = run({}, {});
     expect(bounded).toMatchObject({ brokenAtUs: -1, says: 'At most 4 items were in one bounded buffer.' });
     expect(requested.brokenAtUs).toBe(-1);
-    expect(requested.says).toMatch(/^10\d items were sent on request, none without\.$/);
+    expect(requested.says).toMatch(/^10\d items were sent, all within the requested demand\.$/);
   });
 
   it('a publisher that ignores demand sends more than was requested, and the buffer holds', () => {
@@ -68,6 +68,6 @@ describe('buffers and demand', () => {
   it('nothing is judged where there is no bound', () => {
     const [bounded, requested] = run({}, { policy: 'unbounded' });
     expect(bounded).toMatchObject({ brokenAtUs: -1, says: 'At most 0 items were in one bounded buffer.' });
-    expect(requested.says).toBe('0 items were sent on request, none without.');
+    expect(requested.says).toBe('0 items were sent, all within the requested demand.');
   });
 });

@@ -10,7 +10,7 @@ describe('no request to a removed server', () => {
     const shown = ['s1', 's3', 's4'].map((id) => [world, sendTo(world, id)] as const);
     expect(judge(invariant, shown)).toEqual({
       held: true,
-      says: '3 requests went to servers believed well.',
+      says: '3 requests went to servers considered healthy.',
     });
   });
 
@@ -18,7 +18,7 @@ describe('no request to a removed server', () => {
     expect(balancerOf(world).fleet.health[1].mode).toBe('unhealthy');
     expect(judge(invariant, [[world, sendTo(world, 's2')]])).toEqual({
       held: false,
-      says: 'lb sent a request to s2, which it held for unhealthy.',
+      says: 'lb sent a request to s2, which it had marked unhealthy.',
     });
   });
 

@@ -15,7 +15,7 @@ describe('a client stays on its server', () => {
       ]),
     ).toEqual({
       held: true,
-      says: 'Clients tied to servers: 1. None was moved without need.',
+      says: 'Sticky clients: 1. None was moved needlessly.',
     });
   });
 
@@ -27,7 +27,7 @@ describe('a client stays on its server', () => {
       ]),
     ).toEqual({
       held: false,
-      says: 'Client 1 was moved from s3, which is well, to s1.',
+      says: 'Client 1 was moved from s3, which is healthy, to s1.',
     });
   });
 
@@ -80,7 +80,7 @@ describe('a client stays on its server', () => {
       ]),
     ).toEqual({
       held: true,
-      says: 'No strategy in use ties clients to servers.',
+      says: 'No sticky strategy is in use.',
     });
   });
 });

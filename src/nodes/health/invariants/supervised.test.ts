@@ -45,7 +45,7 @@ describe('promises about health checks', { timeout: 60_000 }, () => {
 
   it('only the dead: not who waits for its database', () => {
     expect(broken(['4s..12s cut s2<->db'], { 'ops.unreadyMeansDead': true })).toEqual({
-      'only-dead-restarted': 'ops had s2 restarted, which answered as alive.',
+      'only-dead-restarted': 'ops had s2 restarted, which passed its liveness probe.',
     });
   });
 });

@@ -59,14 +59,14 @@ describe('the limit holds', () => {
   it('with counts in the store', () => {
     expect(judge(limitHolds, {}, both)).toEqual({
       brokenAtMs: -1,
-      says: '4 requests were judged, none let in beyond its limit.',
+      says: '4 requests were checked, none admitted beyond its limit.',
     });
   });
 
   it('breaks when gateways count alone, at the third that is let in', () => {
     expect(judge(limitHolds, { scope: 'alone' }, both)).toEqual({
       brokenAtMs: 7,
-      says: 'Client 7 was let in 0.50 s before its limit allows.',
+      says: 'Client 7 was admitted 0.50 s before its limit allows.',
     });
   });
 
@@ -105,7 +105,7 @@ describe('who keeps to the limit is let in', () => {
     const inputs = [at(0, 'crash', 'store')];
     expect(judge(noNeedlessRefusal, { storeDown: 'closed' }, [ask(10)], { inputs })).toEqual({
       brokenAtMs: 115,
-      says: 'Client 7 was refused although it was within its limit.',
+      says: 'Client 7 was rejected although it was within its limit.',
     });
   });
 
@@ -125,7 +125,7 @@ describe('no stretch holds more than the limit', () => {
   it('breaks where two fixed windows meet', () => {
     expect(judge(noCrowdedWindow, { ...alone, limiterAlgorithm: 'fixedWindow' }, boundary)).toEqual({
       brokenAtMs: 1010,
-      says: 'Client 7 got more than 2 requests into one stretch.',
+      says: 'Client 7 got more than 2 requests in one window.',
     });
   });
 

@@ -69,9 +69,9 @@ describe('no more calls than permits', () => {
   it('holds for a bulkhead that is obeyed, and is never put to the test without one', () => {
     expect(run('bulkhead-permits', walled)).toMatchObject({
       brokenAtUs: -1,
-      says: 'At most 5 calls were out behind one bulkhead.',
+      says: 'At most 5 calls were in flight behind one bulkhead.',
     });
-    expect(run('bulkhead-permits').says).toBe('At most 0 calls were out behind one bulkhead.');
+    expect(run('bulkhead-permits').says).toBe('At most 0 calls were in flight behind one bulkhead.');
   });
 
   it('breaks with the sixth call', () => {
@@ -92,7 +92,7 @@ describe('what is taken comes back', () => {
     const { brokenAtUs, says } = run('pools-conserved', params);
     expect(brokenAtUs).toBe(-1);
     expect(
-      Number(/^Looked into the pools (\d+) times: nothing was missing\.$/.exec(says)?.[1]),
+      Number(/^Checked the pools (\d+) times: nothing leaked\.$/.exec(says)?.[1]),
     ).toBeGreaterThan(500);
   });
 
@@ -110,15 +110,15 @@ describe('the least important go first', () => {
   it('holds where they make way, and says nothing of services without priorities', () => {
     const { brokenAtUs, says } = run('least-important-first', { sheds: true });
     expect(brokenAtUs).toBe(-1);
-    expect(Number(/^(\d+) were refused at a door/.exec(says)?.[1])).toBeGreaterThan(50);
+    expect(Number(/^(\d+) were shed/.exec(says)?.[1])).toBeGreaterThan(50);
     expect(run('least-important-first').says).toBe(
-      '0 were refused at a door, nobody before the less important.',
+      '0 were shed, none before a request of lower priority.',
     );
   });
 
   it('breaks with the first who is refused while a lesser one waits', () => {
     const { brokenAtUs, says } = run('least-important-first', { sheds: true, shedsBlindly: true });
     expect(brokenAtUs).toBeGreaterThan(2 * SEC);
-    expect(says).toBe('front refused a request of high priority while one of low priority waited.');
+    expect(says).toBe('front rejected a request of high priority while one of low priority waited.');
   });
 });
