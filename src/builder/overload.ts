@@ -134,7 +134,12 @@ function fullest(kinds: Kinds, scenario: Scenario): Finding {
     );
   const says = `{${name}} would be ${share < 1 ? 'nearly saturated' : 'overloaded'}: ${numbers}.`;
   if (!['service', 'shard', 'quorum-node'].includes(card.members[0].kind))
-    return { about: 'overload', says, hint: 'A cache offloads its reads. Shards split its writes.', fixes: [] };
+    return {
+      about: 'overload',
+      says,
+      hint: 'A cache offloads its reads. Shards split its writes.',
+      fixes: [],
+    };
   const topic = repeatedTopic(kinds, scenario, card);
   if (topic !== undefined && card.count > 1)
     return {

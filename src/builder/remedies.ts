@@ -112,7 +112,9 @@ function standingBy(one: Case): Idea[] {
   const { name, count, front } = one.card;
   if (!one.isLost || valuesAt(one, name).standby !== false) return [];
   const says =
-    count === 1 ? `Give ${name} a standby` : `Run ${name} active-passive: one server works, and the rest are on standby`;
+    count === 1
+      ? `Give ${name} a standby`
+      : `Run ${name} active-passive: one server works, and the rest are on standby`;
   const risk = front.kind === 'queue' ? { catch: 'After a failover, a message can be delivered twice.' } : {};
   const why = `The standby has a copy of each ${front.kind === 'queue' ? 'message' : 'entry'}, and takes over when the first server stops responding.`;
   return [{ says, why, means: 'a standby', ...risk, steps: [set(one.kinds, name, 'standby', true)] }];
@@ -293,7 +295,9 @@ function calling(one: Case, calls: readonly DrawnLink[]): Idea[] {
   const doesWithout =
     facts.every(({ optional }) => optional === 'any') && !calls.some((link) => isOnlyWayToData(one, link));
   const lacks =
-    facts[0].carries === 'writes' ? `writes are acknowledged that ${name} never got` : 'responses are incomplete';
+    facts[0].carries === 'writes'
+      ? `writes are acknowledged that ${name} never got`
+      : 'responses are incomplete';
   const loses = calls[0].type === 'events' ? 'new messages are lost' : lacks;
   const without = {
     means: 'a fallback',

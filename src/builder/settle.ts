@@ -48,7 +48,9 @@ export const neededLinks = remembered((kinds, scenario: Scenario): Map<string, S
 export function tooMany(count: number, what: 'nodes' | 'links'): Edit | null {
   if (count <= LIMITS[what]) return null;
   const [needed, most] = [count, LIMITS[what]].map((one) => one.toLocaleString('en'));
-  return refused(`That needs ${needed} ${what}, and a system can have ${most}. Lower the count of a component.`);
+  return refused(
+    `That needs ${needed} ${what}, and a system can have ${most}. Lower the count of a component.`,
+  );
 }
 
 /** Links that the edit does not concern stay as they are, also those that a file leaves out. */

@@ -65,7 +65,9 @@ function counterProblems({ targets }: Challenge, model: Model): string[] {
     [metric ?? [], over ?? []]
       .flat()
       .filter((name) => catalog.places.get(name)?.type !== 'counter' && !Object.hasOwn(DERIVED_METRICS, name))
-      .map((name) => `The target “${says}” needs the counter ${name}, and no component of this design has it.`),
+      .map(
+        (name) => `The target “${says}” needs the counter ${name}, and no component of this design has it.`,
+      ),
   );
 }
 

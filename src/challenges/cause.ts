@@ -46,8 +46,10 @@ function deathOf(
   const alone = wiresOf(run.model).find(({ to }) => to.every((node) => dead.includes(node)));
   if (!alone) return isFull ? longWait(run, scenario, dead) : undefined;
   const isRouter = standsFor(alone.to[0].kind) === 'driver';
-  return `When ${isRouter ? 'the router of ' : ''}${alone.name} is gone, nothing takes its place: it is a single ` +
-'point of failure.';
+  return (
+    `When ${isRouter ? 'the router of ' : ''}${alone.name} is gone, nothing takes its place: it is a single ` +
+    'point of failure.'
+  );
 }
 
 /** The last one of a chain. A part that waits for a full or slow one is so too, and more of it would not help. */
@@ -112,9 +114,7 @@ function fallbackOf(run: Finished, span: Span): string | undefined {
   const node = run.model.nodes.find(
     ({ id, kind }) => kind.kind === 'service' && countIn(run, `${id}.requests.degraded`, span) > 0,
   );
-  return (
-    node && `${node.group} falls back when a call fails or times out. That is a degraded response.`
-  );
+  return node && `${node.group} falls back when a call fails or times out. That is a degraded response.`;
 }
 
 function whyUnserved(

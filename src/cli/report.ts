@@ -43,7 +43,8 @@ export async function printReport(host: Host, subject: string, options: ReportWo
   const plan: ResiliencePlan = { scenario, knobs, seed, invariants, inputs: [] };
   const limitMs = readLimit(options.limit);
   const hasInputs = recorded !== undefined && currentBranch(recorded.moment.log).inputs.length > 0;
-  if (hasInputs) host.note('The inputs of the recording have no effect: a report begins with a healthy system.');
+  if (hasInputs)
+    host.note('The inputs of the recording have no effect: a report begins with a healthy system.');
   lacksIn(host.catalogue, found, { knobs, axes: [], inputs: [] }).forEach(host.note);
   await loadParts(FIX_KINDS, []);
   const linking = links && reportLinks(host, links, found, knobs);

@@ -85,7 +85,11 @@ it.each([
     changed('payment', CHARGE, `${CHARGE}.catch(() => ${CHARGE.slice(6)})`),
     /charged order \d+ twice/,
   ],
-  ['a receipt that is not stored', changed('payment', KEEP, ''), /responds to “pay” for order \d+ with error 11/],
+  [
+    'a receipt that is not stored',
+    changed('payment', KEEP, ''),
+    /responds to “pay” for order \d+ with error 11/,
+  ],
   [
     'a charge after a claim that timed out',
     changed('payment', 'if (error.code !== 22) throw error;', `if (error.code !== 22) return ${CHARGE};`),

@@ -95,11 +95,12 @@ export const TASKS: Record<ExerciseId, Task> = {
   },
   broadcast: {
     summary: 'Lose no value when the network fails.',
-    task: 'Deliver every value of a `broadcast` to all five nodes. Now the network partitions, and it loses, ' +
-'duplicates and delays messages. No node crashes.\n\nAll faults end by 7 s. At 10 s, a `read` at any ' +
-'node must list every acknowledged value.\n\n`await node.rpc(to, body, timeoutMs)` sends a message and ' +
-'waits for the response. It throws if none comes in time. `await sleep(ms)` and `setInterval` work ' +
-'too.\n\nWithout faults, the nodes may send each other 10 messages per operation. Responses count too.',
+    task:
+      'Deliver every value of a `broadcast` to all five nodes. Now the network partitions, and it loses, ' +
+      'duplicates and delays messages. No node crashes.\n\nAll faults end by 7 s. At 10 s, a `read` at any ' +
+      'node must list every acknowledged value.\n\n`await node.rpc(to, body, timeoutMs)` sends a message and ' +
+      'waits for the response. It throws if none comes in time. `await sleep(ms)` and `setInterval` work ' +
+      'too.\n\nWithout faults, the nodes may send each other 10 messages per operation. Responses count too.',
     messages: BROADCAST,
     hints: [
       '`node.send` never tells you that a message was lost. Only a response shows that it arrived.',

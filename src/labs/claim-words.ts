@@ -40,6 +40,6 @@ export function counted(count: number, one: string): string {
 }
 
 /** What became of an invariant. */
-export function kept(held: boolean): string {
-  return held ? 'kept' : 'broken';
+export function invariantResult(held: boolean): string {
+  return held ? 'satisfied' : 'violated';
 }

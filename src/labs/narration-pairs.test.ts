@@ -126,7 +126,12 @@ describe('the line with two faults', { timeout: LONG ? 1_800_000 : 60_000 }, () 
       /^audit crashed\. No request is served because app is still down: \d+ requests/,
     ],
     ['live-voting', 'intake', 'store', /^store crashed\. .* because intake is still down/],
-    ['outbox', 'database', 'relay', /^relay crashed\. No request is served because database is still down: \d+/],
+    [
+      'outbox',
+      'database',
+      'relay',
+      /^relay crashed\. No request is served because database is still down: \d+/,
+    ],
     ['web-attacks', 'users', 'shop', /^shop crashed\. No client sends requests now\. users is still down\.$/],
   ])('in %s tells of a crash of %s, and then of %s', async (id, first, second, says) => {
     const lab = await loadLab(id);

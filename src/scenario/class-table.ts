@@ -203,7 +203,9 @@ function refusedOf(rows: readonly Row[], columns: readonly Column[]): string[] {
   const names = rows
     .filter(({ cells }) => cells.some(isRefused))
     .map(({ name }) => name || 'somebody without a name');
-  return names.length > 0 ? [`Attempts that broke a rule of the task get no point: ${names.join(', ')}.`] : [];
+  return names.length > 0
+    ? [`Attempts that broke a rule of the task get no point: ${names.join(', ')}.`]
+    : [];
 }
 
 function remarksOf(rows: readonly Row[], copies: readonly string[]): string[] {

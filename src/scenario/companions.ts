@@ -49,7 +49,9 @@ const policies: Rule = ({ kind, params }, own) => {
   if (kind.kind !== 'service') return [];
   const isSet = (name: string): boolean => params[name] !== kind.params[name].default;
   if (!own.some((wire) => isCall(wire) || wire.param === 'reportsTo'))
-    return FOR_CALLS.filter(isSet).map((name) => `{me}.${name} has no effect: {me} calls no other component.`);
+    return FOR_CALLS.filter(isSet).map(
+      (name) => `{me}.${name} has no effect: {me} calls no other component.`,
+    );
   return (params.controlPlane === '' ? [] : OWN_POLICIES.filter(isSet)).map(
     (name) => `{me}.${name} has no effect: its sidecar uses the policies of ${String(params.controlPlane)}.`,
   );

@@ -92,7 +92,10 @@ const goal = v.strictObject({
   fromSec: seconds,
   aims: v.pipe(listOf(aim, GUIDE_LIMITS.aims, 'aims'), v.minLength(1, 'must hold at least one aim')),
   knobs: v.optional(
-    v.pipe(listOf(said(120), MOMENT_LIMITS.knobs, 'settings'), v.minLength(1, 'must hold at least one setting')),
+    v.pipe(
+      listOf(said(120), MOMENT_LIMITS.knobs, 'settings'),
+      v.minLength(1, 'must hold at least one setting'),
+    ),
   ),
   most: v.optional(wholeBetween(1, MOMENT_LIMITS.knobs)),
 });

@@ -74,7 +74,8 @@ function membersOf({ scenario }: GuideLab, target: string): [nodes: ScenarioNode
 /** Why a knob would change the task and not the system, as words behind its name; null for a fair knob. */
 export function fixedBecause({ lab, inputs, isSource }: Trouble, target: string): string | null {
   const [nodes, param] = membersOf(lab, target);
-  if (nodes.length === 0) return target.startsWith('links.') ? 'is part of the network' : 'is no setting here';
+  if (nodes.length === 0)
+    return target.startsWith('links.') ? 'is part of the network' : 'is no setting here';
   const isSet = inputs.some((input) => {
     const [others, other] = input.action === 'set' ? membersOf(lab, input.target) : [[], ''];
     return other === param && others.some((node) => nodes.includes(node));

@@ -93,7 +93,10 @@ it.each<[string, (ScenarioNode | ScenarioNode[])[]]>([
   ['clients cannot work while clients.to is empty', [clients('')]],
   ['db gets no requests', [clients('api'), api(), db]],
   ['Nothing consumes the messages of jobs', [clients('api'), api({ events: 'jobs' }), part('jobs', 'queue')]],
-  ['traces is not used: no component names it in exportsTo', [clients('api'), api(), part('traces', 'collector')]],
+  [
+    'traces is not used: no component names it in exportsTo',
+    [clients('api'), api(), part('traces', 'collector')],
+  ],
   ['api.exportsTo names db, of kind database', [clients('api'), api({ data: 'db', exportsTo: 'db' }), db]],
   ['the kind topic serves no requests', [clients('api'), api({ events: 'news' }), part('news', 'topic')]],
   ['Put a replica-router in front', [clients('pg'), team('pg', 3, 'replica')]],

@@ -84,7 +84,8 @@ function Walk({ steps, root }: Pick<LabContent, 'steps'> & { root: string }) {
         ))}
       </Section>
       <p className="walk-end">
-        <b>The walk-through ends here.</b> The text below describes other runs of this lab, so its settings and numbers can differ from the diagrams. A link with a triangle starts such a run in the playground.
+        <b>The walk-through ends here.</b> The text below describes other runs of this lab, so its settings
+        and numbers can differ from the diagrams. A link with a triangle starts such a run in the playground.
       </p>
     </>
   );

@@ -3,13 +3,13 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { TITLES } from '../../exercises/titles';
+import { termFinder } from '../../scenario/glossary';
 import { catalogue } from '../catalogue';
 import { storyOf } from '../story';
 import type { Content } from './content';
 import { contentOf } from './load';
 import { storyFiles, type Files } from './pages';
 import type { Illustrated } from './steps';
-import { termFinder } from '../../scenario/glossary';
 
 const ROOT = join(import.meta.dirname, '../../..');
 const SITE = 'https://example.org/a&b/faultline/';

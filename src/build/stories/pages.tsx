@@ -1,6 +1,7 @@
 /** All files of the story pages. Pure. */
 import type { ReactElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
+import { termFinder } from '../../scenario/glossary';
 import { OUTAGE_LAB } from '../../scenario/types';
 import { GLOSSARY, LIST, pictureName, PREVIEW, storyPath, STYLES, type Content } from './content';
 import { GlossaryPage } from './glossary-page';
@@ -8,7 +9,6 @@ import { labPage } from './lab-page';
 import { ListPage } from './list-page';
 import { OutagePage } from './outage-page';
 import type { Illustrated } from './steps';
-import { termFinder } from '../../scenario/glossary';
 
 /** By their paths from the root of the site. */
 export type Files = Map<string, string | Uint8Array>;

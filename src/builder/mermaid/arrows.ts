@@ -93,7 +93,8 @@ function breakCircles(links: readonly Link[]): void {
     if (!behind.has(from)) next.set(from, [...(next.get(from) ?? []), to]);
     else if (isAmong(BROKERS, from) || isAmong(BROKERS, to))
       drop(link, 'It closes a cycle, in which a message would loop for ever.');
-    else if (next.get(to)?.includes(from)) drop(link, 'It is the response to the arrow the other way.', false);
+    else if (next.get(to)?.includes(from))
+      drop(link, 'It is the response to the arrow the other way.', false);
     else drop(link, 'It closes a cycle of calls, which would never complete.');
   }
 }

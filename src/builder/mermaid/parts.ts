@@ -133,7 +133,8 @@ type Retaken = [part: string, because: string] | undefined;
 
 function unknownAs({ callers, callees }: Neighbours): Retaken {
   const unknown = 'No word says what it is';
-  if (callers.length + callees.length === 0) return [LEFT_OUT, `${unknown}, and it has no arrow to a component.`];
+  if (callers.length + callees.length === 0)
+    return [LEFT_OUT, `${unknown}, and it has no arrow to a component.`];
   if (callers.length === 0 && !callees.some((one) => isAmong([...STORES, ...BROKERS], one)))
     return ['clients', `${unknown}, and nothing calls it.`];
   if (callers.length > 0 && callers.every((one) => isAmong(BROKERS, one)))

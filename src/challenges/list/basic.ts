@@ -144,8 +144,7 @@ export const BASIC: readonly Challenge[] = [
         params: { calls: 'partner', downstreamTimeoutMs: 200, breaker: true, fallback: true },
       },
     },
-    lesson:
-      'The timeout detects the fault, the breaker fails fast, and the fallback still gives a response.',
+    lesson: 'The timeout detects the fault, the breaker fails fast, and the fallback still gives a response.',
     next: 'How does the breaker find out that the partner has recovered?',
   },
   {
@@ -185,7 +184,7 @@ export const BASIC: readonly Challenge[] = [
     reference: { api: { params: { queueCapacity: 20 } } },
     lesson:
       'Behind a long queue, a server serves only requests that have already timed out. Retries keep it ' +
-'overloaded. Reject early.',
+      'overloaded. Reject early.',
     next: 'Would more servers have helped?',
   },
   {
@@ -269,7 +268,7 @@ export const BASIC: readonly Challenge[] = [
     },
     lesson:
       'Work that nobody waits for belongs behind a queue. Rate times duration tells how many workers it ' +
-'needs (Little’s law).',
+      'needs (Little’s law).',
     next: 'What if a mail is sent twice?',
   },
 ];

@@ -46,7 +46,8 @@ export const HARD: readonly Challenge[] = [
       lb: { part: 'balancer', params: { servers: 'api' } },
       api: { part: 'service', count: 2, params: { data: 'db', sheds: true } },
     },
-    lesson: 'In an overload some requests are rejected. Load shedding by priority chooses which, and wastes no capacity.',
+    lesson:
+      'In an overload some requests are rejected. Load shedding by priority chooses which, and wastes no capacity.',
     next: 'Who decides what is important, and can a client lie about it?',
   },
   {
@@ -189,8 +190,7 @@ export const HARD: readonly Challenge[] = [
   {
     id: 'writes',
     title: 'Too many writes',
-    brief:
-      'Sensors send 200 writes/s, and one database handles 130. The low keys are the hot ones.',
+    brief: 'Sensors send 200 writes/s, and one database handles 130. The low keys are the hot ones.',
     task: 'Build a service and a store that keep up.',
     given: {
       clients: { part: 'clients', params: { ratePerSec: 200, writeRatio: 0.95, keys: 4000, keySkew: 0.8 } },

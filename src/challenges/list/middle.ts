@@ -34,7 +34,8 @@ export const MIDDLE: readonly Challenge[] = [
   {
     id: 'tide',
     title: 'Peak and trough',
-    brief: 'For twenty seconds traffic is four times as high, then low again. Servers are paid by the second.',
+    brief:
+      'For twenty seconds traffic is four times as high, then low again. Servers are paid by the second.',
     task: 'Have enough servers at the peak, and do not pay for them afterwards.',
     given: {
       clients: { part: 'clients', params: { ratePerSec: 40 } },
@@ -158,7 +159,8 @@ export const MIDDLE: readonly Challenge[] = [
       'Two majorities always share a node. Use a quorum for both.',
     ],
     reference: { db: { params: { readLevel: 'quorum', writeLevel: 'quorum' } } },
-    lesson: 'When readers and writers each need a majority, their quorums always overlap. The majority side stays available.',
+    lesson:
+      'When readers and writers each need a majority, their quorums always overlap. The majority side stays available.',
     next: 'And if three of five are gone?',
   },
   {

@@ -85,8 +85,7 @@ export const experiments: readonly Experiment[] = [
   {
     id: 'moved',
     title: 'The URLs move',
-    expect:
-      'Shoppers with hard-coded URLs get 404 from then on. Shoppers who follow links lose no request.',
+    expect: 'Shoppers with hard-coded URLs get 404 from then on. Shoppers who follow links lose no request.',
     knobs: { 'shoppers.followsLinks': false },
     inputs: ['6s set api.hasMoved true'],
     beside: { title: 'follow links', knobs: { 'shoppers.followsLinks': true } },

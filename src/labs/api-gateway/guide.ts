@@ -52,8 +52,9 @@ export const guide: Guide = {
     {
       atSec: 22,
       caption: 'The flood overloads auth. Most user requests fail too.',
-      text: 'gateway cannot check their tokens and returns 503: Service Unavailable. Cheap checks belong before ' +
-'expensive ones.',
+      text:
+        'gateway cannot check their tokens and returns 503: Service Unavailable. Cheap checks belong before ' +
+        'expensive ones.',
       look: { nodes: ['auth'] },
       shows: [
         answersToUsers({ atMost: 7.5 }),

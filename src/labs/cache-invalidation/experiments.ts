@@ -32,7 +32,7 @@ export const experiments: readonly Experiment[] = [
     title: 'Sliding expiry',
     expect:
       'Every hit extends the TTL. Popular values never expire, so some responses have been stale for longer ' +
-'than the TTL. When the TTL counts from the load, that never happens.',
+      'than the TTL. When the TTL counts from the load, that never happens.',
     knobs: { ...silent, 'apps.ttlMode': 'sliding' },
     beside: { title: 'from the load', knobs: { 'apps.ttlMode': 'absolute' } },
     untilSec: 40,

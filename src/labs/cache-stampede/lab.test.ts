@@ -73,7 +73,8 @@ describe('rules that can be broken', BUSY, () => {
     const all = invariantStatuses(session.sim);
     for (const { id: other, brokenAtUs } of all) expect(brokenAtUs >= 0, other).toBe(other === invariantId);
     const broken = all.find((one) => one.id === invariantId);
-    const [, sentence = ''] = new RegExp(`\\(#experiment:${id}\\) (violates [^.]+\\.\\d s)`).exec(story) ?? [];
+    const [, sentence = ''] =
+      new RegExp(`\\(#experiment:${id}\\) (violates [^.]+\\.\\d s)`).exec(story) ?? [];
     expect(sentence).toMatch(new RegExp(` after ${((broken?.brokenAtUs ?? 0) / 1e6).toFixed(1)} s$`));
   });
 });

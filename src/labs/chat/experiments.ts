@@ -17,7 +17,7 @@ export const experiments: Experiment[] = [
     title: 'A stale room server resumes',
     expect:
       'The server of room 1 pauses, and another takes the room. Fencing rejects the stale server when it ' +
-'resumes. Without fencing two messages get the same sequence number.',
+      'resumes. Without fencing two messages get the same sequence number.',
     inputs: ['3s..7s pause server1'],
     beside: { title: 'no fencing', knobs: { 'history.fences': false } },
     untilSec: 9,
@@ -50,7 +50,7 @@ export const experiments: Experiment[] = [
     title: 'An office reconnects',
     expect:
       'The 100 clients of one room reconnect at once. Telling each about all others takes 9,900 presence ' +
-'updates. Batched, it takes at most 100 a second.',
+      'updates. Batched, it takes at most 100 a second.',
     knobs: { 'crowds.clients': 100, 'gateways.gathersPresence': false },
     inputs: ['2s..4s crash crowd1'],
     beside: { title: 'batched', knobs: { 'gateways.gathersPresence': true } },
@@ -62,7 +62,7 @@ export const experiments: Experiment[] = [
     title: 'A device reconnects',
     expect:
       'A gateway crashes. Its devices send the other one their last sequence number and get exactly what ' +
-'they missed. Without that number they skip messages.',
+      'they missed. Without that number they skip messages.',
     inputs: ['4s crash gateway1'],
     beside: { title: 'no sequence number', knobs: { 'writers.resumes': false } },
     untilSec: 9,

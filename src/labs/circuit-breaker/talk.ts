@@ -109,7 +109,7 @@ export const guide: Guide = {
       pace: 0.2,
       notes:
         'This is the trade-off. The breaker acts on stale information until its next trial. A long wait ' +
-'protects better and makes each outage longer.',
+        'protects better and makes each outage longer.',
       shows: [
         { node: 'caller', mode: 'open' },
         { metric: 'caller.refusedByBreaker', stat: 'count', fromSec: 20, atMost: 147, atLeast: 147 },

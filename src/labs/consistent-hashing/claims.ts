@@ -1,5 +1,5 @@
 import type { Claims, RunView } from '../../scenario/types';
-import { percent } from '../claim-words';
+import { invariantResult, percent } from '../claim-words';
 
 const INVARIANT = 'only-needed-keys-move';
 /** The times at which nodes join or leave in the experiments, and the number of keys. */
@@ -94,10 +94,10 @@ export const claims: Claims = {
   },
   'same-node-twice': (run, other) => {
     const id = 'copies-on-distinct-nodes';
-    const [own, others] = [run, other].map((view) => (view.held(id) ? 'satisfied' : 'violated'));
+    const [own, others] = [run, other].map((view) => view.held(id));
     return {
-      held: own === 'violated' && others === 'satisfied',
-      says: `The invariant is ${own}, and ${others} with the next distinct nodes.`,
+      held: !own && others,
+      says: `The invariant is ${invariantResult(own)}, and ${invariantResult(others)} with the next distinct nodes.`,
     };
   },
 };

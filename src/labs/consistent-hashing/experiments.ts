@@ -55,7 +55,7 @@ export const experiments: readonly Experiment[] = [
     title: 'A hundred virtual nodes each',
     expect:
       'With a hundred virtual nodes each, the fullest of ten nodes has less than one and a half times the ' +
-'mean number of keys. With one virtual node each it has more than twice the mean.',
+      'mean number of keys. With one virtual node each it has more than twice the mean.',
     knobs: { 'nodes.present': 10, 'router.keys': 20_000, 'router.virtualNodes': 100 },
     beside: { title: 'one virtual node', knobs: { 'router.virtualNodes': 1 } },
     untilSec: 12,
@@ -130,7 +130,7 @@ export const experiments: readonly Experiment[] = [
     title: 'Two replicas on one node',
     expect:
       'Replicas go to the next virtual nodes on the ring. For some keys both belong to one physical node, ' +
-'and the invariant is violated at once.',
+      'and the invariant is violated at once.',
     knobs: { 'router.copies': 2, 'router.nextPoints': true },
     beside: { title: 'next distinct nodes', knobs: { 'router.nextPoints': false } },
     untilSec: 12,

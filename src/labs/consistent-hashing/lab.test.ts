@@ -123,7 +123,9 @@ describe('figures of the story', BUSY, () => {
     expect(spec.seed).toBe(7);
     const words = { 'add-a-node': 'Modulo n', 'points-by-position': 'position' }[id] ?? 'next virtual nodes';
     expect(story).toMatch(
-      new RegExp(`${words}[^]{0,160}with seed 7 (?:the|an) invariant is violated after ${brokenSec.toFixed(1)} s`),
+      new RegExp(
+        `${words}[^]{0,160}with seed 7 (?:the|an) invariant is violated after ${brokenSec.toFixed(1)} s`,
+      ),
     );
   });
 });

@@ -28,8 +28,9 @@ export const lesson: FixLesson = {
     words: {
       before: 'with modulo',
       now: 'with a ring',
-      during: 'The same node joins. Each node has many positions on the ring, its virtual nodes, and owns the keys ' +
-'next to them.',
+      during:
+        'The same node joins. Each node has many positions on the ring, its virtual nodes, and owns the keys ' +
+        'next to them.',
       outcome:
         'On a ring the new node takes only the keys of its virtual nodes. Keys moved: {#total.before with modulo}, {#total with a ring}.',
       atSec: 3,

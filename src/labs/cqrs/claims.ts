@@ -1,5 +1,5 @@
 import type { Claims, RunView } from '../../scenario/types';
-import { kept, percent } from '../claim-words';
+import { invariantResult, percent } from '../claim-words';
 
 const MATCHES = 'read-models-match-log';
 const CONSERVED = 'no-event-disappears';
@@ -72,7 +72,7 @@ export const claims: Claims = {
     const [names, behind] = ['names', 'balances'].map((id) => run.mean(`${id}.lag`, 17, 20));
     return {
       held: late(run, 'names') < 200 && names < 5 && behind < 5 && allHeld(run) && !other.held(CONSERVED),
-      says: `At the end balances were ${behind.toFixed(1)} events behind, and “No event disappears” was ${kept(run.held(CONSERVED))}; with the acknowledgement first it was ${kept(other.held(CONSERVED))}.`,
+      says: `At the end balances were ${behind.toFixed(1)} events behind, and “No event disappears” was ${invariantResult(run.held(CONSERVED))}; with the acknowledgement first it was ${invariantResult(other.held(CONSERVED))}.`,
     };
   },
   rebuild: (run, other) => {
@@ -119,6 +119,6 @@ export const claims: Claims = {
   },
   'no-heed': (run, other) => ({
     held: !run.held(VERSIONS) && missing(run) > 0.1 && other.held(VERSIONS) && missing(other) === 0,
-    says: `“Readers see the version they ask for” was ${kept(run.held(VERSIONS))}, and ${kept(other.held(VERSIONS))} when the read model waits.`,
+    says: `“Readers see the version they ask for” was ${invariantResult(run.held(VERSIONS))}, and ${invariantResult(other.held(VERSIONS))} when the read model waits.`,
   }),
 };

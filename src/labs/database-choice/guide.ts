@@ -42,8 +42,9 @@ export const guide: Guide = {
     {
       atSec: 28,
       caption: 'Key-value and wide-column lost coins: one write worked, the next one failed.',
-      text: 'An atomic transaction applies both writes or neither. Each card shows the same transfer, and below it ' +
-'the coins that are lost.',
+      text:
+        'An atomic transaction applies both writes or neither. Each card shows the same transfer, and below it ' +
+        'the coins that are lost.',
       shows: [{ metric: 'app.halfTransfers', stat: 'count', atLeast: 1 }],
     },
     {

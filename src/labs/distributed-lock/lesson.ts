@@ -29,7 +29,8 @@ export const lesson: FixLesson = {
     setting: 'fencing',
     knobs: { 'storage.ignoresTokens': false },
     words: {
-      during: 'Same pause. Each holder gets a higher token, and {storage} now rejects a write with a stale one.',
+      during:
+        'Same pause. Each holder gets a higher token, and {storage} now rejects a write with a stale one.',
       outcome:
         '{storage} rejected the stale token of {c1}. Overwritten: {#total.before without fencing}, {#total with it}.',
     },

@@ -1,5 +1,5 @@
 import type { Claims, RunView } from '../../scenario/types';
-import { kept } from '../claim-words';
+import { invariantResult } from '../claim-words';
 
 const INVARIANTS = [
   'replay-matches-live',
@@ -35,10 +35,11 @@ export const claims: Claims = {
         instead === 0 &&
         !other.held('nothing-overlooked') &&
         !other.held('never-overdrawn'),
-      says: `${own} appends were rejected, and ` +
-`${allHeld(run) ? 'every invariant held' : 'an invariant was violated'}. Without an expected version ` +
-`${instead} were rejected, and overdrafts were ` +
-`${other.held('never-overdrawn') ? 'not found' : 'found'}.`,
+      says:
+        `${own} appends were rejected, and ` +
+        `${allHeld(run) ? 'every invariant held' : 'an invariant was violated'}. Without an expected version ` +
+        `${instead} were rejected, and overdrafts were ` +
+        `${other.held('never-overdrawn') ? 'not found' : 'found'}.`,
     };
   },
   overdraft: (run) => {
@@ -47,7 +48,7 @@ export const claims: Claims = {
     );
     return {
       held: refused > accepted && allHeld(run),
-      says: `In the second half ${refused} commands were rejected and ${accepted} accepted. “Responses match the log” was ${kept(run.held('answers-match-log'))}.`,
+      says: `In the second half ${refused} commands were rejected and ${accepted} accepted. “Responses match the log” was ${invariantResult(run.held('answers-match-log'))}.`,
     };
   },
   crash: (run, other) => {
@@ -64,14 +65,14 @@ export const claims: Claims = {
     const [own, instead] = [run, other].map(meanReplayed);
     return {
       held: own < 20 && instead > 50 && allHeld(run) && allHeld(other),
-      says: `A read of the past replayed ${own.toFixed(1)} events, and ${instead.toFixed(1)} without snapshots. “Responses match the log” was ${kept(run.held('answers-match-log') && other.held('answers-match-log'))}.`,
+      says: `A read of the past replayed ${own.toFixed(1)} events, and ${instead.toFixed(1)} without snapshots. “Responses match the log” was ${invariantResult(run.held('answers-match-log') && other.held('answers-match-log'))}.`,
     };
   },
   'old-events': (run, other) => {
     const [own, instead] = [run, other].map((view) => view.count('users.refused'));
     return {
       held: allHeld(run) && !other.held('replay-matches-live') && instead > own + 2 && instead > 15,
-      says: `${own} commands were rejected with upcasters, and ${instead} without. “A replay gives the same state” was ${kept(run.held('replay-matches-live'))}, and ${kept(other.held('replay-matches-live'))} without.`,
+      says: `${own} commands were rejected with upcasters, and ${instead} without. “A replay gives the same state” was ${invariantResult(run.held('replay-matches-live'))}, and ${invariantResult(other.held('replay-matches-live'))} without.`,
     };
   },
   'one-writer': (run, other) => {
@@ -110,14 +111,14 @@ export const claims: Claims = {
     const [own, instead] = [run, other].map((view) => view.held('replay-matches-live'));
     return {
       held: !own && instead,
-      says: `“A replay gives the same state” was ${kept(own)}, and ${kept(instead)} when every change is an event.`,
+      says: `“A replay gives the same state” was ${invariantResult(own)}, and ${invariantResult(instead)} when every change is an event.`,
     };
   },
   'snapshot-version': (run, other) => {
     const [own, instead] = [run, other].map((view) => view.held('never-overdrawn'));
     return {
       held: !own && !run.held('replay-matches-live') && instead && allHeld(other),
-      says: `“No account is overdrawn” was ${kept(own)}, and ${kept(instead)} with a version.`,
+      says: `“No account is overdrawn” was ${invariantResult(own)}, and ${invariantResult(instead)} with a version.`,
     };
   },
 };

@@ -74,7 +74,7 @@ export const experiments: readonly Experiment[] = [
     title: 'The read model crashes',
     expect:
       'After four seconds the read model is dozens of events behind. It catches up and is correct. When it ' +
-'saves its position (checkpoint) before its balances, it skips events and stays wrong.',
+      'saves its position (checkpoint) before its balances, it skips events and stays wrong.',
     knobs: { 'store.pastEvents': 10, 'balances.applyTimeMs': 30 },
     inputs: ['12.3s..16.3s crash balances'],
     beside: { title: 'position first', knobs: { 'balances.savesPositionFirst': true } },

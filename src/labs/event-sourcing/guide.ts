@@ -53,8 +53,9 @@ export const guide: Guide = {
     {
       atSec: 7.58,
       caption: 'An account has just fallen below zero. Each service missed the other’s events.',
-      text: 'The fix is optimistic concurrency control: each write names the last event that its service has seen, ' +
-'the expected version.',
+      text:
+        'The fix is optimistic concurrency control: each write names the last event that its service has seen, ' +
+        'the expected version.',
       shows: [
         { promise: 'never-overdrawn', held: false },
         { promise: 'nothing-overlooked', held: false },

@@ -18,7 +18,7 @@ export const experiments: readonly Experiment[] = [
     title: 'Indirect probes against packet loss',
     expect:
       'The members lose 5 % of their messages. Without indirect probes about one probe in ten suspects a ' +
-'healthy member. With three indirect probes fewer than one in 200 does.',
+      'healthy member. With three indirect probes fewer than one in 200 does.',
     knobs: { 'members.lossRatio': 0.05, 'members.helpers': 0 },
     beside: { title: 'three indirect probes', knobs: { 'members.helpers': 3 } },
     untilSec: 40,
@@ -108,7 +108,7 @@ export const experiments: readonly Experiment[] = [
     title: 'A rumour dies out',
     expect:
       'Each member stops spreading a rumour when it meets one that knows it. So some never hear it. With ' +
-'full state sync (anti-entropy), all do.',
+      'full state sync (anti-entropy), all do.',
     knobs: { 'members.rumourPatience': 1, 'members.exchangeMs': 0 },
     inputs: ['1s do m7 startRumour'],
     beside: { title: 'full state sync', knobs: { 'members.exchangeMs': 30_000 } },

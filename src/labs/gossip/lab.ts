@@ -70,8 +70,9 @@ export const lab: Lab = {
     {
       id: 'memberlist',
       title: 'memberlist, as in Consul and Serf',
-      help: 'Updates are also gossiped every 200 ms. A member lengthens its probe interval when its indirect ' +
-'probes return no nack.',
+      help:
+        'Updates are also gossiped every 200 ms. A member lengthens its probe interval when its indirect ' +
+        'probes return no nack.',
       knobs: { 'members.newsMs': 200, 'members.stretches': true, 'members.nacks': true },
     },
   ],

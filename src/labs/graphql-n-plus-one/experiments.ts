@@ -17,7 +17,7 @@ export const experiments: readonly Experiment[] = [
     title: 'A slow database',
     expect:
       'The SQL queries of the feed exhaust the connection pool. The feed fails, and the profile page queues ' +
-'behind it. With batching nothing fails.',
+      'behind it. With batching nothing fails.',
     inputs: ['3s slow db 5'],
     beside: { title: 'with batching', knobs: BATCHING },
     untilSec: 15,

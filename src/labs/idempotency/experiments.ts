@@ -33,7 +33,7 @@ export const experiments: readonly Experiment[] = [
     title: 'A crash between charge and key',
     expect:
       'The service stores keys on its own disk. When it crashes between the charge and the key, it charges ' +
-'again. With keys in the transaction of the ledger the same crashes cause no duplicate charge.',
+      'again. With keys in the transaction of the ledger the same crashes cause no duplicate charge.',
     knobs: { 'payments.keys': 'disk', 'payments.diskTimeMs': 60 },
     inputs: ['5s..5.5s crash pay1', '11s..11.5s crash pay1', quiet(15, 24)],
     beside: { title: 'keys in the ledger', knobs: { 'payments.keys': 'ledger' } },

@@ -54,8 +54,8 @@ export const experiments: readonly Experiment[] = [
     title: 'A crash just after a launch',
     expect:
       'The leader crashes before it has recorded its launches. With random names the next leader launches ' +
-'them again, and runs are committed twice. With deterministic names (job and due time) it finds the ' +
-'results.',
+      'them again, and runs are committed twice. With deterministic names (job and due time) it finds the ' +
+      'results.',
     knobs: { 'schedulers.randomNames': true },
     inputs: ['10.3s crash s1'],
     beside: MADE_NAMES,
@@ -67,8 +67,8 @@ export const experiments: readonly Experiment[] = [
     title: 'A crash just before a launch',
     expect:
       'The leader crashes when it is about to launch. With random names the next leader assumes that the ' +
-'runs were launched, and they are lost. With deterministic names (job and due time) it finds no ' +
-'results, and launches them.',
+      'runs were launched, and they are lost. With deterministic names (job and due time) it finds no ' +
+      'results, and launches them.',
     knobs: { 'schedulers.randomNames': true, 'schedulers.guess': 'done' },
     inputs: ['10.2s crash s1'],
     beside: MADE_NAMES,

@@ -50,8 +50,9 @@ export const claims: Claims = {
     const [own, even] = [run, other].map((view) => at(view, 'votesWaiting'));
     return {
       held: own > 1500 && even < 300 && other.held('tally-is-exact') && !run.held('tally-is-exact'),
-      says: `Partitioned by option, ${own} votes were queued at the end, and voters who chose two options counted ` +
-`twice. By voter, ${even} were.`,
+      says:
+        `Partitioned by option, ${own} votes were queued at the end, and voters who chose two options counted ` +
+        `twice. By voter, ${even} were.`,
     };
   },
   'saved-apart': (run, other) => {
@@ -108,8 +109,9 @@ export const claims: Claims = {
         one > 2500 &&
         gained > at(other, 'display.shown') &&
         isExact(run),
-      says: `Under one identity, the gateways rejected ${one} votes. Under 1,000 identities they rejected ${many}, ` +
-`and ${gained} of the cheat’s votes counted.`,
+      says:
+        `Under one identity, the gateways rejected ${one} votes. Under 1,000 identities they rejected ${many}, ` +
+        `and ${gained} of the cheat’s votes counted.`,
     };
   },
 };

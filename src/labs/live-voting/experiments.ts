@@ -89,7 +89,7 @@ export const experiments: readonly Experiment[] = [
     title: 'One voter, a thousand identities',
     expect:
       'A cheat sends 100 votes a second for D. Under one identity, the rate limit rejects nearly all, and ' +
-'one counts. Under 1,000 identities, nearly all pass, D wins, and no invariant is violated.',
+      'one counts. Under 1,000 identities, nearly all pass, D wins, and no invariant is violated.',
     knobs: { 'cheats.present': 1, 'cheats.clients': 1000 },
     beside: { title: 'one identity', knobs: { 'cheats.clients': 1 } },
     inputs: ['30s do intake close'],

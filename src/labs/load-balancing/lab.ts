@@ -175,8 +175,9 @@ export const lab: Lab = {
     {
       id: 'client-moved',
       title: 'A client moved needlessly',
-      help: 'The strategy is sticky: it ties each client to a server. The balancer sends a client to another ' +
-'server although its own one is healthy.',
+      help:
+        'The strategy is sticky: it ties each client to a server. The balancer sends a client to another ' +
+        'server although its own one is healthy.',
       when: { metric: 'lb.movedClients', above: 0 },
     },
   ],
@@ -206,8 +207,8 @@ export const lab: Lab = {
       title: 'Drain, then stop',
       expect:
         'Server s2 reports in its next health check that it wants no new requests, finishes those it has, ' +
-'and stops. No request fails. A balancer without health checks does not learn of it, and a quarter ' +
-'of the requests fail.',
+        'and stops. No request fails. A balancer without health checks does not learn of it, and a quarter ' +
+        'of the requests fail.',
       inputs: ['4s do s2 drain', '8s crash s2'],
       beside: { title: 'without health checks', knobs: { 'lb.probes': false } },
       untilSec: 16,
@@ -305,7 +306,7 @@ export const lab: Lab = {
       title: 'A circuit breaker for each server',
       expect:
         'From 4 s on s2 passes health checks but serves no requests. With a circuit breaker for each server, ' +
-'errors fall by more than 80 %.',
+        'errors fall by more than 80 %.',
       knobs: { 'lb.serverTimeoutMs': 1000, 'lb.breaker': true },
       inputs: ['4s set s2.hangRatio 1'],
       beside: { title: 'without breakers', knobs: { 'lb.breaker': false } },

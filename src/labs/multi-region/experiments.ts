@@ -6,7 +6,8 @@ export const experiments: readonly Experiment[] = [
   {
     id: 'region-lost',
     title: 'A region is lost',
-    expect: 'The last user reaches west within three health check intervals, a timeout, the promotion and the TTL.',
+    expect:
+      'The last user reaches west within three health check intervals, a timeout, the promotion and the TTL.',
     inputs: CRASH,
     untilSec: 35,
     nodes: ['east', 'dns'],
@@ -55,7 +56,8 @@ export const experiments: readonly Experiment[] = [
   {
     id: 'github',
     title: 'GitHub’s 43 seconds',
-    expect: 'When nothing stops east during a partition of 43 s, both coasts accept writes, and the histories diverge.',
+    expect:
+      'When nothing stops east during a partition of 43 s, both coasts accept writes, and the histories diverge.',
     knobs: { 'regions.ignoresLease': true },
     beside: { title: 'east obeys its lease', knobs: { 'regions.ignoresLease': false } },
     inputs: ['10s..53s partition east,east-users | west,west-users,dns,witness'],
@@ -66,7 +68,8 @@ export const experiments: readonly Experiment[] = [
   {
     id: 'no-witness',
     title: 'A partition without a witness',
-    expect: 'Without a witness, a partition between two healthy regions makes both accept writes (split brain).',
+    expect:
+      'Without a witness, a partition between two healthy regions makes both accept writes (split brain).',
     knobs: { 'regions.hasWitness': false },
     beside: { title: 'With a witness', knobs: { 'regions.hasWitness': true } },
     inputs: ['10s..22s cut east<->west'],

@@ -118,8 +118,9 @@ export const lab: Lab = {
       id: 'writes',
       title: 'Writes by region',
       unit: '/s',
-      help: 'Writes that each region accepts itself. With a primary, two lines at the same time mean that the ' +
-'histories diverge (split brain).',
+      help:
+        'Writes that each region accepts itself. With a primary, two lines at the same time mean that the ' +
+        'histories diverge (split brain).',
       series: [{ label: '', metric: 'writes', of: 'regions', stat: 'rate' }],
     },
     {

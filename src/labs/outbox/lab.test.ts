@@ -143,7 +143,11 @@ describe('figures of the story', BUSY, () => {
     ],
     ['ticks-first', 'no-event-lost', '(#experiment:ticks-first) violates *No event lost* at'],
     ['by-number', 'no-event-lost', '(#experiment:by-number) violates it at'],
-    ['marks-first', 'done-took-effect', '(#experiment:marks-first) violates *Acknowledged means processed* at'],
+    [
+      'marks-first',
+      'done-took-effect',
+      '(#experiment:marks-first) violates *Acknowledged means processed* at',
+    ],
   ])('%s breaks %s at the second it names', (id, invariant, words) => {
     const sec = brokenSec(sharedRun(lab, experimentOf(lab, id)), invariant);
     expect(sec).toBeGreaterThan(0);

@@ -44,8 +44,7 @@ export const lesson: FixLesson = {
     words: {
       picture: { opening: withOutbox('Repeats') },
       trouble: 'acks lost',
-      during:
-        '{relay} gets no ack from {broker}, so it republishes its events. Duplicates so far: {#total}.',
+      during: '{relay} gets no ack from {broker}, so it republishes its events. Duplicates so far: {#total}.',
       outcome:
         'Trade-off: {relay} republishes events when acks are lost. An inbox had to ignore {#total duplicate|duplicates}.',
       atSec: 4.6,

@@ -143,7 +143,7 @@ export const experiments: readonly Experiment[] = [
     title: 'Duelling proposers',
     expect:
       'Each of s1 and s2 starts a higher ballot before the votes of the other arrive, so nothing is ever ' +
-'chosen: a livelock. With twice the election timeout a value is chosen at once.',
+      'chosen: a livelock. With twice the election timeout a value is chosen at once.',
     knobs: DUEL,
     inputs: RIVALS,
     beside: { title: 'timeout of 200 ms', knobs: { 's1.patienceMs': 200, 's2.patienceMs': 200 } },

@@ -78,8 +78,9 @@ export const guide: Guide = {
     {
       atSec: 0.8,
       caption: 'Each ballot cancels the one before it. Nothing is ever chosen.',
-      text: 'A livelock: Paxos is always safe, but needs one leader to make progress. So real servers ' +
-'use random timeouts.',
+      text:
+        'A livelock: Paxos is always safe, but needs one leader to make progress. So real servers ' +
+        'use random timeouts.',
       shows: [{ metric: 'ballotsStarted', stat: 'count', atLeast: 15 }, exactly('wishesChosen', 0)],
     },
   ],

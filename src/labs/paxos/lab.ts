@@ -72,8 +72,9 @@ export const lab: Lab = {
       id: 'ballots',
       title: 'Promised ballot',
       unit: '',
-      help: 'The ballot that each server has promised. It rises with each attempt to become leader, and without ' +
-'end while proposers duel.',
+      help:
+        'The ballot that each server has promised. It rises with each attempt to become leader, and without ' +
+        'end while proposers duel.',
       series: [{ label: '', metric: 'ballot', of: 'servers', stat: 'last' }],
     },
     {

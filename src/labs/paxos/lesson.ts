@@ -53,7 +53,8 @@ export const lesson: ProtocolLesson = {
       breaks: 'paxos-one-value',
       before: 'with a majority',
       trouble: 'partition; a quorum of two',
-      during: 'The network is partitioned. Two votes now choose a value, and a new leader asks the other three.',
+      during:
+        'The network is partitioned. Two votes now choose a value, and a new leader asks the other three.',
       outcome:
         'Two servers chose a value. A new leader asked the other three, heard nothing, and chose another. {#total slot|slots} got two values.',
     },

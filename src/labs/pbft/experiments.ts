@@ -27,7 +27,7 @@ const liars: readonly Experiment[] = [
     title: 'Two Byzantine replicas of four',
     expect:
       'The primary gives one sequence number to two requests, and r2 signs both. Each gets three signatures, ' +
-'so r3 and r4 execute different requests. Seven replicas tolerate the same two Byzantine replicas.',
+      'so r3 and r4 execute different requests. Seven replicas tolerate the same two Byzantine replicas.',
     knobs: { ...BY_HAND, 'r1.behaviour': 'equivocating', 'r2.behaviour': 'accomplice' },
     inputs: TWO_REQUESTS,
     beside: { title: 'seven replicas', knobs: { 'replicas.present': 7 } },
@@ -69,7 +69,8 @@ const liars: readonly Experiment[] = [
   {
     id: 'false-replies',
     title: 'Two false replies',
-    expect: 'Two replicas give the same false reply, and the client accepts it. One Byzantine replica deceives nobody.',
+    expect:
+      'Two replicas give the same false reply, and the client accepts it. One Byzantine replica deceives nobody.',
     knobs: { ...BY_HAND, 'r3.behaviour': 'wrong-replies', 'r4.behaviour': 'wrong-replies' },
     inputs: [ONE_REQUEST],
     beside: { title: 'one Byzantine replica', knobs: { 'r3.behaviour': 'honest' } },

@@ -24,8 +24,9 @@ export const guide: Guide = {
     {
       atSec: 3,
       caption: 'The primary r1 gives each request a sequence number. The replicas sign that.',
-      text: 'Each row is a request that adds to a sum. Three replicas must sign it (prepare), then ' +
-'confirm it (commit).',
+      text:
+        'Each row is a request that adds to a sum. Three replicas must sign it (prepare), then ' +
+        'confirm it (commit).',
       shows: [{ node: 'r1', mode: 'primary' }, executed('r4', 8)],
     },
     {

@@ -43,7 +43,8 @@ export const lesson: ProtocolLesson = {
       breaks: 'pbft-agreement',
       before: 'with four replicas',
       trouble: 'primary lies to two',
-      during: 'There are only three replicas now, and two signatures are enough. {$leader} equivocates again.',
+      during:
+        'There are only three replicas now, and two signatures are enough. {$leader} equivocates again.',
       outcome:
         'With three replicas, the primary and one other are a quorum. Two requests got one sequence number.',
     },

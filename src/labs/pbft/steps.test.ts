@@ -421,7 +421,9 @@ it.each([1, 2, 3])(
 
 it.each([1, 2, 3])('from a lie to the answer are at most 25 presses: seed %i', (seed) => {
   const texts = stepsAfter(lab, seed, 'primary', 'do * lie', 25, /accepts it/);
-  expect(texts.join('\n')).toMatch(/^r1 equivocates[^]*r4 does not count[^]*is prepared[^]*executes[^]*accepts it/);
+  expect(texts.join('\n')).toMatch(
+    /^r1 equivocates[^]*r4 does not count[^]*is prepared[^]*executes[^]*accepts it/,
+  );
 });
 
 it('one request takes at most 25 presses', () => {

@@ -1,5 +1,5 @@
 import type { Claims, RunView } from '../../scenario/types';
-import { kept } from '../claim-words';
+import { invariantResult } from '../claim-words';
 
 const LINEARIZABLE = 'linearizable';
 const FRESH = 'no-stale-quorum-read';
@@ -27,7 +27,7 @@ function p50(run: RunView): number {
 function breaks(run: RunView, other: RunView, invariantId: string) {
   return {
     held: !run.held(invariantId) && other.held(invariantId),
-    says: `The invariant is ${kept(run.held(invariantId))}; in the comparison run it is ${kept(other.held(invariantId))}.`,
+    says: `The invariant is ${invariantResult(run.held(invariantId))}; in the comparison run it is ${invariantResult(other.held(invariantId))}.`,
   };
 }
 
@@ -44,7 +44,7 @@ export const claims: Claims = {
   },
   'new-then-old': (run, other) => ({
     held: run.held(FRESH) && !run.held(LINEARIZABLE) && other.held(FRESH) && other.held(LINEARIZABLE),
-    says: `Stale reads: none. Linearizability is ${kept(run.held(LINEARIZABLE))}; with blocking read repair it is ${kept(other.held(LINEARIZABLE))}.`,
+    says: `Stale reads: none. Linearizability is ${invariantResult(run.held(LINEARIZABLE))}; with blocking read repair it is ${invariantResult(other.held(LINEARIZABLE))}.`,
   }),
   'sloppy-quorum': (run, other) => {
     const [own, others] = [run, other].map(
@@ -52,7 +52,7 @@ export const claims: Claims = {
     );
     return {
       held: own < others / 2 && !run.held(FRESH) && other.held(FRESH),
-      says: `${own} operations failed instead of ${others}. The invariant that reads see the newest write is ${kept(run.held(FRESH))}, and ${kept(other.held(FRESH))} with a strict quorum.`,
+      says: `${own} operations failed instead of ${others}. The invariant that reads see the newest write is ${invariantResult(run.held(FRESH))}, and ${invariantResult(other.held(FRESH))} with a strict quorum.`,
     };
   },
   split: (run, other) => {
@@ -62,7 +62,7 @@ export const claims: Claims = {
     const back = run.count('c1.answered', 15, run.untilSec);
     return {
       held: few === 0 && many > 0 && back > 0 && both && run.held(LINEARIZABLE) && !other.held(FRESH),
-      says: `From 7 s to 12 s c1 had ${few} successful requests and c2 ${many}. With ONE both sides went on, and the invariant that reads see the newest write is ${kept(other.held(FRESH))}.`,
+      says: `From 7 s to 12 s c1 had ${few} successful requests and c2 ${many}. With ONE both sides went on, and the invariant that reads see the newest write is ${invariantResult(other.held(FRESH))}.`,
     };
   },
   handoff: (run, other) => {
@@ -89,7 +89,7 @@ export const claims: Claims = {
     const [own, others] = [run, other].map((one) => sum(one, NODES, 'revived'));
     return {
       held: own > 0 && others === 0 && !run.held(FRESH) && other.held(FRESH) && other.held(LINEARIZABLE),
-      says: `Replicas resurrected ${own} deleted values, and ${others} with a longer tombstone lifetime. The invariant that reads see the newest write is ${kept(run.held(FRESH))}, and ${kept(other.held(FRESH))}.`,
+      says: `Replicas resurrected ${own} deleted values, and ${others} with a longer tombstone lifetime. The invariant that reads see the newest write is ${invariantResult(run.held(FRESH))}, and ${invariantResult(other.held(FRESH))}.`,
     };
   },
   'anti-entropy': (run, other) => {

@@ -53,7 +53,7 @@ export const experiments: readonly Experiment[] = [
     title: 'A partition stops one side',
     expect:
       'The side with most replicas stays available. The other side serves no request until the partition ' +
-'heals. No invariant is violated.',
+      'heals. No invariant is violated.',
     knobs: { 'clients.keys': 1 },
     inputs: ['4s..12s partition s1,s2,c1 | s3,s4,s5,c2'],
     beside: { title: 'ONE', knobs: { 'nodes.readLevel': 'one', 'nodes.writeLevel': 'one' } },

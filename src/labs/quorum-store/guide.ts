@@ -11,7 +11,10 @@ export const guide: Guide = {
       text: 'Each read and each write needs two of the three replicas: a quorum. So every read overlaps with the last write.',
       look: { nodes: ['s1', 's3', 's5'] },
       pace: 0.05,
-      task: { says: 'Partition s1, s2 and client c1 from the rest.', does: 'partition s1,s2,c1 | s3,s4,s5,c2' },
+      task: {
+        says: 'Partition s1, s2 and client c1 from the rest.',
+        does: 'partition s1,s2,c1 | s3,s4,s5,c2',
+      },
       shows: [
         { metric: 'errorsPerSec', stat: 'count', atMost: 0 },
         { promise: 'no-stale-quorum-read', held: true },

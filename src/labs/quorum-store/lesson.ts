@@ -25,8 +25,10 @@ export const lesson: FixLesson = {
     words: {
       breaks: 'no-stale-quorum-read',
       trouble: 's3 is isolated',
-      during: '{s3} is partitioned from {s1} and {s5}, and both sides respond. Stale prices read so far: {#total}.',
-      outcome: 'The write went to one side, and the read to the other. {#total reads} returned a stale price.',
+      during:
+        '{s3} is partitioned from {s1} and {s5}, and both sides respond. Stale prices read so far: {#total}.',
+      outcome:
+        'The write went to one side, and the read to the other. {#total reads} returned a stale price.',
     },
   },
   impact: { says: 'reads that miss an acknowledged write', metric: 'c*.outdatedReads', stat: 'count' },

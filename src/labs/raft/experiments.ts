@@ -44,7 +44,7 @@ const elections: Experiment[] = [
     title: 'Leadership transfer',
     expect:
       'The leader transfers leadership to s3, which is leader a fifth of a second later. No operation takes ' +
-'longer than a second.',
+      'longer than a second.',
     inputs: [S1_LEADS, '1500ms do s3 lead'],
     untilSec: 4,
     nodes: ['s1', 's3'],
@@ -78,8 +78,8 @@ const replication: Experiment[] = [
     title: 'Figure 7: seven different logs',
     expect:
       'The leader of term 8 wins with 5 of 7 votes and brings all logs in line with its own. With conflict ' +
-'hints followers reject AppendEntries 6 times. Without them the leader goes back one entry at a time, ' +
-'and followers reject AppendEntries 19 times.',
+      'hints followers reject AppendEntries 6 times. Without them the leader goes back one entry at a time, ' +
+      'and followers reject AppendEntries 19 times.',
     knobs: FIGURE_7,
     inputs: ['500ms do s1 forceTimeout', '1200ms do c1 write'],
     beside: { title: 'one entry at a time', knobs: { 'servers.conflictHints': false } },

@@ -282,7 +282,9 @@ describe('broken rules', BUSY, () => {
   );
 
   it('each has a knob and an experiment', () => {
-    const targets = lab.knobs.filter(({ section }) => section === 'Deliberate bugs').map(({ target }) => target);
+    const targets = lab.knobs
+      .filter(({ section }) => section === 'Deliberate bugs')
+      .map(({ target }) => target);
     expect(targets.sort()).toEqual(switches.map((name) => `servers.${name}`).sort());
     const used = brokenRules.flatMap(({ knobs = {} }) => Object.keys(knobs));
     for (const target of targets) expect(used).toContain(target);

@@ -57,7 +57,8 @@ export const lesson: ProtocolLesson = {
       breaks: 'raft-state-machine-safety',
       before: 'with a majority',
       trouble: 'partition; a quorum of two',
-      during: 'The network is partitioned, and two of five votes now count as a quorum. Each side may have a leader.',
+      during:
+        'The network is partitioned, and two of five votes now count as a quorum. Each side may have a leader.',
       outcome:
         'With a quorum of two, each side has its own leader: split brain. Their clients get conflicting results.',
     },

@@ -185,10 +185,13 @@ export const guide: Guide = {
       run: {},
       atSec: 2,
       caption: 'We start again. This time the network is partitioned.',
-      task: { says: 'Partition s4, s5 and client c1 from the rest.', does: 'partition s4,s5,c1 | s1,s2,s3,c2' },
+      task: {
+        says: 'Partition s4, s5 and client c1 from the rest.',
+        does: 'partition s4,s5,c1 | s1,s2,s3,c2',
+      },
       notes:
         'This is a partition: every server runs, but no message crosses between the sides. The leader is on ' +
-'the minority side, with one follower and one client.',
+        'the minority side, with one follower and one client.',
       shows: [{ node: 's5', mode: 'leader' }],
     },
     {

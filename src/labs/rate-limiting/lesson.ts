@@ -27,8 +27,7 @@ export const lesson: FixLesson = {
     inputs: ['0s spike bot 24x'],
     words: {
       trouble: 'bot sends 24 times as much',
-      during:
-        '{bot} sends 48 req/s, and nothing stops it. Of {clients}, {#total request|requests} failed.',
+      during: '{bot} sends 48 req/s, and nothing stops it. Of {clients}, {#total request|requests} failed.',
       outcome:
         '{bot} floods the queue of {api}. Whenever that was full, any request was rejected: {#total requests} of {clients} failed.',
     },

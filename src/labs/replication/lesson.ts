@@ -23,7 +23,7 @@ export const lesson: FixLesson = {
       during: '{db1} has crashed, and a replica must be promoted. Acknowledged writes lost so far: {#total}.',
       outcome:
         '{db1} crashed before it had replicated its last writes. A replica was promoted without them: ' +
-'{#total acknowledged writes} are lost.',
+        '{#total acknowledged writes} are lost.',
       atSec: 3.5,
     },
   },

@@ -108,8 +108,8 @@ export const experiments: readonly Experiment[] = [
     title: 'Served just too late',
     expect:
       'The load is one and a half times the capacity. A service that drops only expired requests uses under ' +
-'a fifth of its capacity for requests that finish in time. When it also drops requests with less than ' +
-'120 ms left, it uses over nine tenths.',
+      'a fifth of its capacity for requests that finish in time. When it also drops requests with less than ' +
+      '120 ms left, it uses over nine tenths.',
     knobs: {
       'clients.retry': false,
       'clients.ratePerSec': 75,

@@ -1,5 +1,5 @@
 import type { Claims, RunView } from '../../scenario/types';
-import { counted, kept } from '../claim-words';
+import { counted, invariantResult } from '../claim-words';
 
 /** Number of sagas for which payments still hold money at the end. */
 function heldAtEnd(run: RunView): number {
@@ -31,7 +31,7 @@ export const claims: Claims = {
     const share = back / (done + back);
     return {
       held: Math.abs(share - 0.5) < 0.2 && heldAtEnd(run) === 0 && run.held('undone-in-reverse'),
-      says: `${counted(back, 'saga')} of ${done + back} were compensated. The reverse-order invariant was ${kept(run.held('undone-in-reverse'))}, and money is held for ${counted(heldAtEnd(run), 'saga')}.`,
+      says: `${counted(back, 'saga')} of ${done + back} were compensated. The reverse-order invariant was ${invariantResult(run.held('undone-in-reverse'))}, and money is held for ${counted(heldAtEnd(run), 'saga')}.`,
     };
   },
   'two-ways': (run) => {
@@ -65,7 +65,7 @@ export const claims: Claims = {
     const [own, keys] = [run, other].map((view) => view.held('money-and-stock'));
     return {
       held: !own && keys,
-      says: `The invariant that money and stock are conserved was ${kept(own)} without keys, and ${kept(keys)} with keys, which stopped ${other.count('payments.repeats')} duplicate commands.`,
+      says: `The invariant that money and stock are conserved was ${invariantResult(own)} without keys, and ${invariantResult(keys)} with keys, which stopped ${other.count('payments.repeats')} duplicate commands.`,
     };
   },
   'dirty-read': (run, other) => {
@@ -82,7 +82,7 @@ export const claims: Claims = {
     const [ms, otherMs] = [run, other].map((view) => view.mean('orchestrator.sagaMs'));
     return {
       held: !own && reverse && ms < otherMs,
-      says: `The reverse-order invariant was ${kept(own)} when all steps were compensated at once, and ${kept(reverse)} step by step. A saga took ${ms.toFixed(0)} ms instead of ${otherMs.toFixed(0)} ms.`,
+      says: `The reverse-order invariant was ${invariantResult(own)} when all steps were compensated at once, and ${invariantResult(reverse)} step by step. A saga took ${ms.toFixed(0)} ms instead of ${otherMs.toFixed(0)} ms.`,
     };
   },
   'fire-and-forget': (run, other) => {

@@ -102,8 +102,8 @@ export const experiments: readonly Experiment[] = [
     title: 'Fire-and-forget compensation',
     expect:
       'A compensation counts as done as soon as it is sent. Six seconds of lost messages leave money held ' +
-'for ever, although the sagas count as compensated. When the orchestrator retries each compensation ' +
-'until it is acknowledged, no money stays held.',
+      'for ever, although the sagas count as compensated. When the orchestrator retries each compensation ' +
+      'until it is acknowledged, no money stays held.',
     knobs: { 'orchestrator.fireAndForget': true, 'shipping.refusalRatio': 0.5 },
     inputs: ['5s..11s loss orchestrator<->payments 50%', ...quiet(15, 30)],
     beside: { title: 'retried until acknowledged', knobs: { 'orchestrator.fireAndForget': false } },
@@ -115,8 +115,8 @@ export const experiments: readonly Experiment[] = [
     title: 'A compensation arrives before its step',
     expect:
       'Payments are so slow that a compensation overtakes its step. A service that forgets the compensation ' +
-'then holds money for a saga that has ended. A service that remembers the compensation rejects the ' +
-'late step.',
+      'then holds money for a saga that has ended. A service that remembers the compensation rejects the ' +
+      'late step.',
     knobs: {
       'participants.remembersUndo': false,
       'participants.workers': 20,

@@ -49,7 +49,8 @@ export const lesson: FixLesson = {
       atSec: 6,
       during:
         'Now a compensation undoes each step. Stuck: {#total.before without compensation}, {#total with it}.',
-      outcome: 'Compensations undid each step. Stuck: {#total.before without compensation}, {#total with it}.',
+      outcome:
+        'Compensations undid each step. Stuck: {#total.before without compensation}, {#total with it}.',
     },
   },
   price: {

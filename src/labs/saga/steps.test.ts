@@ -129,7 +129,10 @@ const claims: Claim<Facts>[] = [
       told.step.says.includes('again in') === Number(made) < Number(most),
   ],
   [/This was the last step/, (told) => told.me === 'orders' && stateAt(told) === 'taken'],
-  [/Nothing is left to compensate/, (told) => told.me === 'orders' && ['back', 'refused'].includes(stateAt(told))],
+  [
+    /Nothing is left to compensate/,
+    (told) => told.me === 'orders' && ['back', 'refused'].includes(stateAt(told)),
+  ],
   [
     /shows order \d+ to its customer as (\w+)/,
     (told, shown) => stateAt(told) === 'held' && (told.sent[0].body as { shown: string }).shown === shown,

@@ -170,6 +170,8 @@ describe('figures of the story', BUSY, () => {
     expect(story).toContain(
       `*Nobody is logged out* is violated at ${brokenSec('logged-out', 'sessions-kept')} with seed 7`,
     );
-    expect(story).toContain(`*Phases run in order* is violated at ${brokenSec('no-barrier', 'parts-in-order')}`);
+    expect(story).toContain(
+      `*Phases run in order* is violated at ${brokenSec('no-barrier', 'parts-in-order')}`,
+    );
   });
 });

@@ -156,8 +156,9 @@ export const lab: Lab = {
     {
       id: 'stateful',
       title: 'Sessions in memory',
-      help: 'Every server stores the sessions of its own clients, and each client always goes to the same server ' +
-'(sticky sessions).',
+      help:
+        'Every server stores the sessions of its own clients, and each client always goes to the same server ' +
+        '(sticky sessions).',
       knobs: STATEFUL,
     },
     {

@@ -13,7 +13,8 @@ export const lesson: FixLesson = {
       trouble: 'bank1 fails',
       during:
         '{bank1} fails every call, and each error goes all the way back to {users}. Failed so far: {#total request|requests}.',
-      outcome: 'Every third call goes to {bank1}, and nobody retries on another server. {#total requests} failed.',
+      outcome:
+        'Every third call goes to {bank1}, and nobody retries on another server. {#total requests} failed.',
     },
   },
   impact: {

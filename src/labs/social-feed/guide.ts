@@ -8,8 +8,9 @@ export const guide: Guide = {
       run: {},
       atSec: 10,
       caption: 'authors send photos to posts. resizers take jobs, and make smaller sizes.',
-      text: 'Then writers copy each post into the feeds of 75 followers: this is push, or fan-out on write. ' +
-'readers get their feed from feeds, and a profile from users.',
+      text:
+        'Then writers copy each post into the feeds of 75 followers: this is push, or fan-out on write. ' +
+        'readers get their feed from feeds, and a profile from users.',
       look: {
         views: ['topology'],
         nodes: ['posts', 'jobs'],

@@ -35,8 +35,7 @@ export const experiments: readonly Experiment[] = [
   {
     id: 'hedge',
     title: 'Hedge to a second leaf',
-    expect:
-      'p95 latency falls by more than half, and fewer than one shard request in ten is hedged.',
+    expect: 'p95 latency falls by more than half, and fewer than one shard request in ten is hedged.',
     knobs: { 'root.hedge': true },
     beside: ONCE,
     untilSec: 60,

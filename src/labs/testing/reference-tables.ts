@@ -61,7 +61,7 @@ const palette = (): string[] =>
 function limitsOf({ limits: { messages, answered, median, longest } }: Exercise): string {
   const words = [
     messages !== undefined && `${messages} messages per operation`,
-    answered !== undefined && `${served} % served`,
+    answered !== undefined && `${answered} % served`,
     median !== undefined && `seen by all in ${median} s at the median`,
     longest !== undefined && `seen by all in ${longest} s at most`,
   ];

@@ -1,5 +1,5 @@
 import type { Claims, RunView } from '../../scenario/types';
-import { kept } from '../claim-words';
+import { invariantResult } from '../claim-words';
 
 const PARTICIPANTS = ['flight', 'hotel', 'car'];
 
@@ -43,13 +43,13 @@ export const claims: Claims = {
     const told = run.count('coordinator.committed') - run.count('hotel.committed');
     return {
       held: down === 0 && Math.abs(told) < 2 && later < 2 && run.held('all-or-none'),
-      says: `The hotel committed ${run.count('hotel.committed')} trips and the coordinator ${run.count('coordinator.committed')}; Atomicity was ${kept(run.held('all-or-none'))}.`,
+      says: `The hotel committed ${run.count('hotel.committed')} trips and the coordinator ${run.count('coordinator.committed')}; Atomicity was ${invariantResult(run.held('all-or-none'))}.`,
     };
   },
   majority: (run, other) => ({
     held:
       breaksAlone(run, other) && run.count('coordinator.committed') > other.count('coordinator.committed'),
-    says: `Atomicity was ${kept(run.held('all-or-none'))} with a majority, and ${kept(other.held('all-or-none'))} when all had to agree.`,
+    says: `Atomicity was ${invariantResult(run.held('all-or-none'))} with a majority, and ${invariantResult(other.held('all-or-none'))} when all had to agree.`,
   }),
   'three-phase': (run, other) => {
     const [own, two] = [run, other].map((one) => meanOf(one, 'inDoubt', 9, 11));
@@ -60,7 +60,7 @@ export const claims: Claims = {
   },
   split: (run, other) => ({
     held: breaksAlone(run, other) && meanOf(other, 'blocked', 9, 12) > 0,
-    says: `Atomicity was ${kept(run.held('all-or-none'))} with three phases, and ${kept(other.held('all-or-none'))} with two, where ${meanOf(other, 'blocked', 9, 12).toFixed(0)} participants waited for the partition to heal.`,
+    says: `Atomicity was ${invariantResult(run.held('all-or-none'))} with three phases, and ${invariantResult(other.held('all-or-none'))} with two, where ${meanOf(other, 'blocked', 9, 12).toFixed(0)} participants waited for the partition to heal.`,
   }),
   price: (run, other) => {
     const [own, two] = [run, other].map((one) => all(one, 'messages') / one.count('coordinator.begun'));
@@ -82,7 +82,7 @@ export const claims: Claims = {
     const [own, waits] = [run, other].map((one) => meanOf(one, 'blocked', 10, 11));
     return {
       held: breaksAlone(run, other) && own === 0 && waits >= 3,
-      says: `At 10 s ${own.toFixed(0)} participants were blocked, and ${waits.toFixed(0)} when they wait for the decision. Atomicity was ${kept(run.held('all-or-none'))}, and ${kept(other.held('all-or-none'))} when they wait.`,
+      says: `At 10 s ${own.toFixed(0)} participants were blocked, and ${waits.toFixed(0)} when they wait for the decision. Atomicity was ${invariantResult(run.held('all-or-none'))}, and ${invariantResult(other.held('all-or-none'))} when they wait.`,
     };
   },
   'early-locks': (run, other) => {
@@ -94,10 +94,10 @@ export const claims: Claims = {
   },
   'tells-first': (run, other) => ({
     held: breaksAlone(run, other),
-    says: `Atomicity was ${kept(run.held('all-or-none'))} when the coordinator sent its decision first, and ${kept(other.held('all-or-none'))} with the log first.`,
+    says: `Atomicity was ${invariantResult(run.held('all-or-none'))} when the coordinator sent its decision first, and ${invariantResult(other.held('all-or-none'))} with the log first.`,
   }),
   'votes-first': (run, other) => ({
     held: breaksAlone(run, other),
-    says: `Atomicity was ${kept(run.held('all-or-none'))} when the hotel voted first, and ${kept(other.held('all-or-none'))} with the log first.`,
+    says: `Atomicity was ${invariantResult(run.held('all-or-none'))} when the hotel voted first, and ${invariantResult(other.held('all-or-none'))} with the log first.`,
   }),
 };

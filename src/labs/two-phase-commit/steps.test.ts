@@ -126,7 +126,10 @@ const OF_COORDINATOR: Claim<Facts>[] = [
   [/learns that (\{\w+\}) has crashed too/, (told, from) => heard(told, 'lost', from)],
   [/forgets the trip/, (told) => modeOf(told) === 'none' && modeOf(told, told.before) !== 'none'],
   [/has no record of it/, (told) => modeOf(told, told.before) === 'none'],
-  [/waiting for the pre-commit acks/, (told) => modeOf(told, told.before) === 'preCommitting' && told.got === null],
+  [
+    /waiting for the pre-commit acks/,
+    (told) => modeOf(told, told.before) === 'preCommitting' && told.got === null,
+  ],
   [/learns from (\{\w+\}) that trip \S+ is (commit|abort)/, (told, from, what) => heard(told, what, from)],
   [
     around('has no response from ', '.* resends (?:the|its) (\\w+)'),

@@ -27,7 +27,7 @@ export const experiments: readonly Experiment[] = [
     title: 'A WAF, or bound parameters',
     expect:
       'The web application firewall (WAF) stops the plain injections, and their variants read the orders of ' +
-'others. Bound parameters stop all of them.',
+      'others. Bound parameters stop all of them.',
     knobs: { 'edge.filters': true },
     inputs: ['2s do attacker injection'],
     beside: { title: 'bound parameters', knobs: { 'edge.filters': false, 'shop.binds': true } },
@@ -46,7 +46,8 @@ export const experiments: readonly Experiment[] = [
   {
     id: 'unsafe-inline',
     title: 'A CSP that allows everything',
-    expect: 'A content security policy (CSP) with unsafe-inline stops no script in a comment. A strict one stops all.',
+    expect:
+      'A content security policy (CSP) with unsafe-inline stops no script in a comment. A strict one stops all.',
     knobs: { 'shop.csp': 'strict' },
     inputs: ['2s do attacker script'],
     beside: { title: 'with unsafe-inline', knobs: { 'shop.csp': 'unsafeInline' } },

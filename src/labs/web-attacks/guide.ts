@@ -22,8 +22,9 @@ export const guide: Guide = {
       run: { knobs: { 'edge.filters': true }, inputs: ['10s do attacker injection'] },
       atSec: 15,
       caption: 'We start again with the WAF on. It blocks 12 attempts, and 8 get through.',
-      text: 'A web application firewall (WAF) knows only some attack signatures. It also rejects legitimate ' +
-'searches that look like them.',
+      text:
+        'A web application firewall (WAF) knows only some attack signatures. It also rejects legitimate ' +
+        'searches that look like them.',
       shows: [
         { metric: 'injection.filter', stat: 'count', atLeast: 12, atMost: 12 },
         { metric: 'injection.through', stat: 'count', atLeast: 8, atMost: 8 },

@@ -1,9 +1,20 @@
 import type { LabWords } from '../../scenario/types';
 
 export const words: LabWords = {
-  keywords: ['sql injection', 'xss', 'csrf', 'idor', 'waf', 'csp', 'samesite', 'stride', 'owasp', 'security',
+  keywords: [
+    'sql injection',
+    'xss',
+    'csrf',
+    'idor',
+    'waf',
+    'csp',
+    'samesite',
+    'stride',
+    'owasp',
+    'security',
     'parameterised query',
-    'account lockout',],
+    'account lockout',
+  ],
   products: ['owasp', 'modsecurity', 'dompurify', 'cloudflare waf', 'aws waf', 'sqlmap', 'burp', 'helmet'],
   symptoms: [
     'we were hacked',

@@ -96,11 +96,15 @@ describe('the layers', BUSY, () => {
 describe('the line', BUSY, () => {
   it('names the cause of an attack that works', () => {
     expect(lineAfter('injection', {}, 4)).toMatch(/^The shop concatenates input into SQL, so 20 searches/);
-    expect(lineAfter('injection', {}, 8)).toBe('No defence stopped it: 20 attempts read other people’s orders.');
+    expect(lineAfter('injection', {}, 8)).toBe(
+      'No defence stopped it: 20 attempts read other people’s orders.',
+    );
   });
 
   it('names the layer that stops one', () => {
-    expect(lineAfter('injection', { 'shop.binds': true }, 4)).toBe('Bound parameters stopped all 20 attempts.');
+    expect(lineAfter('injection', { 'shop.binds': true }, 4)).toBe(
+      'Bound parameters stopped all 20 attempts.',
+    );
     expect(lineAfter('guessing', { 'shop.limitsLogins': true }, 10)).toMatch(
       /^The account lockout stopped 15 of 20 attempts; 5 reached the password check, and none was right\./,
     );

@@ -71,7 +71,7 @@ export const experiments: readonly Experiment[] = [
     title: 'The cost of ordering',
     expect:
       'In a message group, a rejected message blocks the whole group (head-of-line blocking). When one ' +
-'message in fifty fails, the slowest 3 % take more than twice as long as without ordering.',
+      'message in fifty fails, the slowest 3 % take more than twice as long as without ordering.',
     knobs: { 'queue.order': 'groups', 'consumers.failureRatio': 0.02 },
     beside: { title: 'no ordering', knobs: { 'queue.order': 'none' } },
     untilSec: 60,

@@ -202,8 +202,9 @@ export const lab: Lab = {
     {
       id: 'effect-twice',
       title: 'A duplicate side effect',
-      help: 'A message is processed twice and its side effect is applied twice. This needs consumers that are not ' +
-'idempotent.',
+      help:
+        'A message is processed twice and its side effect is applied twice. This needs consumers that are not ' +
+        'idempotent.',
       when: { metric: 'ledger.duplicateEffects', above: 0 },
     },
   ],

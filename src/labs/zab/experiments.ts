@@ -103,7 +103,7 @@ const brokenRules: Experiment[] = [
     title: 'Deliberate bug: acknowledge the leader early',
     expect:
       'Server s2 acknowledges a log that is not on its slow disk yet, so s3 commits a transaction that only ' +
-'s3 has. Both crash, and the transaction is lost. In correct Zab it would not have been committed.',
+      's3 has. Both crash, and the transaction is lost. In correct Zab it would not have been committed.',
     knobs: { ...THREE_BY_HAND, 'c1.firstServer': 's3', 'servers.acksEarly': true },
     inputs: [
       // Only s3 logs the change.

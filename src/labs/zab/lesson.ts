@@ -48,8 +48,7 @@ export const lesson: ProtocolLesson = {
       trouble: 'messages are reordered',
       before: 'with the check for gaps',
       atSec: 1,
-      during:
-        'Messages from {$leader} to {$1} are reordered, and {$1} no longer checks its log for gaps.',
+      during: 'Messages from {$leader} to {$1} are reordered, and {$1} no longer checks its log for gaps.',
       outcome:
         'Without the check for gaps, {$1} skipped the entries that came late. Its log now differs from that of {$leader}.',
     },

@@ -77,7 +77,7 @@ export const experiments: readonly Experiment[] = [
     title: 'The audit log is down',
     expect:
       'Requests go on while their records are buffered at the gateway. In the end each request has one ' +
-'record, including the rejected ones. A gateway with a buffer of only 100 records loses some.',
+      'record, including the rejected ones. A gateway with a buffer of only 100 records loses some.',
     inputs: ['5s..15s crash audit', '8s do ann wrong', '18s spike ann 0x', '18s spike staff 0x'],
     beside: { title: 'buffer of 100', knobs: { 'gateway.recordsKept': 100 } },
     untilSec: 20,
@@ -88,7 +88,7 @@ export const experiments: readonly Experiment[] = [
     title: 'An ack is lost',
     expect:
       'The gateway gets no acknowledgement (ack) from the audit log and resends its records. The log ' +
-'deduplicates them. Without deduplication, it records requests twice.',
+      'deduplicates them. Without deduplication, it records requests twice.',
     inputs: ['3s..5s cut audit->gateway', '7s spike ann 0x', '7s spike staff 0x'],
     beside: { title: 'no deduplication', knobs: { 'audit.skipsRepeats': false } },
     untilSec: 9,

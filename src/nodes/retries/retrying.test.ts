@@ -166,7 +166,7 @@ describe('combinations', () => {
     );
     expect(() => buildModel(builtIn, scenario({ retry: true, retryBaseMs: 500, retryCapMs: 400 }))).toThrow(
       'In clients: Max delay (400 ms) must be at least Base delay (500 ms): the first delay would be longer ' +
-'than the longest one.',
+        'than the longest one.',
     );
     // Policies that are off or unused cause no refusal.
     expect(() =>

@@ -46,8 +46,9 @@ export const repeatParams = {
   }),
   patience: int({
     title: 'Attempts before escalation',
-    help: 'Number of attempts at a required step before it is escalated for manual intervention. If too few, every ' +
-'outage needs manual work; if too many, permanent failures stay unnoticed.',
+    help:
+      'Number of attempts at a required step before it is escalated for manual intervention. If too few, every ' +
+      'outage needs manual work; if too many, permanent failures stay unnoticed.',
     unit: 'attempts',
     min: 1,
     max: 1000,
@@ -59,8 +60,9 @@ export const repeatParams = {
 
 export const compensates = onOff({
   title: 'Compensation',
-  help: 'When a step is rejected, compensating transactions undo the earlier steps of the order. Without this, the ' +
-'money and the goods stay held.',
+  help:
+    'When a step is rejected, compensating transactions undo the earlier steps of the order. Without this, the ' +
+    'money and the goods stay held.',
   default: true,
   breaks: 'Nobody undoes the earlier steps of a rejected order.',
   restarts: true,

@@ -35,7 +35,11 @@ export const callingParams = {
     throttleParams,
     off('Client throttling', 'Sends fewer requests while only few succeed.'),
   ),
-  ...policyParams('limiter', rateLimitParams, off('Client-side rate limit', 'Limits the rate of its own requests.')),
+  ...policyParams(
+    'limiter',
+    rateLimitParams,
+    off('Client-side rate limit', 'Limits the rate of its own requests.'),
+  ),
 };
 
 /** The names of the parameters that begin with the name of a switch. */

@@ -150,7 +150,11 @@ export function commandLetter(message: Sent<CommandMessages>): MessageDescriptio
   }
   const { status, body } = message;
   if (status === 'completed' && body)
-    return { title: 'Response', says: `${from} responds to ${to}`, fields: [['value', body.value ?? 'empty']] };
+    return {
+      title: 'Response',
+      says: `${from} responds to ${to}`,
+      fields: [['value', body.value ?? 'empty']],
+    };
   if (status !== 'rejected' || !body) return null;
   const leader = body.leader === '' ? 'unknown' : body.leader;
   return {

@@ -8,7 +8,11 @@ export const disciplineParam = choice({
   help: 'Which queued request is processed next.',
   options: [
     { value: 'fifo', title: 'oldest first (FIFO)', help: 'fair, but under overload all requests are late' },
-    { value: 'lifo', title: 'newest first (LIFO)', help: 'unfair, but under overload some requests are in time' },
+    {
+      value: 'lifo',
+      title: 'newest first (LIFO)',
+      help: 'unfair, but under overload some requests are in time',
+    },
   ],
   default: 'fifo',
 });

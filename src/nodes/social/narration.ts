@@ -88,7 +88,8 @@ function afterDeletion({ nodes, count }: NodeActionContext): Sentence {
       says: 'nobody sees it any more, but her writer still copies its id into the feeds',
       tone: 'warn',
     };
-  const left = hidden > 0 ? `: its id is still in feeds, and was filtered out of ${counted(hidden, 'read')}` : '';
+  const left =
+    hidden > 0 ? `: its id is still in feeds, and was filtered out of ${counted(hidden, 'read')}` : '';
   return { says: `nobody sees it any more${left}`, tone: 'good' };
 }
 

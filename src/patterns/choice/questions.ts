@@ -29,7 +29,8 @@ function priceOf({ trips, shards, rows }: Cost): number {
 
 function byPrice(task: Task): Pick<Criterion, 'basis' | 'mark'> {
   return {
-    basis: 'Measured: the lowest cost divided by its own. A round trip costs 1, a further shard 0.1, a row 0.001.',
+    basis:
+      'Measured: the lowest cost divided by its own. A round trip costs 1, a further shard 0.1, a row 0.001.',
     mark: (one, all) => Math.min(...all.map(({ costs }) => priceOf(costs[task]))) / priceOf(one.costs[task]),
   };
 }

@@ -68,7 +68,8 @@ export const machine = setup({
     },
     ejected: {
       meta: { title: 'Ejected' },
-      description: 'Requests to it failed too often. It gets none for a while, even if it passes its health checks.',
+      description:
+        'Requests to it failed too often. It gets none for a while, even if it passes its health checks.',
       on: {
         probeFails: { guard: 'enoughProbesFailed', target: 'unhealthy' },
         ejectionEnds: [{ guard: 'slowStart', target: 'warming' }, { target: 'healthy' }],

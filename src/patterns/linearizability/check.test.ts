@@ -72,7 +72,7 @@ describe('explanations', () => {
       order: [0, 2],
       sentence:
         'c3 read 9, which fits in no order: by its return, the register held 1, or held 2 in every order ' +
-'that explains the earlier returns. One of them: c1 wrote 1 (never returned), c3 read 1.',
+        'that explains the earlier returns. One of them: c1 wrote 1 (never returned), c3 read 1.',
     });
   });
 

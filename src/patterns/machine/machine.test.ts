@@ -255,7 +255,11 @@ describe('what cannot be compiled', () => {
     ['a final mode with edges', () => withMode({ type: 'final', on: { go: 'b' } }), /a is final/],
     ['actions', () => withMode({ on: { go: { target: 'b', actions: 'ring' } } }), /a on go has actions/],
     ['no target', () => withMode({ on: { go: { guard: 'yes' } } }), /a on go must lead to exactly one state/],
-    ['a target that is not a state', () => withMode({ on: { go: '#bad' } }), /leads to #bad, which is not a state/],
+    [
+      'a target that is not a state',
+      () => withMode({ on: { go: '#bad' } }),
+      /leads to #bad, which is not a state/,
+    ],
     ['wildcards', () => withMode({ on: { '*': 'b' } }), /a on \* is a wildcard/],
     [
       'a guard without a name',

@@ -31,7 +31,8 @@ export const machine = setup({
     },
     candidate: {
       meta: { title: 'Candidate' },
-      description: 'Phase 1: sends prepare, which asks all servers to promise its ballot and report their votes.',
+      description:
+        'Phase 1: sends prepare, which asks all servers to promise its ballot and report their votes.',
       on: {
         promiseArrives: { guard: 'hasQuorum', target: 'leader' },
         patienceEnds: 'candidate',

@@ -19,7 +19,8 @@ export const phases = setup({
     },
     proposed: {
       meta: { title: 'Pre-prepared' },
-      description: 'The replica has signed one request for this sequence number. It signs no other in this view.',
+      description:
+        'The replica has signed one request for this sequence number. It signs no other in this view.',
       on: { prepares: { guard: 'hasQuorum', target: 'prepared' } },
     },
     prepared: {

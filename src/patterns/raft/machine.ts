@@ -44,7 +44,8 @@ export const machine = setup({
     },
     follower: {
       meta: { title: 'Follower' },
-      description: 'Accepts entries from a leader, and votes. When its election timeout expires, it becomes a candidate.',
+      description:
+        'Accepts entries from a leader, and votes. When its election timeout expires, it becomes a candidate.',
       on: {
         electionTimeout: onElectionTimeout,
         timeoutNow: { guard: 'isMember', target: 'candidate' },

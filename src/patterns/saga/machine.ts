@@ -63,7 +63,8 @@ export const machine = setup({
     },
     needsPerson: {
       meta: { title: 'Manual intervention' },
-      description: 'A step or a compensation has used up its attempts. The saga is escalated, with what is left to do.',
+      description:
+        'A step or a compensation has used up its attempts. The saga is escalated, with what is left to do.',
       on: {
         undone: [{ guard: 'nothingLeft', target: 'compensated' }, { target: 'needsPerson' }],
         undoUnanswered: 'needsPerson',

@@ -63,7 +63,8 @@ export const participantMachine = setup({
     },
     leading: {
       meta: { title: 'Taking over' },
-      description: 'Three-phase: the coordinator does not respond. It asks the others for their state, and decides.',
+      description:
+        'Three-phase: the coordinator does not respond. It asks the others for their state, and decides.',
       on: { ...DECIDED, silence: [{ guard: 'anyReady', target: 'pushing' }, { target: 'aborting' }] },
     },
     pushing: {

@@ -52,7 +52,9 @@ function undrawn(scenario: Scenario, faults: readonly string[], text: string): s
   const [first] = text.split(' ');
   const isRouter = cardOf(scenario, first)?.part?.trio && cardOf(scenario, first)?.name === first;
   const [target] = faults[0].split(' ').slice(2);
-  const isTorn = faults.length === 1 && /is still (down|paused|slow|cut|isolated|partitioned)|still has a fault|All faults/.test(text);
+  const isTorn =
+    faults.length === 1 &&
+    /is still (down|paused|slow|cut|isolated|partitioned)|still has a fault|All faults/.test(text);
   return [
     ...hidden.filter((name) => text.includes(name)).map((name) => `nobody has drawn ${name}`),
     ...(isRouter && !text.startsWith(`${first} and`) ? [`only the router of ${first} was hit`] : []),

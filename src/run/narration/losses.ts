@@ -135,7 +135,9 @@ function describeBlastRadius({
 function describeRejections(facts: Facts): NarrationPart[] | null {
   const share = describeBlastRadius(facts);
   if (facts.context.action.input.action !== 'kill' || !facts.context.target) return share;
-  return share ? say`${share}. Its machine refuses connections at once` : say`its machine refuses connections at once`;
+  return share
+    ? say`${share}. Its machine refuses connections at once`
+    : say`its machine refuses connections at once`;
 }
 
 /** The rule for a total outage. @param because names the cause, when that is not the latest action */

@@ -65,7 +65,12 @@ describe('the line', () => {
     ['cache-patterns', 16, '10s crash cache', /app reads only through cache/],
     ['pub-sub', 16, '10s crash screen', /\d+ copies were lost\. Nothing is kept for screen/],
     ['pub-sub', 16, '10s crash mail', /\d+ messages wait at broker\. mail itself loses nothing/],
-    ['health-checks', 18, '10s crash s2', /^s2 crashed, and ops restarted s2 after \d\.\d s\. The system has recovered/],
+    [
+      'health-checks',
+      18,
+      '10s crash s2',
+      /^s2 crashed, and ops restarted s2 after \d\.\d s\. The system has recovered/,
+    ],
     ['rate-limiting', 20, '10s crash store', /2\d\d requests were decided without the store/],
     ['health-checks', 24, '10s crash db', /failed in all\. ops took s1, s2, s3 and s4 out/],
     ['distributed-lock', 14, '10s slow c1 5', /It keeps the lock longer/],

@@ -117,7 +117,9 @@ function crashedClientRule(facts: Facts): Sentence | null {
   // The other clients may be in neither the diagram nor the charts.
   const charted = chartedClients(context);
   const isLastCharted = charted.includes(target) && charted.every(({ up }) => !up);
-  const others = isLastCharted ? say`it sends no more requests` : say`only the other clients still send requests`;
+  const others = isLastCharted
+    ? say`it sends no more requests`
+    : say`only the other clients still send requests`;
   const parts = areOthers ? others : say`no client sends requests any more`;
   return { rule: 'source', tone: 'calm', parts };
 }
@@ -277,7 +279,10 @@ function tooEarlyRule({ context }: Facts): Sentence | null {
   if (sinceUs >= Math.max(2 * US_PER_S, 2 * latencyBoundUs)) return null;
   const base = { rule: 'early', tone: 'calm' } as const;
   if (sinceUs > 2 * US_PER_S)
-    return { ...base, parts: say`no client has noticed yet: responses may take ${timeWords(latencyBoundUs)}` };
+    return {
+      ...base,
+      parts: say`no client has noticed yet: responses may take ${timeWords(latencyBoundUs)}`,
+    };
   const lost =
     target && takesDown(action.input.action) ? context.count(`${target.id}.requests.lost`, atUs) : 0;
   // The metric window that contains the action counts in part, so the count can be fractional.

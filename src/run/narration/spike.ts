@@ -38,5 +38,7 @@ export function describeWeakSpike(context: NarrationContext): NarrationPart[] | 
     return asked > answered + givenUp;
   });
   // A source that works in rounds may be idle between two of them.
-  return sent > 0 || isWaiting ? say`${size}: a client waits for each response before its next request` : size;
+  return sent > 0 || isWaiting
+    ? say`${size}: a client waits for each response before its next request`
+    : size;
 }

@@ -116,7 +116,9 @@ describe('other systems', BUSY, () => {
     const { says, failures } = resultOf(
       await ask(systemOf(clients(), api, part('back', 'service', work(4, 2)))),
     );
-    expect(says).toMatch(/^The weakest components are (api and back|back and api): .* affects all requests\.$/);
+    expect(says).toMatch(
+      /^The weakest components are (api and back|back and api): .* affects all requests\.$/,
+    );
     const sizes = failures
       .filter(({ harms: impacts }) => impacts)
       .map(({ harmed: [low, high] }) => low + high);

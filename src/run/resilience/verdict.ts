@@ -53,7 +53,9 @@ export function concludeReport(findings: ReportFindings, parts: readonly Part[])
 
 function describeSinglePoints(parts: readonly Part[], rows: readonly Failure[]): string[] {
   return parts.length > 0
-    ? [`Losing ${joinWithConjunction(parts.map(nameOf), 'or')} affects ${formatCombinedShare(rows)} requests.`]
+    ? [
+        `Losing ${joinWithConjunction(parts.map(nameOf), 'or')} affects ${formatCombinedShare(rows)} requests.`,
+      ]
     : [];
 }
 

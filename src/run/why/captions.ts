@@ -102,7 +102,8 @@ function turningPointCaption(facts: RequestFacts): Caption {
   }
   if (hop.end === 'rejected') {
     const isFull = isAtOnce && contention?.isFull === true;
-    const full = arrival.ahead > 0 ? `its queue is full, ${arrival.ahead} queued` : 'all its workers are busy';
+    const full =
+      arrival.ahead > 0 ? `its queue is full, ${arrival.ahead} queued` : 'all its workers are busy';
     const refuses = isFull ? `${me} rejects it: ${full}.` : `${me} rejects it.`;
     return caption(answered, 'rejected', misses && `${misses}. ${refuses}`, refuses);
   }

@@ -86,6 +86,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'types:builder',
     'types:offline',
     'scenario/story',
+    'scenario/glossary',
     'types:scenario',
   ],
   // The pictures of the stories are drawn from runs, by the pure drawing code of the page.
@@ -126,6 +127,9 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'labs/index',
     'scenario/types',
     'scenario/guessed',
+    '../docs/glossary.md',
+    'scenario/glossary',
+    'scenario/story',
     'scenario/words',
     'scenario/read-input',
     'scenario/wording',

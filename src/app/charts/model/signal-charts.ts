@@ -183,8 +183,9 @@ export function throughputChart(input: SignalInput): Chart {
     id: 'throughput',
     title: 'Throughput',
     subtitle: windowSubtitle(input, lab.successes ?? data.whose.join(', '), true),
-    help: 'Successful requests per second, fallbacks included. A request counts when it completes. The error rate ' +
-'is the fraction of completed requests that are errors.',
+    help:
+      'Successful requests per second, fallbacks included. A request counts when it completes. The error rate ' +
+      'is the fraction of completed requests that are errors.',
     readings,
     series,
     top,

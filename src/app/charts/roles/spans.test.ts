@@ -185,8 +185,12 @@ describe('elections', () => {
 
   it('of several candidates the winner is named', () => {
     const marks = [stand(1, 's1', 1), stand(2, 's2', 1), turns(3, 's2', 'candidate', 'leader', 1)];
-    expect(electionsOf(marks).map(describeElection)).toEqual(['Term 1: s1 and s2 started an election, s2 won']);
+    expect(electionsOf(marks).map(describeElection)).toEqual([
+      'Term 1: s1 and s2 started an election, s2 won',
+    ]);
     const three = [stand(0, 's3', 1), ...marks];
-    expect(electionsOf(three).map(describeElection)).toEqual(['Term 1: s3, s1 and s2 started an election, s2 won']);
+    expect(electionsOf(three).map(describeElection)).toEqual([
+      'Term 1: s3, s1 and s2 started an election, s2 won',
+    ]);
   });
 });

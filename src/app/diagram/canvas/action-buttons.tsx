@@ -139,18 +139,18 @@ function LinkButtons({ from, to }: { from: string; to: string }) {
   if (open === 'slow') {
     const choices = [50, 200, 1000].map((ms) => choose(`+${ms} ms`, 'latency', ms * 1000));
     return (
-      <ButtonBar
-        about="How much latency is added?"
-        question="Add latency"
-        choices={choices}
-        onBack={back}
-      />
+      <ButtonBar about="How much latency is added?" question="Add latency" choices={choices} onBack={back} />
     );
   }
   if (open === 'lose') {
     const choices = [5, 20, 50].map((percent) => choose(`${percent} %`, 'loss', percent / 100));
     return (
-      <ButtonBar about="What fraction of messages is lost?" question="Loss rate" choices={choices} onBack={back} />
+      <ButtonBar
+        about="What fraction of messages is lost?"
+        question="Loss rate"
+        choices={choices}
+        onBack={back}
+      />
     );
   }
   return (

@@ -37,9 +37,7 @@ export function Legend() {
       ))}
       <hr className={styles.rule} />
       <Row mark={<path d="M1 8h14" stroke="var(--link)" strokeWidth="1.5" />}>link, hardly used</Row>
-      <Row mark={<path d="M1 8h14" stroke="var(--link)" strokeWidth="5" />}>
-        link, about 100 msg/s
-      </Row>
+      <Row mark={<path d="M1 8h14" stroke="var(--link)" strokeWidth="5" />}>link, about 100 msg/s</Row>
       <Row mark={<path d="M1 8h4m6 0h4M6 6l4 4m0-4-4 4" stroke="var(--you)" strokeWidth="2" />}>
         cut by you
       </Row>
@@ -68,7 +66,8 @@ export function Legend() {
         a bundle of 50 messages in flight
       </Row>
       <Row mark={<path d="M1 8h14" stroke="var(--acc)" strokeWidth="4" />}>
-        flow: too many messages to draw. The number is their rate, without responses and control messages such as polls
+        flow: too many messages to draw. The number is their rate, without responses and control messages such
+        as polls
       </Row>
       {hasHelpers && (
         <Row

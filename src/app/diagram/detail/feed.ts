@@ -26,13 +26,7 @@ export function useDetailsPolling(cards: DetailsRequest['cards']): void {
       if (isNewest) useDetails.setState({ details });
     };
     if (areRenderersLoaded(details)) show();
-    else
-      void loadAndRun(
-        'A widget',
-        () => loadRenderers(details),
-        show,
-        'A widget could not be drawn.',
-      );
+    else void loadAndRun('A widget', () => loadRenderers(details), show, 'A widget could not be drawn.');
     return () => {
       isNewest = false;
     };

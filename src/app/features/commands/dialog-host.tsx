@@ -28,10 +28,7 @@ const ShareDialog = lazyDialog(
   'Share this moment',
   async () => (await import('../share/share-dialog')).ShareDialog,
 );
-const KeptRuns = lazyDialog(
-  'Recent runs',
-  async () => (await import('../share/kept-runs')).SavedRunsDialog,
-);
+const KeptRuns = lazyDialog('Recent runs', async () => (await import('../share/kept-runs')).SavedRunsDialog);
 const Film = lazyDialog('Save a video', async () => (await import('../film/film-dialog')).FilmDialog);
 const Report = lazyDialog(
   'Break it for me',

@@ -14,7 +14,13 @@ export function PlainDialog({ title, children }: { title: string; children: Reac
     <dialog ref={showModal} className={styles.dialog} aria-label={title} onClose={closeDialogs}>
       <header className={styles.head}>
         <h2 className={styles.title}>{title}</h2>
-        <button type="button" className={styles.close} aria-label="Close" title="Close" onClick={closeDialogs}>
+        <button
+          type="button"
+          className={styles.close}
+          aria-label="Close"
+          title="Close"
+          onClick={closeDialogs}
+        >
           <X size={16} aria-hidden="true" />
         </button>
       </header>

@@ -77,7 +77,9 @@ function untilCommands({ selection, opened }: LabState): Command[] {
   return [
     until('mode', 'the next state transition', { kind: 'event', what: 'mode' }),
     until('loss', 'a message is lost', { kind: 'event', what: 'loss' }),
-    ...(hasInvariants ? [until('broken', 'an invariant is violated', { kind: 'broken', invariant: null })] : []),
+    ...(hasInvariants
+      ? [until('broken', 'an invariant is violated', { kind: 'broken', invariant: null })]
+      : []),
     ...(node === null ? [] : [until('message', `${node} receives a message`, { kind: 'message', node })]),
   ];
 }

@@ -49,7 +49,8 @@ export function FailureSearchDialog() {
         }}
       >
         <p className={styles.lead}>
-          Runs many seeds with random faults and the current settings. When the outcome occurs, unneeded faults are removed, and the run opens one second before it.
+          Runs many seeds with random faults and the current settings. When the outcome occurs, unneeded
+          faults are removed, and the run opens one second before it.
         </p>
         <fieldset className={styles.outcomes} disabled={busy}>
           <legend>Look for</legend>

@@ -25,7 +25,9 @@ export function frameTimesOf({ fromSec, toSec, speed }: FilmRange, endSec: numbe
   if (!(speed >= 0.001 && speed <= 100)) return invalid('“Speed” must be a number from 0.001 to 100.');
   const lengthSec = (toSec - fromSec) / speed;
   if (lengthSec > MAX_LENGTH_SEC)
-    return invalid(`A video lasts at most ${MAX_LENGTH_SEC} s: choose a shorter time range or a higher speed.`);
+    return invalid(
+      `A video lasts at most ${MAX_LENGTH_SEC} s: choose a shorter time range or a higher speed.`,
+    );
   const steps = Math.max(1, Math.round((lengthSec * 1000) / FRAME_MS));
   const timeOf = (_: unknown, i: number): number =>
     Math.round((fromSec + ((toSec - fromSec) * i) / steps) * US_PER_S);

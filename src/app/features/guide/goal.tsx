@@ -63,7 +63,8 @@ export function GoalPrompt({ guide, index, stop, goal }: AtStop & { goal: Goal }
           setDialogOpen(true);
         }}
       >
-        <SlidersHorizontal size={18} aria-hidden="true" /> {shown ? 'Try other settings…' : 'Change settings…'}
+        <SlidersHorizontal size={18} aria-hidden="true" />{' '}
+        {shown ? 'Try other settings…' : 'Change settings…'}
       </Button>
       {isDialogOpen && (
         <Dialog title="Change settings" onClose={close}>

@@ -103,7 +103,8 @@ function Form({ spec, log, lab }: { spec: RunSpec; log: InputLog; lab: Lab }) {
       <OtherDrafts labId={labId} take={setDraft} />
       {stops.every(({ goal }) => !goal) && <GoalShortcut choose={choose} />}
       <p className={styles.hint}>
-        A guide leads through this run, and each bookmark is a slide. A slide can ask a question, give a task, or set a goal. For more slides, close this, go to a moment and bookmark it (B).
+        A guide leads through this run, and each bookmark is a slide. A slide can ask a question, give a task,
+        or set a goal. For more slides, close this, go to a moment and bookmark it (B).
       </p>
       <label>
         Title
@@ -182,7 +183,8 @@ function GoalShortcut({ choose }: { choose: (us: number, change: StopChoice) => 
         <Target size={14} aria-hidden="true" /> Set a task with a goal
       </Button>
       <p className={styles.hint}>
-        Students see the fault, and change settings until the run meets your goal, such as “No request may fail”.
+        Students see the fault, and change settings until the run meets your goal, such as “No request may
+        fail”.
         {faultTitle !== undefined &&
           ` Nothing is broken yet, so the fault will be “${faultTitle}”. For another, close this and break something first.`}
       </p>

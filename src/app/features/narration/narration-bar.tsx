@@ -25,6 +25,7 @@ import { useLab } from '../../state/run/store';
 import { useShare } from '../../state/share';
 import { askWhy } from '../../state/why/ask-why';
 import { BreakButton } from './break-button';
+import { GlossaryTerms } from './glossary-terms';
 import { HealButton } from './heal-button';
 import { followNarration, useHeldNarration } from './held-narration';
 import { lostRequestsQuery } from '../../state/pointed';
@@ -34,9 +35,13 @@ import { StepByStepButton, StepThroughButton } from './step-buttons';
 import { StepNarration } from './step-narration';
 import { NarrationText } from './words';
 
-const OwnSystemIntro = lazyComponent('The line', async () => (await import('./invitation')).OwnSystemIntro, {
-  waiting: null,
-});
+const OwnSystemIntro = lazyComponent(
+  'The narration',
+  async () => (await import('./invitation')).OwnSystemIntro,
+  {
+    waiting: null,
+  },
+);
 
 export function NarrationBar() {
   useEffect(followNarration, []);
@@ -86,7 +91,10 @@ function Intro() {
       <p className={styles.words}>
         {invitation ? (
           <>
-            {invitation.is} <span className={styles.try}>{invitation.try}</span>
+            <GlossaryTerms text={invitation.is} />{' '}
+            <span className={styles.try}>
+              <GlossaryTerms text={invitation.try} />
+            </span>
           </>
         ) : lab && isOwn ? (
           <OwnSystemIntro />

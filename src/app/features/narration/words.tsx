@@ -3,6 +3,7 @@ import type { NarrationPart } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
 import { select, useLab } from '../../state/run/store';
 import { askWhy } from '../../state/why/ask-why';
+import { GlossaryTerms } from './glossary-terms';
 import { withKeyNames } from './key-names';
 import { lostRequestsQuery, hoverHandlers } from '../../state/pointed';
 import styles from './narration-bar.module.css';
@@ -37,7 +38,7 @@ function TextPart({ part, next, isBad }: { part: NarrationPart; next?: Narration
         {next?.text.match(LEADING_PUNCTUATION)}
       </span>
     );
-  if (!link) return text.replace(LEADING_PUNCTUATION, '');
+  if (!link) return <GlossaryTerms text={text.replace(LEADING_PUNCTUATION, '')} />;
   const isFailedRequests = 'asked' in link;
   const followLink = (): void => {
     if ('node' in link) select({ kind: 'node', id: link.node });

@@ -144,7 +144,8 @@ export function OnCallChoices({ index, stop: { question, look }, onCall }: Props
     <div className="outage-column" role="group" aria-label="After the action">
       <BeforeAndAfter chart={look?.chart} figures={outcome.figures} />
       <p className="outage-report">
-        <b>{inReport === undefined ? 'Not in the postmortem' : 'From the postmortem'}</b> {inReport ?? NOT_IN_REPORT}
+        <b>{inReport === undefined ? 'Not in the postmortem' : 'From the postmortem'}</b>{' '}
+        {inReport ?? NOT_IN_REPORT}
       </p>
       <Button
         className="outage-rewind"

@@ -241,7 +241,8 @@ function ChallengeSharing({ task, whole, design }: { task: Challenge; whole: Cha
       </p>
       {isTrivial && (
         <p role="alert" className={styles.problem}>
-          The given components meet these targets as they are, so students have nothing to do. Tighten the targets, or give fewer components.
+          The given components meet these targets as they are, so students have nothing to do. Tighten the
+          targets, or give fewer components.
         </p>
       )}
       <div className={styles.buttons}>

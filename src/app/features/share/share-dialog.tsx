@@ -91,7 +91,8 @@ function Files({ shared }: { shared: SharedMoment }) {
         </Button>
       </div>
       <p className={styles.said}>
-        A recording contains the run with all its branches, and this moment. A scenario contains only the system with its current settings. Drop either file on the page to open it.
+        A recording contains the run with all its branches, and this moment. A scenario contains only the
+        system with its current settings. Drop either file on the page to open it.
       </p>
     </section>
   );

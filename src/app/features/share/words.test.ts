@@ -13,7 +13,11 @@ describe('a moment in words', () => {
   it('says nothing of what is not there', () => {
     const [trunk] = smallMoment.log.branches;
     const log = { branches: [{ ...trunk, inputs: [] }], current: 'b0' };
-    expect(momentPhrases({ ...smallMoment, knobs: {}, log })).toEqual(['at 4.123 s', 'seed 7', 'no faults or changes']);
+    expect(momentPhrases({ ...smallMoment, knobs: {}, log })).toEqual([
+      'at 4.123 s',
+      'seed 7',
+      'no faults or changes',
+    ]);
     expect(momentPhrases({ ...smallMoment, scenario: lab.scenario })).toContain(
       `the system “${lab.scenario.title}”`,
     );

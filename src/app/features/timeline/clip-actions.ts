@@ -98,7 +98,10 @@ export function clipActions(clip: Clip): ClipAction[] {
     {
       title: 'End at the playhead',
       refusal:
-        noEnd ?? (playheadUs <= input.atUs ? 'The playhead is before the beginning of this fault or change.' : undefined),
+        noEnd ??
+        (playheadUs <= input.atUs
+          ? 'The playhead is before the beginning of this fault or change.'
+          : undefined),
       run: () => {
         setSpan(clip, { atUs: input.atUs, untilUs: playheadUs });
       },

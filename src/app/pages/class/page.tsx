@@ -92,7 +92,8 @@ function SetTask() {
     <section>
       <h2>1. Set a task</h2>
       <p>
-        Choose a lab and a goal, such as “No request may fail. Change any setting.” You get a link for your students. Each sends you a link back, with their name and answers. Or send them a{' '}
+        Choose a lab and a goal, such as “No request may fail. Change any setting.” You get a link for your
+        students. Each sends you a link back, with their name and answers. Or send them a{' '}
         <Link href="/challenges">challenge</Link>, or an <Link href="/code">exercise</Link> for their own
         code.
       </p>

@@ -22,7 +22,12 @@ const ENTRY_POINTS = [
     says: 'Predict, break, see: two minutes',
     to: `/${FIRST_LAB}/guide/tour`,
   },
-  { Icon: Presentation, title: 'Give a talk', says: 'Slides, captions, remote', to: '/raft/stage/guide/talk' },
+  {
+    Icon: Presentation,
+    title: 'Give a talk',
+    says: 'Slides, captions, remote',
+    to: '/raft/stage/guide/talk',
+  },
   {
     Icon: MessagesSquare,
     title: 'Prepare an interview',

@@ -40,7 +40,8 @@ export function FromMermaid({ onClose }: { onClose: () => void }) {
         }}
       >
         <p>
-          Words such as <i>cache</i>, <i>queue</i> or <i>Postgres</i> say which component a box is. You see the guesses before anything is drawn.
+          Words such as <i>cache</i>, <i>queue</i> or <i>Postgres</i> say which component a box is. You see
+          the guesses before anything is drawn.
         </p>
         <textarea
           aria-label="Flowchart"

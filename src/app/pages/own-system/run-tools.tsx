@@ -36,7 +36,9 @@ function returnToBuilder(): void {
     });
     changeScenario({ ...scenario, nodes });
   };
-  afterRunCloses(() => notify('You changed settings in the run.', 'calm', { title: 'Keep their values', run }));
+  afterRunCloses(() =>
+    notify('You changed settings in the run.', 'calm', { title: 'Keep their values', run }),
+  );
 }
 
 export function RunTools() {

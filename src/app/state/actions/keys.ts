@@ -68,7 +68,11 @@ export const KEY_ROWS: readonly KeyRow[] = [
   { group: 'System', title: 'Spike: ten times the traffic for 5 s', commands: { s: 'spike' } },
   { group: 'System', title: 'Heal everything', commands: { h: 'heal' } },
   { group: 'Canvas', title: 'Open the next message in flight', commands: { m: 'next message' } },
-  { group: 'Canvas', title: 'Expand or collapse the card of the selected node', commands: { o: 'open card' } },
+  {
+    group: 'Canvas',
+    title: 'Expand or collapse the card of the selected node',
+    commands: { o: 'open card' },
+  },
   { group: 'Canvas', title: 'Fit to screen', commands: { '0': 'fit' } },
   {
     group: 'Canvas',

@@ -37,7 +37,8 @@ function Worksheet({ capacity }: { capacity: Capacity }) {
     <section className={styles.view} aria-label="Capacity">
       <header>
         <p>
-          <b>The run is {formatEstimate(scale)} times smaller than the estimate.</b> Change any number: the estimate follows, and the run stays as it is.
+          <b>The run is {formatEstimate(scale)} times smaller than the estimate.</b> Change any number: the
+          estimate follows, and the run stays as it is.
         </p>
         <Button
           size="small"
@@ -77,7 +78,8 @@ function Worksheet({ capacity }: { capacity: Capacity }) {
         ))}
       </div>
       <p>
-        The run is measured from {MEASURED_SEC} s on, over its last seconds. Amber: it differs from the estimate by more than a tenth. {capacity.note}
+        The run is measured from {MEASURED_SEC} s on, over its last seconds. Amber: it differs from the
+        estimate by more than a tenth. {capacity.note}
       </p>
     </section>
   );

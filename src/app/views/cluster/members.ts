@@ -53,8 +53,7 @@ export function describeLeaders(members: readonly Member[], epochLabel = 'term',
   const leaders = members.filter(({ mode }) => mode?.id === 'leader');
   const named = leaders.map(({ id, epoch }) => (epoch === null ? id : `${id} in ${epochLabel} ${epoch}`));
   if (named.length === 0) return members.some(({ mode }) => mode?.id === 'follower') ? `No ${leader}` : '';
-  if (named.length === 1)
-    return named.join('').replace(/^\S+/, `$& is ${leader}`);
+  if (named.length === 1) return named.join('').replace(/^\S+/, `$& is ${leader}`);
   return `${named.length} ${leader.replace(/y$/, 'ie')}s: ${named.join(', ')}`;
 }
 

@@ -54,7 +54,8 @@ function NotPinned() {
   return (
     <div className={styles.head}>
       <p>
-        Pin this run as baseline, then change a setting. The run repeats with the same seed and faults, and the table shows the change of every metric.
+        Pin this run as baseline, then change a setting. The run repeats with the same seed and faults, and
+        the table shows the change of every metric.
       </p>
       <div className={styles.buttons}>
         <Button look="primary" onClick={() => void pin()}>

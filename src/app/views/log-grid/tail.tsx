@@ -29,7 +29,11 @@ export function RowStatus({ log, election, sizes, hasVotes, hasGaps }: RowStatus
     return (
       <p className={styles.words} data-stacked={sizes.lines > 1 || undefined}>
         <b data-tone={hasGaps ? 'bad' : leads ? 'strong' : 'quiet'}>
-          {hasGaps ? 'skips entries' : leads ? `leader in ${epochLabel} ${epoch}` : `in ${epochLabel} ${epoch}`}
+          {hasGaps
+            ? 'skips entries'
+            : leads
+              ? `leader in ${epochLabel} ${epoch}`
+              : `in ${epochLabel} ${epoch}`}
         </b>
       </p>
     );

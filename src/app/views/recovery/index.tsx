@@ -70,7 +70,9 @@ export function View() {
         </ol>
         <p>
           Users now: {regions.map(({ id, users }) => `${users} at ${id}`).join(', ')}.
-          {droppedWrites === null && (loss?.lostWrites ?? 0) > 0 && ' The lost writes were not yet replicated.'}
+          {droppedWrites === null &&
+            (loss?.lostWrites ?? 0) > 0 &&
+            ' The lost writes were not yet replicated.'}
           {loss?.hasCrashed === false && ' The time counts from the first failed health check.'}
         </p>
       </div>

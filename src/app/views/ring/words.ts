@@ -30,8 +30,7 @@ export function describeClients(
   const open = sum(({ meters }) => Number(meters.find(({ label }) => label === 'in progress')?.text ?? 0));
   const signals = combineSignals(summaries);
   const waiting = hasLeader && !isStepping ? inFlightWhileStuck(signals) : open;
-  if (waiting > 0)
-    return { says: `${formatNumber(waiting)} pending`, tone: 'warn' };
+  if (waiting > 0) return { says: `${formatNumber(waiting)} pending`, tone: 'warn' };
   if (!signals) return { says: '', tone: 'calm' };
   if (signals.errors > 0) return { says: errorRateLabel(signals), tone: 'bad' };
   return { says: hasLeader ? throughputLabel(signals) : 'no leader', tone: 'calm' };

@@ -78,7 +78,13 @@ function Table({ stores }: { stores: readonly StoreScore[] }) {
           says={consistencyCell}
           strong
         />
-        <Row title="Available" help="both sides get responses" stores={stores} says={availabilityCell} strong />
+        <Row
+          title="Available"
+          help="both sides get responses"
+          stores={stores}
+          says={availabilityCell}
+          strong
+        />
         {sides.map((side) => (
           <Row
             key={side}

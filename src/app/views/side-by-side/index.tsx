@@ -14,7 +14,8 @@ import { jobsOf, comparisonTableOf, measureRun } from './plan';
 
 export function View() {
   const comparison = useLab((state) => state.lab?.sideBySide);
-  if (!comparison) return <Empty label="Compare systems">This lab has no other systems to compare with.</Empty>;
+  if (!comparison)
+    return <Empty label="Compare systems">This lab has no other systems to compare with.</Empty>;
   return <ComparisonTable comparison={comparison} />;
 }
 
@@ -32,7 +33,11 @@ function ComparisonTable({ comparison }: { comparison: SideBySide }) {
   const { results: made, isBusy, problem } = useTableResults(comparison, '', makeCells);
   const table = comparisonTableOf(comparison, made);
   return (
-    <section className={classes(styles.view, styles.fewColumns)} aria-label="Compare systems" aria-busy={isBusy}>
+    <section
+      className={classes(styles.view, styles.fewColumns)}
+      aria-label="Compare systems"
+      aria-busy={isBusy}
+    >
       <Table
         picture={{
           ...table,

@@ -114,7 +114,9 @@ export function eventsOfFlight(
   const endEvent = flightAt(data, row, 'endEvent');
   const lost = flightAt(data, row, 'fate') === FATE.lost;
   const sent = `${a} sends ${b} ${withArticle(words)}`;
-  const ended = lost ? `the ${words} from ${a} to ${b} is lost` : `${b} receives ${withArticle(words)} from ${a}`;
+  const ended = lost
+    ? `the ${words} from ${a} to ${b} is lost`
+    : `${b} receives ${withArticle(words)} from ${a}`;
   const sentUs = flightAt(data, row, 'sentUs');
   // A message that is lost at once ends in the event that sent it. Its line is drawn a little longer.
   const endUs = lost && endEvent === sendEvent ? sentUs : flightAt(data, row, 'endUs');

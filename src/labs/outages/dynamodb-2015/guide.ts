@@ -49,8 +49,7 @@ export const guide: Guide = {
     {
       atSec: 14,
       clock: 'after the brief disruption',
-      caption:
-        'The network works again. The servers that were isolated retry, and the first ones are back.',
+      caption: 'The network works again. The servers that were isolated retry, and the first ones are back.',
       look: { chart: 'servers' },
       question: {
         asks: 'Does the system recover by itself?',

@@ -94,7 +94,11 @@ export const guide: Guide = {
       },
       cure: { 'ratePerSec 0': 'Pause jobs', rebuild: 'Rebuild', failOver: 'Fail back' },
       onCall: {
-        symptoms: ['Many systems raise alerts', 'All workers of the app are busy', 'east-db replicates nothing'],
+        symptoms: [
+          'Many systems raise alerts',
+          'All workers of the app are busy',
+          'east-db replicates nothing',
+        ],
         untilSec: 31,
         over: [
           { ...loads(27, { atLeast: 8 }), says: 'pages load' },

@@ -120,9 +120,7 @@ export const guide: Guide = {
           'No stack trace in the logs',
         ],
         untilSec: 38,
-        over: [
-          { ...unanswered(FROM_SEC, { atMost: 0 }), says: 'the app stays up and serves every request' },
-        ],
+        over: [{ ...unanswered(FROM_SEC, { atMost: 0 }), says: 'the app stays up and serves every request' }],
         acts,
       },
       inputs: [

@@ -83,7 +83,8 @@ export const guide: Guide = {
     {
       atSec: 7,
       clock: 'just after 6 am',
-      caption: 'One cache node after another is emptied. Each miss queries every shard, and their queues grow.',
+      caption:
+        'One cache node after another is emptied. Each miss queries every shard, and their queues grow.',
       text: 'Slack looked up the members of a group conversation in a table that was sharded by user. So the query had to hit all shards.',
       look: { chart: 'loop' },
       pace: 0.8,

@@ -10,7 +10,7 @@ export const invariant = defineInvariant<{ sent: number; trail: Trail }>({
   title: 'No request to a removed server',
   explain:
     'A server that the balancer has marked unhealthy or ejected gets no request until it returns. The ' +
-'exception is panic mode: when too few servers are left, requests go to all of them.',
+    'exception is panic mode: when too few servers are left, requests go to all of them.',
   on: ['send', 'mode'],
   init: () => ({ sent: 0, trail: createTrail() }),
   observe: (memo, entry, world) => {

@@ -66,9 +66,7 @@ function itemOf(seen: Watched, { sent, key, price, end }: Write): ScreenItem {
     lost: { small: '“saved”, but lost', state: 'harm' },
     slow: { small: `saving for ${lasting(seen.nowUs - sent.message.sentAtUs)} …`, state: 'waits' },
     open: { small: 'saving …' },
-    failed: isStored
-      ? { small: `in ${database}, not acked` }
-      : { small: 'not acked: retry', state: 'waits' },
+    failed: isStored ? { small: `in ${database}, not acked` } : { small: 'not acked: retry', state: 'waits' },
     cached: { small: '“saved”, only in the cache' },
     saved: { small: `saved in ${database}`, state: 'good' },
   };
@@ -113,10 +111,7 @@ function arrowsOf(seen: Watched, { sent, key, price, end }: Write): Arrow[] {
 }
 
 export function writer(seen: Watched): Lent {
-  const [writes, { thing = 'value', writer: who = 'a writer' } = {}] = [
-    writesOf(seen),
-    seen.names.words,
-  ];
+  const [writes, { thing = 'value', writer: who = 'a writer' } = {}] = [writesOf(seen), seen.names.words];
   const [first, rows] = [writes.at(0), writes.toSorted((a, b) => a.key - b.key)];
   const items = rows.map((write) => itemOf(seen, write));
   const verdict = first && verdictOf(seen, writes, thing);

@@ -61,7 +61,11 @@ export const applicationParams = {
     title: 'Accepted writes',
     help: 'How the cache rejects a stale value from a slow reader or writer.',
     options: [
-      { value: 'always', title: 'everything', help: 'a late write can put a stale value back into the cache' },
+      {
+        value: 'always',
+        title: 'everything',
+        help: 'a late write can put a stale value back into the cache',
+      },
       {
         value: 'ifNewer',
         title: 'newer versions',

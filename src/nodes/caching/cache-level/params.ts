@@ -14,8 +14,16 @@ export const cacheLevelParams = {
     help: 'Which instance of the next level gets a request.',
     options: [
       { value: 'first', title: 'the first', help: 'one node gets all requests; the others are on standby' },
-      { value: 'inTurn', title: 'round robin', help: 'any instance can get any key, as behind a load balancer' },
-      { value: 'byKey', title: 'by key', help: 'sharded: each key has one instance, so no key is stored twice' },
+      {
+        value: 'inTurn',
+        title: 'round robin',
+        help: 'any instance can get any key, as behind a load balancer',
+      },
+      {
+        value: 'byKey',
+        title: 'by key',
+        help: 'sharded: each key has one instance, so no key is stored twice',
+      },
     ],
     default: 'first',
   }),
@@ -44,7 +52,11 @@ export const cacheLevelParams = {
     title: 'Inclusion policy',
     help: 'What this level receives when the next level has the key.',
     options: [
-      { value: 'copy', title: 'inclusive', help: 'this level gets a copy, and the next level keeps its entry' },
+      {
+        value: 'copy',
+        title: 'inclusive',
+        help: 'this level gets a copy, and the next level keeps its entry',
+      },
       {
         value: 'entry',
         title: 'exclusive',

@@ -127,11 +127,7 @@ function captionOf(seen: Cache, database?: SeenNode): Slots['caption'] {
     };
   const stress = slowWrites(seen, usersOf(seen)).length > 0 ? 'warns' : 'calm';
   return {
-    words: [
-      `${title}: a write waits until ${database.id} has it`,
-      `${title}: saves first, then acks`,
-      title,
-    ],
+    words: [`${title}: a write waits until ${database.id} has it`, `${title}: saves first, then acks`, title],
     stress,
   };
 }

@@ -4,8 +4,9 @@ import { onOff, real } from '../../../kernel/index';
 export const refreshParams = {
   graceMs: real({
     title: 'Grace period',
-    help: 'Stale-while-revalidate: how long an expired entry is still served while it is reloaded in the ' +
-'background. 0 switches this off.',
+    help:
+      'Stale-while-revalidate: how long an expired entry is still served while it is reloaded in the ' +
+      'background. 0 switches this off.',
     unit: 'ms',
     min: 0,
     max: 86_400_000,

@@ -26,7 +26,7 @@ export const invariant = defineRawInvariant<Memo>({
   title: 'Missing keys are remembered',
   explain:
     'When the database has said that a key does not exist, nobody queries it for that key again until the ' +
-'negative cache entry has expired.',
+    'negative cache entry has expired.',
   on: ['send', 'deliver'],
   init: () => ({ answers: 0, knownUntilUs: new Map<number, number>(), needless: 0, trail: createTrail() }),
   observe: (memo, { kind, subject, atUs }, world) => {

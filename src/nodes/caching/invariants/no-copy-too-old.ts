@@ -25,8 +25,7 @@ function longestTtlUs({ nodes }: SeenWorld): number {
 export const invariant = defineInvariant<Memo>({
   id: 'no-copy-too-old',
   title: 'No entry outlives its TTL',
-  explain:
-    'No cache serves a value that left the database longer ago than the longest TTL of all levels.',
+  explain: 'No cache serves a value that left the database longer ago than the longest TTL of all levels.',
   on: ['send'],
   init: () => ({ answers: 0, allowedUs: 0, trail: createTrail() }),
   observe: (memo, entry, world) => {

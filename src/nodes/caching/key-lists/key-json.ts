@@ -29,7 +29,9 @@ export function jsonForm(text: string): Form | string | null {
   // Books and NumPy print a list of numbers without commas.
   if (/^\s*\[[\d\s,;.…]+\]\s*$/.test(text)) return null;
   const read = readJson(text);
-  return read.ok ? formOfContent(read.value.value) : `it begins like JSON but is not valid JSON (${read.problem})`;
+  return read.ok
+    ? formOfContent(read.value.value)
+    : `it begins like JSON but is not valid JSON (${read.problem})`;
 }
 
 /** The first characters of JSON that can contain keys, or null. */

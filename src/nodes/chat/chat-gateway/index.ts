@@ -148,11 +148,7 @@ export const kind = defineNode({
     refused: counter('attempts', 'connection attempts that were rejected', 'less'),
     connections: gauge('clients', 'open connections', 'neither', 'memory'),
     loginsFailed: counter('logins', 'logins that failed', 'less'),
-    reportsFailed: counter(
-      'reports',
-      'presence reports that the users service did not acknowledge',
-      'less',
-    ),
+    reportsFailed: counter('reports', 'presence reports that the users service did not acknowledge', 'less'),
   },
   runMetrics: {
     rowsRead: counter('rows', 'rows read for successful logins', 'less'),

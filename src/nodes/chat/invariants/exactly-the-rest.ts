@@ -4,7 +4,8 @@ export const invariant = screenInvariant(
   {
     id: 'exactly-the-rest',
     title: 'No message is skipped',
-    explain: 'A device that reconnects gets exactly what it missed: it resumes with the sequence number after its last one.',
+    explain:
+      'A device that reconnects gets exactly what it missed: it resumes with the sequence number after its last one.',
   },
   ({ line: { number }, nth }, { timeline: { shown } }) => {
     const before = shown.filter((one) => one.nth < nth);

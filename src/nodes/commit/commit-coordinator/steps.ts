@@ -197,7 +197,8 @@ function consequence(turn: Reaction, me: string): string {
     const phase = one.terms.threePhase && sent === 'commit' ? 3 : 2;
     return sent ? `Phase ${phase}: ${me} tells ${told} to ${sent}.` : 'Nobody is left to notify.';
   }
-  if (sent) return `It tells ${told} to ${sent === 'preCommit' ? 'pre-commit' : sent} before this is on disk.`;
+  if (sent)
+    return `It tells ${told} to ${sent === 'preCommit' ? 'pre-commit' : sent} before this is on disk.`;
   if (effects.length > 0)
     return `It writes the ${mode === 'preCommitting' ? 'pre-commit' : 'abort'} to disk.`;
   return `It waits for ${linked(without(ctx, answered))}.`;

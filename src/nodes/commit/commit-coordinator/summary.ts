@@ -16,7 +16,11 @@ import type { CoordinatorContext, CoordinatorState } from './state';
 export const coordinatorMetrics = {
   begun: counter('transactions', 'transactions started'),
   committed: counter('transactions', 'transactions that all participants agreed to', 'more'),
-  aborted: counter('transactions', 'transactions that a participant voted against or did not vote on', 'less'),
+  aborted: counter(
+    'transactions',
+    'transactions that a participant voted against or did not vote on',
+    'less',
+  ),
   messages: counter('messages', 'messages sent for transactions', 'less'),
   forcedWrites: counter('writes', 'log records written with a forced write', 'less'),
   decisionMs: histogram('ms', 'time from the start of a transaction to its decision', 'less'),

@@ -77,8 +77,9 @@ export const participantParams = {
   }),
   cooperative: onOff({
     title: 'Ask other participants',
-    help: 'When in doubt, the participant also asks the other participants (cooperative termination). One that ' +
-'knows the decision, or has not voted, can resolve the doubt.',
+    help:
+      'When in doubt, the participant also asks the other participants (cooperative termination). One that ' +
+      'knows the decision, or has not voted, can resolve the doubt.',
     default: true,
   }),
   logsFirst: onOff({

@@ -106,8 +106,7 @@ export const sayAnswer: StepFormatter<Answer> = (answer, me) => {
   if (sent === 'commit' || sent === 'abort')
     return { says: `{${me}} knows how ${of} has ended, and tells ${to}: ${sent}.`, of };
   if (sent === 'no') return { says: `{${me}} has aborted ${of} already, so it votes no.`, of };
-  if (sent === 'done')
-    return { says: `{${me}} has ended ${of} already, and sends an ack to ${to}.`, of };
+  if (sent === 'done') return { says: `{${me}} has ended ${of} already, and sends an ack to ${to}.`, of };
   if (sent === 'ready') return { says: `{${me}} tells ${to} that it has pre-committed ${of}.`, of };
   const says = sent ? `tells ${to} that it does not know the decision on` : 'learns no decision on';
   return { says: `{${me}} ${says} ${of}.`, of, isMinor: true };
@@ -203,8 +202,7 @@ function decided({ ctx, part, input }: Reaction, me: string, decision: 'commit' 
   const trip = tripName(part.id);
   if (input.type === 'hears')
     return `${me} learns from {${namer(ctx)(input.from)}} that the decision on ${trip} is ${decision}.`;
-  const why =
-    decision === 'commit' ? 'has given the others time to pre-commit' : 'knows of no pre-commit';
+  const why = decision === 'commit' ? 'has given the others time to pre-commit' : 'knows of no pre-commit';
   return `${me} ${why}, and decides to ${decision} ${trip}.`;
 }
 

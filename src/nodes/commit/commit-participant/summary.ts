@@ -13,7 +13,11 @@ export const participantMetrics = {
   aborted: counter('transactions', 'transactions aborted at this participant', 'less'),
   refusals: counter('transactions', 'transactions that this participant voted against', 'less'),
   lockTimeouts: counter('requests', 'transactions and requests that timed out waiting for a lock', 'less'),
-  alone: counter('transactions', 'transactions this participant decided heuristically while in doubt', 'less'),
+  alone: counter(
+    'transactions',
+    'transactions this participant decided heuristically while in doubt',
+    'less',
+  ),
   messages: counter('messages', 'messages sent for transactions', 'less'),
   forcedWrites: counter('writes', 'log records written with a forced write', 'less'),
   lockMs: histogram('ms', 'time a transaction holds a lock', 'less'),

@@ -21,7 +21,7 @@ export const invariant = defineInvariant<Memo>({
   title: 'Atomicity',
   explain:
     'All or none: when one node has committed a transaction, no other node aborts it: neither a participant ' +
-'nor the coordinator, which responded to the client.',
+    'nor the coordinator, which responded to the client.',
   on: ['state'],
   init: () => ({
     seen: new Map<number, number>(),

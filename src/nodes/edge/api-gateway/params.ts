@@ -83,12 +83,7 @@ const limits = {
     help: 'Each IP address has a token bucket. It works without knowing the user.',
     default: false,
   }),
-  addressPerSec: rate(
-    'Rate per IP',
-    'Too low, it hits users who share an IP address.',
-    10,
-    'addressLimit',
-  ),
+  addressPerSec: rate('Rate per IP', 'Too low, it hits users who share an IP address.', 10, 'addressLimit'),
   userLimit: onOff({
     title: 'Per-user rate limit',
     help: 'Each user has a token bucket, from whichever address the requests come.',
@@ -115,7 +110,11 @@ const tokens = {
     options: [
       { value: 'none', title: 'none', help: 'requests need no token' },
       { value: 'asks', title: 'introspection', help: 'each request calls the auth service' },
-      { value: 'verifies', title: 'local validation', help: 'the gateway has the key, and learns of revocations late' },
+      {
+        value: 'verifies',
+        title: 'local validation',
+        help: 'the gateway has the key, and learns of revocations late',
+      },
     ],
     default: 'none',
     restarts: true,
@@ -181,7 +180,11 @@ const deciding = {
 const caching = { param: 'cache', is: [true] };
 
 const forwarding = {
-  timeoutMs: time('Upstream timeout', 'How long the gateway waits for one response. Then it returns 504.', 1000),
+  timeoutMs: time(
+    'Upstream timeout',
+    'How long the gateway waits for one response. Then it returns 504.',
+    1000,
+  ),
   cache: onOff({
     title: 'Cache',
     help: 'Identical reads are coalesced into one call, and share its cached response.',

@@ -73,7 +73,10 @@ export const kind = defineNode({
   expects: { received: { authorise: 'permission' } },
   onMessage: failEverything,
   actions: {
-    raiseRisk: riskAction(true, 'An alert says that her account may be compromised. All her requests are denied.'),
+    raiseRisk: riskAction(
+      true,
+      'An alert says that her account may be compromised. All her requests are denied.',
+    ),
     lowerRisk: riskAction(false, 'The alert is resolved.'),
   },
   summary,

@@ -219,7 +219,11 @@ export const kind = defineNode({
     whileGone: withoutBus,
     impact: [
       { metric: 'lost', one: 'event was lost', many: 'events were lost', stays: true },
-      { metric: 'waiting', one: 'event is queued for a subscriber', many: 'events are queued for subscribers' },
+      {
+        metric: 'waiting',
+        one: 'event is queued for a subscriber',
+        many: 'events are queued for subscribers',
+      },
     ],
   },
   unaffectedBy: { skew: 'uses positions, not time', slow: 'does no processing of its own' },

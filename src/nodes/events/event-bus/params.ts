@@ -21,7 +21,11 @@ export const eventBusParams = {
     title: 'Delivery',
     help: 'What happens to events that were not acknowledged in time.',
     options: [
-      { value: 'atLeastOnce', title: 'at least once', help: 'events are redelivered until acknowledged: none is lost, but some arrive twice' },
+      {
+        value: 'atLeastOnce',
+        title: 'at least once',
+        help: 'events are redelivered until acknowledged: none is lost, but some arrive twice',
+      },
       { value: 'atMostOnce', title: 'at most once', help: 'the bus sends no event twice, but some are lost' },
     ],
     default: 'atLeastOnce',

@@ -63,8 +63,9 @@ export const memberParams = {
   }),
   newsMs: real({
     title: 'Gossip interval',
-    help: 'How often a member sends its updates to three others, without a probe. With 0, updates are only ' +
-'piggybacked on probes.',
+    help:
+      'How often a member sends its updates to three others, without a probe. With 0, updates are only ' +
+      'piggybacked on probes.',
     unit: 'ms',
     min: 0,
     max: 60_000,
@@ -73,14 +74,16 @@ export const memberParams = {
   }),
   stretches: onOff({
     title: 'Adaptive timeouts',
-    help: 'Local health awareness: a member whose probes fail assumes that it is slow itself. Its probe interval ' +
-'and timeout grow, up to eight times.',
+    help:
+      'Local health awareness: a member whose probes fail assumes that it is slow itself. Its probe interval ' +
+      'and timeout grow, up to eight times.',
     default: false,
   }),
   nacks: onOff({
     title: 'Nacks for indirect probes',
-    help: 'A member whose indirect probe times out reports that with a nack. The prober then assumes that it is ' +
-'slow only when nacks are missing, and lengthens only its probe interval.',
+    help:
+      'A member whose indirect probe times out reports that with a nack. The prober then assumes that it is ' +
+      'slow only when nacks are missing, and lengthens only its probe interval.',
     default: false,
     when: { param: 'stretches', is: [true] },
   }),
@@ -118,7 +121,11 @@ export const memberParams = {
     default: 'push',
     options: [
       { value: 'push', title: 'Push', help: 'Members that know it send it. Fast at first, slow at the end.' },
-      { value: 'pull', title: 'Pull', help: 'Members that do not know it ask for it. Slow at first, fast at the end.' },
+      {
+        value: 'pull',
+        title: 'Pull',
+        help: 'Members that do not know it ask for it. Slow at first, fast at the end.',
+      },
       { value: 'both', title: 'Push and pull', help: 'Both at once.' },
     ],
   }),

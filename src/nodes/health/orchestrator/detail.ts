@@ -44,10 +44,9 @@ function probes(seen: Orchestrator): Lanes {
     );
     return { name: id, signs, note: noteOf(seen, id, mode, isKept), action };
   });
-  const actions = [
-    ...(params.keepsUnready ? [] : ['remove']),
-    ...(params.restarts ? ['restart'] : []),
-  ].join(' or ');
+  const actions = [...(params.keepsUnready ? [] : ['remove']), ...(params.restarts ? ['restart'] : [])].join(
+    ' or ',
+  );
   const says = actions
     ? [`health checks: ${actions} a server that fails`, `${actions} on failure`]
     : ['failed probes are ignored', 'no action'];

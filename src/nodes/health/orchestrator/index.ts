@@ -224,10 +224,12 @@ export const kind = defineNode({
     ),
   narration: {
     explains: ({ me, it, count }) =>
-      it === me && count('restarts') > 0
-        ? 'its probes time out, so {me} restarts healthy servers'
-        : null,
-    answers: { unready: '{me} marked {it} not ready', doomed: '{me} restarted {it}', ready: '{me} lets {it} serve' },
+      it === me && count('restarts') > 0 ? 'its probes time out, so {me} restarts healthy servers' : null,
+    answers: {
+      unready: '{me} marked {it} not ready',
+      doomed: '{me} restarted {it}',
+      ready: '{me} lets {it} serve',
+    },
     until: { mode: 'ready', says: '{me} does not count {it} as ready yet' },
     neededOnly: 'when a server fails',
   },

@@ -136,7 +136,11 @@ export const kind = defineNode({
       return count('listedTwice') > 0 ? 'each change of the list shifts the pages behind it' : null;
     },
     impact: [
-      { metric: 'hiddenFailures', one: 'failure counted as a success', many: 'failures counted as successes' },
+      {
+        metric: 'hiddenFailures',
+        one: 'failure counted as a success',
+        many: 'failures counted as successes',
+      },
       {
         metric: 'overwrites',
         one: 'update overwrote another',

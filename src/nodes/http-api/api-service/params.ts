@@ -32,7 +32,11 @@ export const apiParams = {
     options: [
       { value: 'problem', title: 'problem details', help: 'an error status, and a body as in RFC 9457' },
       { value: 'envelope', title: 'envelope', help: 'an error status, and success: false in the body' },
-      { value: 'always200', title: '200 for failures', help: 'anti-pattern: only the body says success: false' },
+      {
+        value: 'always200',
+        title: '200 for failures',
+        help: 'anti-pattern: only the body says success: false',
+      },
     ],
     default: 'problem',
   }),

@@ -25,7 +25,7 @@ export function summary({ leasing, phase, read, done, note }: LockClientState): 
     chip: CHIPS[phase],
     leads: at > 0,
     meters: [
-      { label: 'token', text: phase === 'idle' || token === null ? '–' : String(token) },
+      { label: 'token', text: phase === 'resting' || token === null ? '–' : String(token) },
       { label: 'rejected', text: { metric: 'tooLate', stat: 'rate' }, unit: '/s' },
     ],
     slots: {

@@ -268,7 +268,9 @@ export const kind = defineNode({
         return params.storeDown === 'open'
           ? 'the gateways fail open: they allow every request, without a limit'
           : 'the gateways fail closed: they reject every request';
-      return !isGone && count('refused') > 0 ? 'gateways reject only clients that are over their limit' : null;
+      return !isGone && count('refused') > 0
+        ? 'gateways reject only clients that are over their limit'
+        : null;
     },
     impact: [
       {

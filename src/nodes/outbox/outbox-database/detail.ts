@@ -168,8 +168,7 @@ function arrows(seen: Watched): Arrow[] {
     all.push({ ...again, text: `publish ${key}, ${publishedUs.length}×|${publishedUs.length}×` });
   else if (publishedUs.length > 0)
     all.push(metDown ? { ...again, text: `${key} again|again` } : { ...publish, from: relay });
-  if (isUnconfirmed && waits)
-    all.push({ ...back, text: 'ack lost|lost', look: 'answers', fate: 'lost' });
+  if (isUnconfirmed && waits) all.push({ ...back, text: 'ack lost|lost', look: 'answers', fate: 'lost' });
   return all;
 }
 

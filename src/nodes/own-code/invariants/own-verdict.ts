@@ -70,7 +70,8 @@ const picture: Picture<CodeVerdict, Memo> = {
 export const invariant = defineRawInvariant<Memo>({
   id: 'own-verdict',
   title: 'Your code is correct',
-  explain: 'No node stops on an error, no two claims conflict, and the responses satisfy the invariant of the exercise.',
+  explain:
+    'No node stops on an error, no two claims conflict, and the responses satisfy the invariant of the exercise.',
   on: ['state', 'input', 'node', 'mode', 'send', 'deliver', 'drop', 'timer'],
   init: () => ({
     found: null,

@@ -44,7 +44,10 @@ function refusalFor(excess: number, adds: readonly Op[]): Pick<Finding, 'earlier
   const op = refused.find((one) => deltaOf(one) === excess) ?? refused[0];
   const all = refused.length > 1 ? ` The rejected adds come to ${sumOf(refused)}.` : '';
   return {
-    earlier: causeAt(op, `${op.node} rejected “add ${deltaOf(op)}” with error ${op.code}, ${NOT_DONE}.${all}`),
+    earlier: causeAt(
+      op,
+      `${op.node} rejected “add ${deltaOf(op)}” with error ${op.code}, ${NOT_DONE}.${all}`,
+    ),
   };
 }
 

@@ -20,7 +20,8 @@ export const echo: Workload = {
   judge: (op) => {
     const [sent, got] = [textOf(op.ask.echo), op.got[0]];
     if (!isOk(op) || got === sent) return null;
-    const help = got === '' ? ' The response needs a field called echo, as in return { echo: body.echo }.' : '';
+    const help =
+      got === '' ? ' The response needs a field called echo, as in return { echo: body.echo }.' : '';
     return {
       says: `A client sent ${shown(sent, got)} to ${op.node} and got back ${shown(got, sent)}.${help}`,
       nodes: [op.node],

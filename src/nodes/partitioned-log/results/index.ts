@@ -179,7 +179,11 @@ export const kind = defineNode({
     effects: counter('records', 'records that were processed for the first time', 'more'),
     repeats: counter('records', 'records that were processed again', 'less'),
     skipped: counter('offsets', 'offsets that were still unprocessed when a later one was processed', 'less'),
-    outOfOrder: counter('records', 'records that were processed after a newer record with the same key', 'less'),
+    outOfOrder: counter(
+      'records',
+      'records that were processed after a newer record with the same key',
+      'less',
+    ),
     overtaken: counter('records', 'records that were processed after a newer record, with any key'),
     ageMs: histogram('ms', 'end-to-end latency from producing a record to processing it', 'less'),
   },

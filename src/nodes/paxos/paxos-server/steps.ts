@@ -135,7 +135,10 @@ function aside(happened: Happened, me: string): ProtocolStep | null {
     return { says: `${me} learns from {${event.from}} ${what}.${wishWords(happened)}`, isMinor: !isNews };
   }
   if (heard)
-    return { says: `${me} hears that {${heard.ballot.by}} is leader, and resets its timeout.`, isMinor: true };
+    return {
+      says: `${me} hears that {${heard.ballot.by}} is leader, and resets its timeout.`,
+      isMinor: true,
+    };
   return needless && event.type === 'message'
     ? { says: `${me} no longer needs this response from {${needless.from}}.`, isMinor: true }
     : null;

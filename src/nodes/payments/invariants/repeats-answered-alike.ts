@@ -37,6 +37,5 @@ export const invariant = defineInvariant<Memo>({
     blame(memo.trail, world, key);
   },
   blames,
-  holds: ({ repeats }) =>
-    `${counted(repeats, 'retry', 'retries')} served, each with the original response.`,
+  holds: ({ repeats }) => `${counted(repeats, 'retry', 'retries')} served, each with the original response.`,
 });

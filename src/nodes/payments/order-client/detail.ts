@@ -67,11 +67,7 @@ function arrows(seen: Clients): Arrow[] {
       ? `${pay}, key ${shortKey(key)}|key ${shortKey(key)}|pay`
       : `${pay}|pay`;
     const note =
-      fate === 'lost'
-        ? 'request lost|lost'
-        : isAgain
-          ? 'timed out, so it retries|retries'
-          : undefined;
+      fate === 'lost' ? 'request lost|lost' : isAgain ? 'timed out, so it retries|retries' : undefined;
     return { from: client, to: service, text, look: isAgain ? 'repeat' : 'asks', fate, note, order: attempt };
   });
   const shown = all.length > ROWS.length ? [...all.slice(0, 2), ...all.slice(-2)] : all;

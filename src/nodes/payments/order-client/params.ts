@@ -36,9 +36,7 @@ export const orderClientParams = {
     max: 60_000,
     default: 600,
     logScale: true,
-    advice: [
-      { below: 200, says: 'The client retries while the service still works on the first attempt.' },
-    ],
+    advice: [{ below: 200, says: 'The client retries while the service still works on the first attempt.' }],
   }),
   attempts: int({
     title: 'Attempts',

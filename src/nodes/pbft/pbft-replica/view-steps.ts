@@ -6,7 +6,8 @@ import { andSends, factsOf, hasNews, type Happened, type Of } from './happened';
 
 export const sayAboutView: StepFormatter<Happened> = (happened, id) => {
   const me = `{${id}}`;
-  if (happened.event.type === 'lie') return { says: `${me} will give its next sequence number to two requests.` };
+  if (happened.event.type === 'lie')
+    return { says: `${me} will give its next sequence number to two requests.` };
   const [entered, left] = [factsOf(happened, 'entered').at(-1), factsOf(happened, 'left').at(-1)];
   if (entered) return { says: enters(happened, entered, me) };
   if (left) return { says: leaves(happened, left, me), notices: true };

@@ -42,7 +42,12 @@ export const kind = defineNode({
     keysMoved: counter('keys', 'keys that changed their owner', 'less'),
     keysMovedNeedlessly: counter('keys', 'keys that moved between two nodes that both stayed', 'less'),
     movedRatio: gauge('', 'fraction of keys that the last change moved', 'less', 'knowledge'),
-    neededRatio: gauge('', 'fraction of keys that the last change of nodes had to move', 'neither', 'knowledge'),
+    neededRatio: gauge(
+      '',
+      'fraction of keys that the last change of nodes had to move',
+      'neither',
+      'knowledge',
+    ),
     spread: gauge('', 'standard deviation of the keys per node, divided by the mean', 'less', 'knowledge'),
     expectedSpread: gauge('', 'spread to expect from random placement', 'neither', 'knowledge'),
     mostKeys: gauge('keys', 'keys of the node with the most keys', 'less', 'knowledge'),

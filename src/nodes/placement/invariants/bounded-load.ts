@@ -30,5 +30,7 @@ export const invariant = defineInvariant<Memo>({
     }
   },
   holds: ({ sent }) =>
-    sent === 0 ? 'Loads are not bounded.' : `${counted(sent, 'request')} went to nodes that had spare capacity.`,
+    sent === 0
+      ? 'Loads are not bounded.'
+      : `${counted(sent, 'request')} went to nodes that had spare capacity.`,
 });

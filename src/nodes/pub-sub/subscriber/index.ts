@@ -171,7 +171,11 @@ export const kind = defineNode({
   metrics: {
     ...stationMetrics,
     got: counter('messages', 'messages processed for the first time', 'more'),
-    missed: counter('messages', 'messages that never arrived, found by gaps in their sequence numbers', 'less'),
+    missed: counter(
+      'messages',
+      'messages that never arrived, found by gaps in their sequence numbers',
+      'less',
+    ),
     repeated: counter('messages', 'messages that arrived twice or out of order', 'less'),
     unwanted: counter('messages', 'messages with subjects that the subscriber did not ask for', 'less'),
     ageMs: histogram('ms', 'time from publishing a message to processing it', 'less'),

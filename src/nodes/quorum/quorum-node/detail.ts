@@ -47,11 +47,7 @@ function noteOf({ node, params, world }: Node, { read, write, isStale }: SeenRea
   const note = (stress: Stress, ...words: string[]): LogRow['note'] => ({ from: 1, to: 1, words, stress });
   if (read.hasFailed) {
     if (read.server === node.id)
-      return note(
-        'warns',
-        `a read needs ${needsOf(params)[0]} replicas; it reaches too few`,
-        'no quorum',
-      );
+      return note('warns', `a read needs ${needsOf(params)[0]} replicas; it reaches too few`, 'no quorum');
     const server = world.nodes.find(({ id }) => id === read.server);
     const isSilent = server && stateOf(server, QUORUM_NODE)?.silent.has(node.id);
     return isSilent ? note('calm', `${read.server} cannot reach this replica`) : undefined;

@@ -165,11 +165,7 @@ export const kind = defineNode({
     digestsSent: counter('digests', 'Merkle tree digests sent', 'less'),
     keysExchanged: counter('keys', 'keys received because Merkle trees differed'),
     refusedSplit: counter('requests', 'requests rejected because of a network partition', 'less'),
-    markedReads: counter(
-      'reads',
-      'reads served by this node alone and marked as possibly stale',
-      'less',
-    ),
+    markedReads: counter('reads', 'reads served by this node alone and marked as possibly stale', 'less'),
     conflicts: counter('conflicts', 'keys with conflicting versions', 'less'),
     conflictsSettled: counter('conflicts', 'conflicts resolved', 'more'),
     conflictsWaiting: gauge('conflicts', 'conflicts that wait to be resolved', 'less', 'memory'),

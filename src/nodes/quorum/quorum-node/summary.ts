@@ -17,8 +17,7 @@ export function summary(state: QuorumNodeState, params: QuorumParams): NodeSumma
       help: 'reads and writes coordinated per second',
     },
     chip: splitChip(state, params) ?? {
-      text:
-        read === write ? `R = W = ${read}` : `R = ${read}, W = ${write}`,
+      text: read === write ? `R = W = ${read}` : `R = ${read}, W = ${write}`,
       tone: read + write > n || split !== null ? 'muted' : 'warn',
     },
     meters: [
@@ -56,7 +55,8 @@ function lastMeter(
     const waiting = conflicts.length;
     return { label: 'conflicts', text: String(waiting), tone: waiting > 0 ? 'warn' : 'calm' };
   }
-  if (split !== null) return { label: 'rejected', text: { metric: 'refusedSplit', stat: 'rate' }, unit: '/s' };
+  if (split !== null)
+    return { label: 'rejected', text: { metric: 'refusedSplit', stat: 'rate' }, unit: '/s' };
   return { label: 'disk queue', text: String(disk.queue.length) };
 }
 

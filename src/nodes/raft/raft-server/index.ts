@@ -129,7 +129,10 @@ export const kind = defineNode({
   dial,
   pictures: [log, member, election, clash],
   steps,
-  narration: { spare: 'a majority of the servers is enough', leads: { mode: 'leader', says: 'is the leader' } },
+  narration: {
+    spare: 'a majority of the servers is enough',
+    leads: { mode: 'leader', says: 'is the leader' },
+  },
   unaffectedBy: ({ preVote, checkQuorum, reads, diskMs }) => {
     const faults: Record<string, string> = {};
     if (!preVote && !checkQuorum && reads !== 'lease')

@@ -305,8 +305,9 @@ export const kind = defineNode({
   actions: {
     failOver: {
       title: 'Fail over',
-      help: 'Promotes another replica (a planned switchover). The old primary first sends all missing writes, if ' +
-'it can, so that no write is lost.',
+      help:
+        'Promotes another replica (a planned switchover). The old primary first sends all missing writes, if ' +
+        'it can, so that no write is lost.',
       refuse: refuseWhileChoosing,
       run: (ctx, state) => failOver(ctx, state, 'handOver'),
     },

@@ -24,7 +24,11 @@ import type { RegionUsersState } from './state';
 const USERS = { unit: 'users', max: 200, restarts: true } as const;
 
 const params = {
-  names: ref({ title: 'Name service', help: 'The node that resolves the service’s name to a region (DNS).', restarts: true }),
+  names: ref({
+    title: 'Name service',
+    help: 'The node that resolves the service’s name to a region (DNS).',
+    restarts: true,
+  }),
   regions: ref({ title: 'Regions', help: 'The group of regions that users can reach.', restarts: true }),
   near: ref({ title: 'Nearest region', help: 'The region with the lowest latency.', talks: false }),
   users: int({

@@ -26,7 +26,11 @@ export const regionParams = {
     help: 'Which region accepts a write. Without a primary, both regions are active and the witness is not used.',
     options: [
       { value: 'primary', title: 'the primary', help: 'one region accepts all writes' },
-      { value: 'nearest', title: 'any region', help: 'last write wins: of two writes of a key, the later timestamp wins' },
+      {
+        value: 'nearest',
+        title: 'any region',
+        help: 'last write wins: of two writes of a key, the later timestamp wins',
+      },
       { value: 'home', title: 'the key’s home', help: 'each key has one region that accepts its writes' },
     ],
     default: 'primary',

@@ -117,7 +117,9 @@ export const narration: KindNarration<RegionState, RegionContext['params']> = {
   explains: ({ state, count }) => {
     if (state?.role === 'fenced') return '{me} rejects writes: it has no lease from the witness';
     const refused = count('overloaded');
-    return refused > 0 ? `{me} rejected ${counted(refused, 'request')} while all its servers were busy` : null;
+    return refused > 0
+      ? `{me} rejected ${counted(refused, 'request')} while all its servers were busy`
+      : null;
   },
   whileGone,
 };

@@ -45,8 +45,7 @@ function captionOf({ node, nowUs }: Replica, own: Copy, { primary, fork: old }: 
   if (own === primary && tailOf(old) > 0) return { words: [`${lacks} of ${old.id}`, lacks], stress: 'hurts' };
   if (own === primary)
     return { words: setAside ? ['rebuilt first, and now primary again', 'rebuilt'] : ['accepts writes'] };
-  if (state?.divergedIn)
-    return { words: ['cannot replicate: logs diverged', 'diverged'], stress: 'hurts' };
+  if (state?.divergedIn) return { words: ['cannot replicate: logs diverged', 'diverged'], stress: 'hurts' };
   if (tailOf(own) > 0)
     return { words: [`${primary.id} took over without some writes`, 'was replaced'], stress: 'hurts' };
   const isBehind = (entryAt(primary.disk.store, store.applied + 1)?.version ?? nowUs) < nowUs - TRAVEL_US;

@@ -48,7 +48,11 @@ export const replicaRunMetrics = {
     'less',
   ),
   detectionMs: histogram('ms', 'first part of the outage: until the old primary is considered down', 'less'),
-  promotionMs: histogram('ms', 'second part of the outage: until a new primary is chosen and promoted', 'less'),
+  promotionMs: histogram(
+    'ms',
+    'second part of the outage: until a new primary is chosen and promoted',
+    'less',
+  ),
   warmUpMs: histogram('ms', 'last part of the outage: until the new primary acknowledges a write', 'less'),
 };
 

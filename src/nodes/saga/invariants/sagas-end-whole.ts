@@ -45,7 +45,7 @@ export const invariant = defineInvariant<Memo>({
   title: 'All or nothing, or escalated',
   explain:
     'A completed saga has all its effects, and a compensated saga has none; neither changes later. A saga ' +
-'that needs manual intervention is escalated, with a list of everything that remains.',
+    'that needs manual intervention is escalated, with a list of everything that remains.',
   on: ['work', 'deliver', 'call'],
   init: () => ({
     touched: new Set<number>(),

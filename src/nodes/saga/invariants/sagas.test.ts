@@ -78,7 +78,9 @@ describe('a world that was tampered with', () => {
     const world = worldAfter(5);
     const [{ id }] = orchestratorOf(world).ended.items;
     partOf(world, 'shipping').durable.books.holdings.delete(id);
-    expect(verdict(sagasEndWhole, world).says).toBe(`Order ${id} counts as done, but is not done at shipping.`);
+    expect(verdict(sagasEndWhole, world).says).toBe(
+      `Order ${id} counts as done, but is not done at shipping.`,
+    );
   });
 
   it('has a list that does not name what is left', () => {
@@ -159,7 +161,9 @@ describe('sagas that need a person', { timeout: 60_000 }, () => {
     } as const;
     perform(books, { idempotent: false, remembersUndo: true }, command, false, world.nowUs);
     expect([check(inventory), check(orchestrator)]).toEqual([true, false]);
-    expect(sagasEndWhole.says(memo)).toMatch(/needs manual intervention, and the list does not name reserve\.$/);
+    expect(sagasEndWhole.says(memo)).toMatch(
+      /needs manual intervention, and the list does not name reserve\.$/,
+    );
   });
 
   it('are judged when they have changed, with the same verdict as at every event', () => {

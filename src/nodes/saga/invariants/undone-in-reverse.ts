@@ -41,7 +41,8 @@ export const invariant = defineInvariant<Memo>({
     }
   },
   blames,
-  holds: ({ undone }) => `${counted(undone, 'step was', 'steps were')} compensated, each as the last of its saga.`,
+  holds: ({ undone }) =>
+    `${counted(undone, 'step was', 'steps were')} compensated, each as the last of its saga.`,
 });
 
 function push({ stacks }: Memo, saga: number, step: number): void {

@@ -303,7 +303,12 @@ export const kind = defineNode({
         many: 'orders were left incomplete',
         stays: true,
       },
-      { metric: 'needPerson', one: 'order needs manual intervention', many: 'orders need manual intervention', stays: true },
+      {
+        metric: 'needPerson',
+        one: 'order needs manual intervention',
+        many: 'orders need manual intervention',
+        stays: true,
+      },
       { metric: 'underway', one: 'order is open', many: 'orders are open' },
     ],
   },

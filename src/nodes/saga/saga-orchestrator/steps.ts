@@ -123,7 +123,11 @@ function entered(turn: Entered, me: string, isAssumed: boolean): ProtocolStep {
     return { says: `${me} abandons ${order}, and compensates none of its steps.`, ends: true };
   if (hasEnded(saga)) return { says: ending(turn, me, isAssumed), ends: true };
   if (saga.mode === from) {
-    const did = isAssumed ? 'compensated without an acknowledgement' : entry.event === 'undone' ? 'compensated' : 'completed';
+    const did = isAssumed
+      ? 'compensated without an acknowledgement'
+      : entry.event === 'undone'
+        ? 'compensated'
+        : 'completed';
     return {
       says: `${me} marks ${stepName(entry.step)} for ${order} as ${did}. ${asking(turn)}`,
       isMinor: !params.memoryOnly && !isAssumed,

@@ -216,7 +216,12 @@ export const kind = defineNode({
         many: 'orders were left incomplete',
         stays: true,
       },
-      { metric: 'needPerson', one: 'order needs manual intervention', many: 'orders need manual intervention', stays: true },
+      {
+        metric: 'needPerson',
+        one: 'order needs manual intervention',
+        many: 'orders need manual intervention',
+        stays: true,
+      },
     ],
   },
   unaffectedBy: { skew: 'compares no clocks' },

@@ -67,7 +67,7 @@ export const participantParams = {
   stuckRatio: share(
     'Compensation failure rate',
     'Fraction of orders whose step can never be compensated, for example because an account was closed. Each ' +
-'of them needs manual intervention.',
+      'of them needs manual intervention.',
   ),
   compensates,
   idempotent: onOff({

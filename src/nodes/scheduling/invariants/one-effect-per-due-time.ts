@@ -16,7 +16,7 @@ export const invariant = defineInvariant<Memo>({
   title: 'No run is committed twice',
   explain:
     'A job’s result is committed at most once for each due time, although the job may start twice. A daily ' +
-'job has one due time in a calendar day.',
+    'job has one due time in a calendar day.',
   on: ['state'],
   init: () => ({ seen: new Map<number, number>(), effects: 0, trail: createTrail() }),
   check: (memo, world, only) => {

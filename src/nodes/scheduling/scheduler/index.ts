@@ -121,7 +121,11 @@ export const kind = defineNode({
   metrics: {
     launches: counter('launches', 'launches that the queue acknowledged'),
     launchesFailed: counter('launches', 'launches that the queue did not acknowledge', 'less'),
-    halfLaunched: counter('runs', 'runs that a new leader found recorded as about to launch, but not as launched', 'less'),
+    halfLaunched: counter(
+      'runs',
+      'runs that a new leader found recorded as about to launch, but not as launched',
+      'less',
+    ),
   },
   expects: { answers: { jobs: 'notes', findRun: 'tookEffect', lastRun: 'isGoing' } },
   traits: [leaseHolder, timeout(CALLS, 'lockTimeoutMs')],

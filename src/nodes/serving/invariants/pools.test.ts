@@ -91,9 +91,7 @@ describe('what is taken comes back', () => {
   ])('holds whatever defends the pools: %j', (params) => {
     const { brokenAtUs, says } = run('pools-conserved', params);
     expect(brokenAtUs).toBe(-1);
-    expect(
-      Number(/^Checked the pools (\d+) times: nothing leaked\.$/.exec(says)?.[1]),
-    ).toBeGreaterThan(500);
+    expect(Number(/^Checked the pools (\d+) times: nothing leaked\.$/.exec(says)?.[1])).toBeGreaterThan(500);
   });
 
   it('breaks with the first connection that leaks', () => {
@@ -111,9 +109,7 @@ describe('the least important go first', () => {
     const { brokenAtUs, says } = run('least-important-first', { sheds: true });
     expect(brokenAtUs).toBe(-1);
     expect(Number(/^(\d+) were shed/.exec(says)?.[1])).toBeGreaterThan(50);
-    expect(run('least-important-first').says).toBe(
-      '0 were shed, none before a request of lower priority.',
-    );
+    expect(run('least-important-first').says).toBe('0 were shed, none before a request of lower priority.');
   });
 
   it('breaks with the first who is refused while a lesser one waits', () => {

@@ -11,8 +11,9 @@ export const dependencyParams = {
   downstream: ref({
     title: 'Calls',
     port: { type: 'requests' },
-    help: 'The node that the service calls before it responds. In a group, the route of the request picks the ' +
-'instance, or else a random one is used. Empty means none.',
+    help:
+      'The node that the service calls before it responds. In a group, the route of the request picks the ' +
+      'instance, or else a random one is used. Empty means none.',
   }),
   calls: ref({
     title: 'Also calls',

@@ -5,11 +5,7 @@ export const serviceMetrics = {
   downstreamTimeMs: histogram('ms', 'latency of calls to dependencies, successful or failed', 'less'),
   servedLate: counter('requests', 'wasted work: requests processed after their caller had timed out', 'less'),
   droppedLate: counter('requests', 'requests dropped because they had expired'),
-  retries: counter(
-    'attempts',
-    'retries of calls to dependencies, counted when the call ends',
-    'less',
-  ),
+  retries: counter('attempts', 'retries of calls to dependencies, counted when the call ends', 'less'),
   refusedByBreaker: counter('calls', 'calls rejected by the circuit breaker'),
   refusedTimeMs: histogram(
     'ms',

@@ -188,7 +188,9 @@ export function lookupChip(lookup: Lookup | null, nodes: readonly SeenNode[]): N
   if (!instances?.length) return { text: instances ? 'empty list' : 'no list', tone: 'bad' };
   const dead = nodes.find(({ id, up }) => !up && instances.includes(id));
   if (dead) return { text: `still lists ${dead.id}`, tone: 'bad' };
-  return lastFetch === 'taken' ? { text: 'has the list', tone: 'muted' } : { text: 'stale list', tone: 'warn' };
+  return lastFetch === 'taken'
+    ? { text: 'has the list', tone: 'muted' }
+    : { text: 'stale list', tone: 'warn' };
 }
 
 export function inspectLookup(lookup: Lookup | null): {

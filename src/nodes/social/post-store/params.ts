@@ -14,8 +14,16 @@ export const postStoreParams = {
     title: 'Fan-out strategy',
     help: 'How a post reaches the followers of its author.',
     options: [
-      { value: 'push', title: 'push', help: 'fan-out on write: each post is written into the feed of each follower' },
-      { value: 'pull', title: 'pull', help: 'fan-out on read: each read queries all authors that the reader follows' },
+      {
+        value: 'push',
+        title: 'push',
+        help: 'fan-out on write: each post is written into the feed of each follower',
+      },
+      {
+        value: 'pull',
+        title: 'pull',
+        help: 'fan-out on read: each read queries all authors that the reader follows',
+      },
       { value: 'hybrid', title: 'hybrid', help: 'push, but authors with many followers are pulled' },
       {
         value: 'follow',

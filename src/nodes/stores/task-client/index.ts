@@ -181,7 +181,12 @@ export const kind = defineNode({
   metrics: {
     inFlight: gauge('tasks', 'tasks in flight', 'less', 'memory'),
     halfTransfers: counter('transfers', 'transfers abandoned between their two writes', 'less'),
-    halfDone: gauge('transfers', 'all transfers that were abandoned between their two writes', 'less', 'disk'),
+    halfDone: gauge(
+      'transfers',
+      'all transfers that were abandoned between their two writes',
+      'less',
+      'disk',
+    ),
     ...times,
   },
   traits: [timeout(QUERY), users(ask)],

@@ -152,7 +152,11 @@ export const kind = defineNode({
   glyph: 'server',
   params: leafParams,
   metrics: {
-    responseTimeMs: histogram('ms', 'server latency: time that a processed request spent in this node', 'less'),
+    responseTimeMs: histogram(
+      'ms',
+      'server latency: time that a processed request spent in this node',
+      'less',
+    ),
     spared: counter('requests', 'requests dropped because the leaf with the tied request had started'),
   },
   traits: [ownPool],

@@ -13,8 +13,9 @@ const params = {
   to: ref({ title: 'Forwards to', help: 'The node that gets the requests.' }),
   filters: onOff({
     title: 'WAF',
-    help: 'A web application firewall (WAF): rejects requests that match the signature of a known attack. It ' +
-'misses variants.',
+    help:
+      'A web application firewall (WAF): rejects requests that match the signature of a known attack. It ' +
+      'misses variants.',
     default: true,
   }),
   timeoutMs: timeoutParam(800),

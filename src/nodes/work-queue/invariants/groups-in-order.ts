@@ -19,7 +19,7 @@ export const invariant = defineInvariant<Memo>({
   title: 'Order within a group',
   explain:
     'In a queue with ordered groups, a message is applied only when all earlier messages of its group are ' +
-'processed or dead-lettered. A duplicate of an earlier effect does not count.',
+    'processed or dead-lettered. A duplicate of an earlier effect does not count.',
   on: ['work'],
   init: () => ({ seen: new Map<number, Booking>(), judged: 0, effective: new Set<number>() }),
   check: (memo, world, only) => {

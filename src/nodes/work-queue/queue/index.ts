@@ -309,7 +309,8 @@ export const kind = defineNode({
     redrive: {
       title: 'Redrive',
       help: 'Puts all messages of the dead-letter queue back at the end of the queue, like new messages.',
-      refuse: (state: QueueState) => (booksOf(state).dead.length > 0 ? null : 'The dead-letter queue is empty.'),
+      refuse: (state: QueueState) =>
+        booksOf(state).dead.length > 0 ? null : 'The dead-letter queue is empty.',
       run: (ctx, state) => {
         const redriven = redrive(booksOf(state));
         replicate(ctx, state);
@@ -364,6 +365,9 @@ export const kind = defineNode({
   unaffectedBy: ({ memoryOnly }): Unaffected => (memoryOnly ? { slow: 'does no processing of its own' } : {}),
   steps: {
     messages: STANDBY_MESSAGES,
-    events: { storing: '{me} has stored a message', due: '{me} checks for expired visibility timeouts and backoffs' },
+    events: {
+      storing: '{me} has stored a message',
+      due: '{me} checks for expired visibility timeouts and backoffs',
+    },
   },
 });

@@ -66,7 +66,11 @@ export const kind = defineNode({
     snapshotsSent: counter('snapshots', 'followers that were sent a snapshot', 'less'),
     truncated: counter('changes', 'transactions dropped because a new leader did not have them', 'less'),
     gaps: counter('connections', 'connections closed because a message was missing', 'less'),
-    clientsAhead: counter('requests', 'requests rejected because their client had seen newer transactions', 'less'),
+    clientsAhead: counter(
+      'requests',
+      'requests rejected because their client had seen newer transactions',
+      'less',
+    ),
     epoch: gauge('', 'current epoch of this server', 'neither', 'disk'),
     delivered: gauge('changes', 'committed transactions that this server has applied', 'more', 'knowledge'),
     writeMs: histogram('ms', 'time from the arrival of a write to its response', 'less'),

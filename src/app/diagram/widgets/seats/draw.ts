@@ -153,7 +153,7 @@ export const drawer: WidgetRenderer<Seats> = {
   draw,
   describe: (data, nowUs) => [
     `${formatNumber(data.taken)} of ${formatNumber(data.count)} ${data.word}s are busy. In the queue: ` +
-`${formatNumber(data.queue.length)}, of which ${formatNumber(data.queue.gone)} have already timed out.`,
+      `${formatNumber(data.queue.length)}, of which ${formatNumber(data.queue.gone)} have already timed out.`,
     ...(data.note?.words.slice(0, 1) ?? []),
     ...data.seats.flatMap((seat, i) => {
       if (!seat) return [];
