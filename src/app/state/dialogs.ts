@@ -4,7 +4,10 @@ import { controller } from './run/controller';
 import { useLab } from './run/store';
 
 interface Dialogs {
-  /** `sides`: partition the network. `trouble`: *Find a failure*. `kept`: saved runs. `film`: video export. */
+  /**
+   * The open dialog. `sides`: partition the network. `trouble`: *Find a failure*. `kept`: saved runs. `film`: video
+   * export. `rescue`: the search for mitigations. `guide` and `challenge`: the editors that create one.
+   */
   open:
     | 'palette'
     | 'help'

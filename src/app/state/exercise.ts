@@ -16,10 +16,13 @@ export interface Check {
   failures: Map<number, Failure>;
 }
 
+/** A failure to show. It has no `kind` if it was read from the run on screen, and not from a check. */
 export type Finding = Omit<Failure, 'kind' | 'hash'> & Partial<Pick<Failure, 'kind'>>;
 
+/** The test run on screen. */
 export interface WatchedRun {
   program: Program;
+  /** The seed and the injected faults. */
   trial: Trial;
   failure: Finding | null;
 }

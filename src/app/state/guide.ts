@@ -11,6 +11,7 @@ export type Knobs = Work['tries'][number];
 
 /** The result of one response to an outage. */
 export interface ActOutcome {
+  /** The response has ended the outage. */
   hasEnded: boolean;
   /** For each condition of the goal, whether it holds. */
   met: readonly boolean[];
@@ -43,6 +44,7 @@ export interface GuideState extends Work {
   showsResult: boolean;
 }
 
+/** The user's progress in a guide that was just opened. */
 export const NO_PROGRESS = {
   guesses: {},
   right: {},
@@ -89,6 +91,7 @@ export function isStepped({ guide, index, phase }: GuideState): boolean {
   return phase !== 'astray' && first?.step !== undefined;
 }
 
+/** Props of a component that shows one slide (`stop`) of a guide, at `index`. */
 export interface AtStop {
   guide: Guide;
   index: number;

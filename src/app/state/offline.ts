@@ -16,7 +16,7 @@ const FIRST_CHECK_MS = 10_000;
  */
 const CHECK_EVERY_MS = 3_600_000;
 
-/** The update that is waiting, if there is one: `takeOver` activates it. */
+/** The update that is waiting, if there is one: `activate` switches to it. */
 export const useNewVersion = create<{ takeOver: (() => void) | null }>(() => ({ takeOver: null }));
 
 export function registerServiceWorker(): void {

@@ -42,10 +42,12 @@ export interface RunOptions {
 
 interface OwnSystemState {
   system: OwnSystem;
-  /** Counters of the systems opened so far, and of the runs started. */
+  /** The number of systems opened so far. */
   opened: number;
+  /** The number of runs started so far. */
   runs: number;
   isEditing: boolean;
+  /** How the current run was started. */
   from: RunOptions;
   /** The run that the user left to edit the system. */
   left: ResumePoint | null;

@@ -7,6 +7,7 @@ import type { OriginalLab } from './run/start';
 
 /** The banner about a run that was opened from a link or file. It disappears when the run continues. */
 export interface OpenedRunBanner {
+  /** The text of the banner. */
   line: string;
   /** The reason why the run may differ from the shared one. */
   warning: string | null;
@@ -29,9 +30,11 @@ interface ShareState {
   hasArrived: boolean;
   /** The URL names a guide that is not open yet. The run on screen is not the guide's, so it is hidden. */
   awaitsGuide: boolean;
+  /** The banner about the link or file that was opened. */
   arrival: OpenedRunBanner | null;
   /** The banner that offers to restore an autosaved run. */
   offer: (Draft & { kept: StoredDraft; line: string }) | null;
+  /** What the share dialog shows. */
   shared: SharedMoment | null;
   /** While one component of a larger system is open as its own lab: that system, as the user left it. */
   whole: { title: string; part: string; moment: Moment } | null;

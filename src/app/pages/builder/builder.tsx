@@ -105,7 +105,7 @@ function SidePanel({ panel }: { panel: ReactNode }) {
   const cards = useInteraction((doing) => doing.cards).flatMap((name) => cardOf(scenario, name) ?? []);
   return (
     <div className={styles.side}>
-      <div className={styles.whole} data-cramped={cards.length > 0 || undefined}>
+      <div className={styles.overviewPanel} data-cramped={cards.length > 0 || undefined}>
         {panel ?? (
           <Scroller>
             <Summary />
@@ -113,7 +113,7 @@ function SidePanel({ panel }: { panel: ReactNode }) {
         )}
       </div>
       {cards.length > 0 && (
-        <div className={styles.selected} data-shares={panel !== undefined || undefined}>
+        <div className={styles.selected} data-with-panel={panel !== undefined || undefined}>
           <Scroller>
             <Settings cards={cards} />
           </Scroller>

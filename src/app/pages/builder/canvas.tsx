@@ -56,7 +56,7 @@ export function Canvas({ empty }: { empty: ReactNode }) {
         tabIndex={-1}
         data-canvas
         data-slim={layout.isSlim || undefined}
-        data-turned={isPhone || undefined}
+        data-transposed={isPhone || undefined}
         onClick={({ target }) => {
           if (target instanceof Element && !target.closest('button, g')) select();
         }}
@@ -69,12 +69,12 @@ export function Canvas({ empty }: { empty: ReactNode }) {
         }}
       >
         <div
-          className={styles.room}
+          className={styles.scaledBounds}
           style={{ width: Math.floor(layout.width * scale), height: Math.floor(layout.height * scale) }}
         >
           <div
             ref={picture}
-            className={styles.picture}
+            className={styles.diagram}
             style={{ width: layout.width, height: layout.height, scale }}
           >
             {width > 0 && (

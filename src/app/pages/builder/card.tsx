@@ -51,13 +51,13 @@ export function Card({
       style={{ left: x, top: y, width, height }}
       data-card={name}
       data-stack={card.count > 1 ? Math.min(3, card.count) : undefined}
-      data-fits={fit}
+      data-can-link={fit}
       data-idle={isIdle || undefined}
       data-scaled={isScaled || undefined}
     >
       <button
         type="button"
-        className={styles.face}
+        className={styles.cardButton}
         aria-pressed={isSelected}
         aria-label={[
           `${fit ? 'Link with ' : ''}${name}`,
@@ -96,7 +96,7 @@ export function Card({
           </small>
         ))}
       </button>
-      {mergeText && <p className={styles.joins}>{mergeText}</p>}
+      {mergeText && <p className={styles.mergeWarning}>{mergeText}</p>}
       {isCounted && fit === undefined && <Stepper card={card} />}
       {[...(inlet ? [inlet] : []), ...ports].map((port) => (
         <Port key={port.id} card={name} port={port} />

@@ -28,7 +28,7 @@ export const BuilderContext = createContext<BuilderApi | null>(null);
 
 export function useBuilder(): BuilderApi {
   const builder = use(BuilderContext);
-  if (!builder) throw new Error('This piece belongs inside the builder.');
+  if (!builder) throw new Error('useBuilder must be called inside the Builder.');
   return builder;
 }
 

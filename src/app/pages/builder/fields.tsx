@@ -6,12 +6,14 @@ import { Switch } from '../../../ui/switch';
 import { decimalSign } from '../../../ui/decimal-sign';
 import styles from './settings.module.css';
 
+/** Applies a value. Returns the error message if it is rejected, or null. */
 type Setter<T> = (value: T) => string | null;
 
 interface RowProps {
   id: string;
   title: string;
   help?: string;
+  /** The error message for the entered value. */
   problem: string | null;
   note?: string | null;
   /** Present if the value was guessed. Accepts the value as it is. */

@@ -18,6 +18,7 @@ import { findLanes } from '../../diagram/layout/lanes';
 import { nameWidth } from '../../diagram/layout/sizes';
 
 export interface PlacedPort extends Point, DrawnPort {
+  /** A link is attached to the port. */
   isUsed: boolean;
 }
 
@@ -49,6 +50,7 @@ const [MARGIN, CARD_GAP, FIRST_PORT, PORT_STEP, REMARK_HEIGHT] = [28, 32, 84, 28
 const UNNOTICEABLE_SCALE = 0.92;
 /** The smallest scale. A diagram that still does not fit scrolls. */
 export const MIN_READABLE_SCALE = 0.72;
+/** The gap between lanes: its minimum, its maximum, and its fixed size on a phone. */
 const LANE_GAP = { least: 44, most: 112, turned: 56 };
 const MIN_CARD_SIZE = { width: 156, slim: 108, height: 112 };
 /** The extra height of a slim card, whose − and + buttons have a row of their own. */

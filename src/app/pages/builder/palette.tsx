@@ -65,7 +65,7 @@ export function DragLabel() {
   const { screen, carried } = usePointer();
   if (!screen || !carried) return null;
   return (
-    <div className={styles.ghost} style={{ transform: `translate(${screen.x}px, ${screen.y}px)` }}>
+    <div className={styles.dragLabel} style={{ transform: `translate(${screen.x}px, ${screen.y}px)` }}>
       <PartIcon part={carried.part} /> {carried.title}
     </div>
   );

@@ -71,7 +71,7 @@ export function Settings({ cards }: { cards: readonly DrawnCard[] }) {
           }}
         />
       </header>
-      {/* Its place stays when it is renamed, and so does the focus. */}
+      {/* The key is the node's index, not its name, so that renaming keeps the focus. */}
       {card ? (
         <CardSettings key={builder.scenario.nodes.indexOf(card.front)} card={card} />
       ) : (
@@ -115,7 +115,7 @@ function CardSettings({ card }: { card: DrawnCard }) {
         </section>
       )}
       {trap && (
-        <div className={styles.trap}>
+        <div className={styles.pitfall}>
           <p>
             <TextWithCardLinks text={`${trap.says} ${trap.hint}`} />
           </p>

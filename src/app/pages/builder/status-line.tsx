@@ -78,9 +78,9 @@ export function StatusLine({ outcome }: { outcome: RunOutcome | undefined }) {
       ? [told.text, told.isRejection ? '' : says]
       : [says, hint];
   return (
-    <section className={styles.line} aria-label="What the drawing needs">
+    <section className={styles.statusLine} aria-label="What the drawing needs">
       <p role="status">
-        <span data-refused={told?.isRejection}>{first}</span> <span className={speaking.try}>{second}</span>
+        <span data-rejected={told?.isRejection}>{first}</span> <span className={speaking.try}>{second}</span>
       </p>
       <div className={speaking.buttons}>
         {linking || told?.isRejection ? (

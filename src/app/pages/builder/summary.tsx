@@ -40,7 +40,7 @@ export function Summary() {
       <section>
         <h2>Cost of {counted(cardsOf(scenario).length, 'component')}</h2>
         <p>
-          <b className={styles.figure}>{Math.round(costOf(scenario, prices)).toLocaleString('en')}</b> € a
+          <b className={styles.bigNumber}>{Math.round(costOf(scenario, prices)).toLocaleString('en')}</b> € a
           month
         </p>
         <details>

@@ -84,7 +84,7 @@ export function Preview({ layout }: { layout: Layout }) {
   if (mark)
     return (
       <div
-        className={styles.mark}
+        className={styles.dropIndicator}
         style={{ translate: `${mark.x}px ${mark.y}px`, width: mark.width, height: mark.height }}
       />
     );
@@ -92,7 +92,7 @@ export function Preview({ layout }: { layout: Layout }) {
   if (!card || !point) return null;
   const port = card.ports.find(({ id }) => id === linking?.port);
   return (
-    <svg className={styles.drawn} aria-hidden="true">
+    <svg className={styles.pendingLink} aria-hidden="true">
       <path
         d={pathThrough(
           port ? [pointOf(card, port), point] : [point, pointOf(card, card.inlet)],

@@ -22,6 +22,7 @@ interface Entry {
 interface Props {
   title: string;
   lead: string;
+  /** An error message, such as why a link was not opened. */
   problem?: string;
   entries: readonly Entry[];
   /** The hint shown while a file is dragged over the page. */

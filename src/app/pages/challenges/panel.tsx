@@ -20,13 +20,16 @@ import { Budget, Rules, Targets, type WatchRun } from './targets';
 
 interface PanelProps {
   challenge: Challenge;
+  /** The URL path of this challenge with the user's own design. */
   home: string;
   design: Scenario;
+  /** The progress and the verdict of the check. */
   judging: JudgingState;
   /** The full check with all seeds was requested, and not just the quick one with the first seed. */
   isWhole: boolean;
   /** The main button, unless the status line shows it. */
   button: ReactNode;
+  /** Opens one run of the check on screen. */
   watch: WatchRun;
   /** Further buttons. */
   children: ReactNode;

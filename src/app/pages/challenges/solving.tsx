@@ -157,7 +157,7 @@ function ChallengeBuilder({ challenge, home, guest, start }: ChallengeRoute & { 
         }
         actions={isWide && <Cost cost={verdict?.cost ?? costOf(design)} budget={challenge.budget} />}
         title={
-          <Link href="/challenges" className={styles.up}>
+          <Link href="/challenges" className={styles.backLink}>
             <ChevronLeft size={16} aria-hidden="true" /> Challenges
           </Link>
         }

@@ -33,7 +33,7 @@ export function Targets({ challenge, verdict, watch }: Props & { watch: WatchRun
     return (
       <section key={i}>
         <h3>{withNonBreakingUnits([target.says, spanWords(target)].filter(Boolean).join(', '))}</h3>
-        <p className={classes(styles.figure, toneOf(worst && !miss))}>
+        <p className={classes(styles.bigNumber, toneOf(worst && !miss))}>
           <strong>{worst ? (worst.value === null ? '–' : numberWords(target, worst.value)) : '?'}</strong>{' '}
           {worst?.value === null ? 'no responses' : unitOf(target)} {worst && <StatusIcon isMet={!miss} />}
         </p>
@@ -93,7 +93,7 @@ export function Budget({ cost, budget }: { cost: number; budget: number }) {
       <h3>At most {euros(budget)} a month</h3>
       <div className={toneOf(cost <= budget)}>
         <div className={styles.row}>
-          <span className={styles.figure}>
+          <span className={styles.bigNumber}>
             <strong>{cost.toLocaleString('en')}</strong> €
           </span>
           {euros(Math.abs(budget - cost))} {cost <= budget ? 'to spare' : 'too much'}

@@ -56,7 +56,7 @@ export function ClassPage() {
           )}
         </p>
         {unread.length > 0 && (
-          <section className={styles.unread} aria-label="Not read" tabIndex={0}>
+          <section className={styles.unreadable} aria-label="Not read" tabIndex={0}>
             <h2>Not read</h2>
             <ul>
               {unread.map((sentence, i) => (
@@ -126,7 +126,7 @@ function SetTask() {
   );
 }
 
-/** An outage is a task as it is. */
+/** An outage needs no preparation: its link is the assignment. */
 function OutageTask() {
   const [id, setId] = useState(outages.at(0)?.id ?? '');
   return (

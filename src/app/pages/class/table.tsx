@@ -58,14 +58,14 @@ export function Table({ table }: { table: ClassTable }) {
         </p>
       ))}
       {remarks.length > 0 && <p>{remarks.join(' ')}</p>}
-      <div className={styles.scrolls} tabIndex={0} role="group" aria-label={`Table of ${title}`}>
+      <div className={styles.tableScroller} tabIndex={0} role="group" aria-label={`Table of ${title}`}>
         <table>
           <thead>
             <tr>
               <th scope="col">{sortButton(null, 'Student')}</th>
               <th scope="col">{sortButton('points', 'Points')}</th>
               {columns.map(({ label, says, right }, i) => (
-                <th key={i} scope="col" className={styles.asked}>
+                <th key={i} scope="col" className={styles.questionHead}>
                   {sortButton(i, label)}
                   <span>{says}</span>
                   {right !== '' && <small>Right answer: {right}</small>}
@@ -73,7 +73,7 @@ export function Table({ table }: { table: ClassTable }) {
               ))}
               <th scope="col">Date</th>
             </tr>
-            <tr className={styles.sums}>
+            <tr className={styles.totals}>
               <th scope="row">Whole class</th>
               <td>mean {mean.toFixed(1)}</td>
               {columns.map(({ kind, good }, i) => (
@@ -128,7 +128,7 @@ function ResultCell({ cell: { outcome, says, knobs } }: { cell: Cell }) {
   const Icon = ICONS[outcome];
   return (
     <td>
-      <span className={classes(styles.mark, outcome !== 'skipped' && styles[outcome])}>
+      <span className={classes(styles.outcome, outcome !== 'skipped' && styles[outcome])}>
         <Icon size={16} role="img" aria-label={OUTCOMES[outcome]} /> {says}
       </span>
       {knobs !== '' && <small>{knobs}</small>}

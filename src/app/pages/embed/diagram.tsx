@@ -40,7 +40,7 @@ export function EmbedDiagram({ isLocked, chartsHeight }: { isLocked: boolean; ch
   return (
     <div
       ref={viewport}
-      className={styles.room}
+      className={styles.viewport}
       role="group"
       aria-label="Diagram"
       tabIndex={isLocked ? 0 : -1}
@@ -51,7 +51,7 @@ export function EmbedDiagram({ isLocked, chartsHeight }: { isLocked: boolean; ch
       <div
         ref={diagram}
         inert={isLocked}
-        className={styles.picture}
+        className={styles.diagram}
         // The wheel must scroll the page instead of zooming the diagram.
         onWheelCapture={(event) => {
           event.stopPropagation();

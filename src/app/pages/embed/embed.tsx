@@ -38,7 +38,7 @@ export function Embed({ options }: { options: readonly string[] }) {
         <div className={styles.buttons}>
           <PlaybackControls />
           {!isLocked && <FaultControls />}
-          <span className={styles.ways}>
+          <span className={styles.links}>
             <Button
               look="ghost"
               onClick={() => {
@@ -54,7 +54,7 @@ export function Embed({ options }: { options: readonly string[] }) {
         </div>
         {!isGuided && <ReplaySlot />}
       </div>
-      <div className={styles.over}>
+      <div className={styles.overlay}>
         <Notices />
         <WhySection />
       </div>
@@ -79,7 +79,7 @@ function useOptions(options: readonly string[]): void {
   }, [hasArrived, isPaused, speed]);
 }
 
-/** Play/pause and the clock or, with a guide, buttons for its previous and next stop. */
+/** Play/pause and the clock or, with a guide, buttons for its previous and next slide. */
 function PlaybackControls() {
   const { guide, index, phase } = useGuide();
   const isPlaying = useLab(({ life }) => life === 'running');

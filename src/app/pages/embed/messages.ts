@@ -71,11 +71,12 @@ async function input(does: unknown, plays: boolean): Promise<string | null> {
 }
 
 /**
- * The stop (1-based) that the guide is at or is playing towards. It does not change while the visitor leaves the guide.
+ * The slide (1-based) that the guide is at or is playing towards. It does not change while the visitor leaves the
+ * guide.
  */
 let targetStop = 0;
 
-/** Follows the host's slide deck: plays to the next stop, and jumps to any other. */
+/** Follows the host's slide deck: plays to the next slide, and jumps to any other. */
 async function followDeckTo(to: number): Promise<void> {
   if (to === targetStop) return;
   const { index, phase, act } = useGuide.getState();

@@ -17,7 +17,7 @@ const Story = lazyComponent(
   async () => (await import('../../features/outage/story')).OutageStory,
 );
 
-/** Shows the narration or, with a guide, the caption and the question of its current stop. */
+/** Shows the narration or, with a guide, the caption and the question of its current slide. */
 export function EmbedText({ isLocked }: { isLocked: boolean }) {
   const { guide, index, phase } = useGuide();
   const isOfOutage = guide !== null && phase !== 'astray' && isOutage(guide);
@@ -30,7 +30,7 @@ export function EmbedText({ isLocked }: { isLocked: boolean }) {
   if (isOfOutage && stop)
     return <Story guide={guide} index={index} stop={stop} form="embed" isLocked={isLocked} />;
   return (
-    <div className={styles.words}>
+    <div className={styles.textPanel}>
       {guide && stop ? (
         <StopText guide={guide} index={index} stop={stop} isLocked={isLocked} />
       ) : (

@@ -17,6 +17,7 @@ import {
 const STORAGE_FORMAT: StorageFormat = { subject: 'code', version: 1, migrations: {} };
 const MAX_SAVED_FAILURES = 5;
 
+/** `draft` is the learner's code. `replaced` is the code that a file, a link or the starter has overwritten. */
 type Slot = 'draft' | 'replaced';
 const storageKeyOf = (id: string, slot: Slot | 'failures'): string => `faultline.code.${id}.${slot}`;
 

@@ -24,7 +24,7 @@ export function stopCheck(): void {
   updateCheck({ isRunning: false });
 }
 
-/** @param more further seeds, after a pass */
+/** @param extraSeeds further seeds, after a pass */
 export async function runCheck(more?: Pick<CheckOptions, 'firstSeed' | 'seeds'>): Promise<void> {
   const { exercise, program, linked, watched } = useExercise.getState();
   if (!exercise) return;

@@ -38,7 +38,7 @@ export function SeedStrip({ now: { seeds, firstSeed }, shown }: { now: Checking;
     <div
       ref={box}
       className="code-seeds"
-      data-few={seeds.filter((is) => is === 'failed').length <= MAX_EMPHASIZED_FAILURES}
+      data-few-failures={seeds.filter((is) => is === 'failed').length <= MAX_EMPHASIZED_FAILURES}
       role="toolbar"
       aria-label="Seeds"
       style={{ gridTemplateColumns: `auto repeat(${columns}, 1fr)` }}
@@ -59,6 +59,7 @@ export function SeedStrip({ now: { seeds, firstSeed }, shown }: { now: Checking;
 }
 
 interface CellProps {
+  /** The result of this seed. */
   is: keyof typeof STATUS_LABELS;
   index: number;
   seed: number;

@@ -62,7 +62,7 @@ export function CheckVerdict({ exercise }: { exercise: Exercise }) {
   const statusText = checkStatusText(check, exercise);
   const isOlder = !isSameCode(program, (check ?? watched)?.program ?? program);
   const older = watched && !isSameCode(program, watched.program) && (
-    <span className="code-older">The diagram shows older code</span>
+    <span className="code-stale">The diagram shows older code</span>
   );
   const stop = check?.isRunning && (
     <Button onClick={stopCheck}>
@@ -160,7 +160,7 @@ function CauseText({ failure: { cause, nodes } }: { failure: Finding }) {
 function Tally({ now, caption }: { now: Checking; caption: string }) {
   const failed = now.seeds.filter((is) => is === 'failed').length;
   return (
-    <p className="code-tally">
+    <p className="code-failure-count">
       {failed > 0 && (
         <strong>
           <b>{failed}</b> of {counted(countFinishedRuns(now), 'seed')} {failed === 1 ? 'breaks' : 'break'} it

@@ -39,7 +39,7 @@ const ENTRY_POINTS = [
 
 export function EntryPoints() {
   return (
-    <div className={styles.doors}>
+    <div className={styles.entryPoints}>
       <CodeEntryPoint />
       {ENTRY_POINTS.map(({ Icon, title, says, to }) => (
         <Link key={to} href={to}>

@@ -58,7 +58,7 @@ export function Gallery({ notice }: { notice?: string }) {
   return (
     <div ref={page} className={styles.gallery}>
       <Head>
-        <nav className={styles.ways} aria-label="Your own systems">
+        <nav className={styles.links} aria-label="Your own systems">
           <a href="#/build">Build your own</a>
           <a href="#/challenges">Challenges</a>
           <a href="#/code">Write code</a>
@@ -92,12 +92,12 @@ export function Gallery({ notice }: { notice?: string }) {
           </p>
         )}
         {text === '' ? (
-          <div ref={front} className={styles.front}>
+          <div ref={front} className={styles.preview}>
             <h1>Break distributed systems on purpose</h1>
             <Playing labId={labId} />
           </div>
         ) : (
-          <div className={styles.found}>
+          <div className={styles.results}>
             <h1 className="visually-hidden">Search</h1>
             {loaded.state === 'failed' && <LoadError what="The search" {...loaded} />}
             {search && hits && <search.SearchResults text={text} hits={hits} />}

@@ -21,11 +21,11 @@ const LINKS = ['M26 50H37', ...SERVERS.map(({ y }) => ['M63 50C69 50 68', y, 74,
 export function PreviewPlaceholder({ children }: { children?: ReactNode }) {
   return (
     <>
-      <div className={styles.says}>
+      <div className={styles.previewText}>
         {children ?? <p>Every lab is a running system. Take a server down and see who notices.</p>}
       </div>
-      <div className={styles.picture}>
-        <div className={styles.still} role="img" aria-label="Clients, a load balancer and four servers">
+      <div className={styles.diagram}>
+        <div className={styles.placeholder} role="img" aria-label="Clients, a load balancer and four servers">
           <svg viewBox="0 0 100 100" preserveAspectRatio="none">
             <path d={LINKS} />
           </svg>

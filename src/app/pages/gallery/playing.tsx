@@ -45,7 +45,7 @@ export function Playing({ labId }: { labId: string }) {
   if (!hasRun) return <PreviewPlaceholder />;
   return (
     <>
-      <section className={styles.says} aria-label="What happens">
+      <section className={styles.previewText} aria-label="What happens">
         {lab && narration && <PreviewNarration narration={narration} labId={labId} again={again} />}
         {lab && !narration && (
           <>
@@ -57,7 +57,7 @@ export function Playing({ labId }: { labId: string }) {
         )}
         <LiveRegion />
       </section>
-      <div className={styles.picture}>
+      <div className={styles.diagram}>
         {/* Only to look at: the wheel and the finger scroll the page, and a click opens the lab. */}
         <Link href={`/${labId}`} className={styles.canvas} tabIndex={-1} aria-hidden="true">
           <div inert>{lab && <PreviewDiagram opening={lab.opening} />}</div>
@@ -115,7 +115,7 @@ function PreviewNarration({
 }) {
   return (
     <>
-      <p className={styles.told}>
+      <p className={styles.narration}>
         {narration.parts.map(({ text, link }, i) =>
           link ? (
             <b key={i} className={classes('asked' in link && narration.tone === 'bad' && styles.bad)}>

@@ -20,7 +20,7 @@ const NAMED_LAB_COUNT = 3;
 
 /**
  * Lets the user choose a route and a number of questions.
- * @param last the topic of the previous round
+ * @param lastTopic the topic of the previous round
  */
 export function Setup({ last }: { last?: string }) {
   const [topic, setTopic] = useState(TOPICS.find(({ id }) => id === last)?.id ?? ROUTES[0].id);

@@ -43,7 +43,7 @@ export function OwnPage() {
   if (!arrival) return null;
   if (displayModeOf(location.hash)[0] === 'embed' && (arrival.problem !== null || isEditing)) {
     return (
-      <p className={styles.refused} role="alert">
+      <p className={styles.errorMessage} role="alert">
         {arrival.problem ?? 'This address holds no system. Copy the code of the frame from Share.'}
       </p>
     );

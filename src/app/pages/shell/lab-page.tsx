@@ -30,6 +30,7 @@ const Embed = lazyComponent<{ options: readonly string[] }>('The lab', async () 
 const Stage = lazyComponent('The stage', async () => (await import('../stage/stage')).Stage);
 
 interface LabPageProps extends Pick<RunPageProps, 'labId' | 'title' | 'line'> {
+  /** For a user-built system: its content for the top bar, and the function that loads it. */
   own?: CustomBar & { load: () => Promise<LabToOpen> };
 }
 
@@ -42,10 +43,13 @@ export function LabPage(props: LabPageProps) {
 
 interface RunPageProps {
   labId: string;
+  /** Custom content for the top bar, from a user-built system or an exercise. */
   own?: CustomBar;
-  /** An outage passes its own title, and a banner for below the top bar. */
+  /** Replaces the lab's title. An outage passes its own. */
   title?: string;
+  /** An outage's banner, shown below the top bar. */
   line?: ReactElement;
+  /** The error message if the lab could not be opened. */
   problem?: string | null;
   /** `drop` replaces the default file drop target, and `children` replaces everything below the top bar. */
   drop?: ReactElement;

@@ -25,7 +25,7 @@ export function Outcomes({ onLeave }: { onLeave?: () => void }) {
             </Button>
           </Tip>
         ))}
-        <Button size="small" className={styles.trouble} onClick={open(null)}>
+        <Button size="small" className={styles.findFailure} onClick={open(null)}>
           Find a failure…
         </Button>
       </div>

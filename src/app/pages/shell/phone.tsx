@@ -61,16 +61,16 @@ export function Phone({ line }: { line?: ReactNode }) {
       <div
         ref={scroller}
         className={classes(styles.scroller, line !== undefined && styles.withVerdict)}
-        style={{ ['--effect' as string]: `${narrationPx + chartPx}px` }}
+        style={{ ['--narration-height' as string]: `${narrationPx + chartPx}px` }}
       >
-        <div ref={diagram} className={styles.picture}>
+        <div ref={diagram} className={styles.diagram}>
           <ViewArea tools={<ExportMenu />} />
         </div>
         <div
           className={styles.below}
           style={{ bottom: line ? 'var(--verdict-bottom, 0)' : chartPx - timePx }}
         >
-          <div ref={narration} className={styles.effect}>
+          <div ref={narration} className={styles.narration}>
             <ErrorGuard what="The narration">
               {hasGuide && <GuideCard />}
               {!isGuided && !line && chartPx === 0 && diagramPx + NARRATION_HEIGHT_PX > availablePx && (

@@ -72,7 +72,7 @@ export function Sidebar({ onLeave }: { onLeave?: () => void }) {
           </ul>
         </section>
       ))}
-      {found?.length === 0 && <p className={styles.nothing}>No lab matches “{text}”.</p>}
+      {found?.length === 0 && <p className={styles.noMatch}>No lab matches “{text}”.</p>}
     </nav>
   );
 }
@@ -91,7 +91,7 @@ function OpenLab({ onLeave }: { onLeave?: () => void }) {
     };
   }, [loaded]);
   return (
-    <div ref={own} className={styles.open}>
+    <div ref={own} className={styles.labEntries}>
       <Presets onLeave={onLeave} />
       <Outcomes onLeave={onLeave} />
       <Invariants />
@@ -159,7 +159,7 @@ function Invariants() {
               <Tip text={broken ? `${explain} Violated: ${state?.says ?? ''}` : explain}>
                 <button
                   type="button"
-                  className={classes(styles.promise, broken ? styles.broken : styles.held)}
+                  className={classes(styles.invariant, broken ? styles.violated : styles.holds)}
                   onClick={() => {
                     if (broken) void controller.seek(state?.brokenAtUs ?? 0);
                     else openFailureSearch(`invariant:${id}`);

@@ -25,12 +25,12 @@ interface CaptionText {
   below?: ReactNode;
 }
 
-/** The caption of the guide's current stop (slide). Without a guide, or after leaving it, the narration is shown. */
+/** The caption of the guide's current slide. Without a guide, or after leaving it, the narration is shown. */
 export function Caption() {
   const { guide, index, phase, right } = useGuide();
   const isMoving = useTalk((talk) => talk.isMoving);
   const newPart = useTalk(secondPartHeading);
-  const part = newPart !== '' && <b className={styles.part}>{newPart}</b>;
+  const part = newPart !== '' && <b className={styles.partHeading}>{newPart}</b>;
   const narration = useHeldNarration(({ held }) => held?.narration);
   const isSecret = useGuide(awaitsPrediction) && narration?.rule === 'invariant';
   const title = useLab(({ lab }) => lab?.scenario.title);
@@ -41,7 +41,7 @@ export function Caption() {
   const chooseText = (): CaptionText => {
     if (stop && phase === 'playing')
       return captionWhilePlaying(stop, narration && !isSecret ? textOf(narration) : '');
-    // A stop keeps its caption until the speaker single-steps away from it.
+    // A slide keeps its caption until the speaker single-steps away from it.
     if (step && (!stop || step.at.us !== stopUs(stop))) return plain(textOf(step));
     if (!stop && failure && (!narration || narration.rule === 'invariant')) return plain(failure);
     if (!stop)
@@ -74,7 +74,7 @@ function questionLine({ question }: Stop): ReactNode {
   );
 }
 
-/** The text while the run plays towards the next stop, when the caption of the previous one may no longer be true. */
+/** The text while the run plays towards the next slide, when the caption of the previous one may no longer be true. */
 function captionWhilePlaying(stop: Stop, sentence: string): CaptionText {
   const below = questionLine(stop);
   if (stop.task) return plain(stop.task.says, below ?? sentence);

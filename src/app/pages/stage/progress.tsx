@@ -1,4 +1,4 @@
-/** The progress indicator of a talk, and its button for the next stop (slide). */
+/** The progress indicator of a talk, and its button for the next slide. */
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { footerHintOf, sectionLabelOf, titleOf } from './script';
@@ -6,7 +6,7 @@ import styles from './stage.module.css';
 import { advanceTalk, jumpToStop } from './talk';
 import { BEFORE_START, isOver, usePhase, useTalk } from './talk-store';
 
-/** A clickable dot for each stop, the current position, and what comes next. */
+/** A clickable dot for each slide, the current position, and what comes next. */
 export function Progress() {
   const [talk, phase] = [useTalk(), usePhase()];
   const { stops, at, isMoving } = talk;
@@ -26,8 +26,8 @@ export function Progress() {
             key={i}
             className={classes(
               i < at && styles.past,
-              i === at && styles.here,
-              i > 0 && index === 0 && part !== 'lessonStep' && styles.apart,
+              i === at && styles.current,
+              i > 0 && index === 0 && part !== 'lessonStep' && styles.sectionStart,
             )}
             title={titleOf(talk, i)}
             onClick={() => void jumpToStop(i)}
@@ -35,7 +35,7 @@ export function Progress() {
         ))}
       </div>
       <span>{outside ?? [place, sectionLabelOf(talk, at)].filter(Boolean).join(' · ')}</span>
-      <span className={styles.deed}>{!isMoving && footerHintOf(talk, phase)}</span>
+      <span className={styles.hint}>{!isMoving && footerHintOf(talk, phase)}</span>
     </>
   );
 }

@@ -47,7 +47,7 @@ function onKeyDown(event: KeyboardEvent): void {
   event.preventDefault();
   event.stopImmediatePropagation();
   if (event.repeat) return;
-  // On a blank screen, any of these keys only restores the display, so that no stop passes unseen.
+  // On a blank screen, any of these keys only restores the display, so that no slide passes unseen.
   if (useOnStage.getState().isBlank) void toggleBlank();
   else run();
 }

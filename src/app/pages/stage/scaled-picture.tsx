@@ -11,7 +11,7 @@ import { useSize, type Size } from '../../../ui/use-size';
 import { useOpenedCards } from '../../diagram/detail/open-cards';
 import { LoadError } from '../../state/loading/missing';
 import { NONE, useLab } from '../../state/run/store';
-import styles from './scaled-picture.module.css';
+import styles from './scaled-diagram.module.css';
 import { TOPOLOGY } from '../../state/view-choice';
 import { nodesMentionedBy, onlyCards, rowLayout, withCards } from './stop-cards';
 import { useOpeningCards } from '../../views/opening';
@@ -42,7 +42,7 @@ function minimumSizeOfOwnSystem({ nodes }: Scenario): Size {
 interface ScaledPictureProps {
   /** Replaces the diagram, and is scaled like a diagram with few cards. */
   instead?: ReactNode;
-  /** The current stop of a guide. The diagram must include the cards that it mentions. */
+  /** The current slide of a guide. The diagram must include the cards that it mentions. */
   stop?: Stop;
 }
 
@@ -80,7 +80,7 @@ export function ScaledPicture({ instead, stop }: ScaledPictureProps) {
     ? Math.min(...minimumSizes.flatMap(({ width, height }) => [size.width / width, size.height / height]))
     : 0;
   return (
-    <div ref={box} className={styles.room}>
+    <div ref={box} className={styles.viewport}>
       {missing && <LoadError {...missing} />}
       {size && nodes && scale > 0 && (
         <div

@@ -1,4 +1,4 @@
-/** Pure functions that produce the titles, key hints and speaker's notes for the stops (slides) of a talk. */
+/** Pure functions that produce the titles, key hints and speaker's notes for the slides of a talk. */
 import { labEntries } from '../../../labs/index';
 import { lessonStepsOf, type LessonStep } from '../../../scenario/lesson';
 import type { Stop } from '../../../scenario/guide';
@@ -28,19 +28,19 @@ export function sectionLabelOf({ stops, lesson, guide }: Talk, at: number): stri
   return stop.part === 'opening' ? 'Opening' : (stepTitles(lesson)[stop.index] ?? '');
 }
 
-/** The heading of the second part if the talk is at its first stop, and otherwise empty. */
+/** The heading of the second part if the talk is at its first slide, and otherwise empty. */
 export function secondPartHeading(talk: Talk): string {
   const stop = currentStop(talk);
   if (talk.at === 0 || stop?.index !== 0 || stop.part === 'lessonStep') return '';
   return secondPartTitle(talk, stop);
 }
 
-/** @param first the first stop of that part */
+/** @param first the first slide of that part */
 export function secondPartTitle({ guide }: Talk, first: TalkStop): string {
   return `Part 2, in a new run: ${first.part === 'guide' ? (guide?.title ?? '') : 'the lab in three short scenes'}`;
 }
 
-/** The one-line title of a stop. */
+/** The one-line title of a slide. */
 export function titleOf(talk: Talk, at: number): string {
   if (at === BEFORE_START) return 'PageDown starts the talk.';
   if (at === talk.stops.length) return 'The talk is over.';

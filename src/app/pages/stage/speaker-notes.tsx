@@ -1,4 +1,4 @@
-/** The speaker's window: a mirror of the presentation, the notes for the current stop, and a timer. */
+/** The speaker's window: a mirror of the presentation, the notes for the current slide, and a timer. */
 import { useEffect, useRef, useState, type RefObject } from 'react';
 import { createPortal } from 'react-dom';
 import { Button } from '../../../ui/button';
@@ -92,7 +92,7 @@ function Notes({ stage }: StageRefProps) {
       </section>
       <footer>
         <div>
-          <p className={styles.press}>{speakerHintOf(talk, phase)}</p>
+          <p className={styles.keyHint}>{speakerHintOf(talk, phase)}</p>
           {at + 1 < stops.length && <p>Next: {titleOf(talk, at + 1)}</p>}
         </div>
         <Button refusal={at <= 0 ? 'No slide lies before this one.' : null} onClick={() => void rewindTalk()}>

@@ -1,6 +1,6 @@
 /**
  * Presentation mode (the *stage*): a lab enlarged for a projector, with the diagram, a caption, two charts, and a dot
- * for each slide (*stop*).
+ * for each slide.
  */
 import { useEffect, useRef, useState, type RefObject } from 'react';
 import { isOutage } from '../../../scenario/guide';
@@ -50,7 +50,7 @@ export function Stage() {
   const isBlank = useOnStage(({ isBlank }) => isBlank);
   const isAtThing = useBarPlace((bar) => bar.isAtSelection);
   const selection = useLab((state) => state.selection);
-  // An outage and some stops have a chart of their own.
+  // An outage and some slides have a chart of their own.
   const hasCharts = !hasEnded && !isOfOutage && chart === undefined;
   return (
     <main

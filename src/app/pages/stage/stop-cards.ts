@@ -1,5 +1,5 @@
 /**
- * Pure functions that choose the cards of the diagram for a guide's stop, so that it shows the nodes that the stop
+ * Pure functions that choose the cards of the diagram for a guide's slide, so that it shows the nodes that the slide
  * mentions.
  */
 import type { NodeDescription } from '../../../protocol/messages';
@@ -11,7 +11,7 @@ type Nodes = readonly Pick<NodeDescription, 'id' | 'group' | 'isSource'>[];
 /** The maximum number of cards in a row. */
 const MAX_CARDS_IN_ROW = 4;
 
-/** Ids of the nodes and groups that a stop names in its caption or points at, in the order of the scenario. */
+/** Ids of the nodes and groups that a slide names in its caption or points at, in the order of the scenario. */
 export function nodesMentionedBy({ caption, look }: Stop, nodes: Nodes): string[] {
   const words = new Set([...(caption.toLowerCase().match(/[\w-]+/g) ?? []), ...(look?.nodes ?? [])]);
   const groups = nodes.filter(({ id }) => words.has(id)).map(({ group }) => group);

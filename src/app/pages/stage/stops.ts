@@ -1,18 +1,19 @@
 /**
- * Pure functions that list the stops (slides) of a talk: the lab's opening, its lesson steps, and the stops of a guide.
+ * Pure functions that list the slides of a talk: the lab's opening, its lesson steps, and the slides of a guide.
  */
 import { lessonStepsOf, type Lesson } from '../../../scenario/lesson';
 import type { Guide } from '../../../scenario/guide';
 
 export interface TalkStop {
+  /** Where the slide comes from: the healthy system, a lesson step, or a guide. */
   part: 'opening' | 'lessonStep' | 'guide';
-  /** The index of the lesson step, or of the stop within its guide. */
+  /** The index of the lesson step, or of the slide within its guide. */
   index: number;
 }
 
 /**
- * The stops of the main talk and of an optional second part. A guide that was written as a talk comes before the lesson
- * steps; any other comes after them.
+ * The slides of the main talk and of an optional second part. A guide that was written as a talk comes before the
+ * lesson steps; any other comes after them.
  */
 export function talkPartsOf(lesson: Lesson | null, guide: Guide | null): [TalkStop[], TalkStop[]] {
   const played: TalkStop[] = lesson

@@ -1,4 +1,4 @@
-/** The state of the talk in presentation mode: its stops (slides), and the speaker's position in them. */
+/** The state of the talk in presentation mode: its slides, and the speaker's position in them. */
 import { create } from 'zustand';
 import type { Lesson } from '../../../scenario/lesson';
 import type { Guide } from '../../../scenario/guide';
@@ -7,18 +7,18 @@ import { useGuide, type GuideState } from '../../state/guide';
 import { useLab, type LabState } from '../../state/run/store';
 import type { TalkStop } from './stops';
 
-/** The position before the first stop. */
+/** The position before the first slide. */
 export const BEFORE_START = -1;
 
 export interface Talk {
   lesson: Lesson | null;
   guide: Guide | null;
   stops: readonly TalkStop[];
-  /** The stops of the second part, until the speaker chooses it. */
+  /** The slides of the second part, until the speaker chooses it. */
   more: readonly TalkStop[];
-  /** The index of the stop. It is `BEFORE_START` until the talk starts, and the number of stops at its end. */
+  /** The index of the slide. It is `BEFORE_START` until the talk starts, and the number of slides at its end. */
   at: number;
-  /** A transition between stops is in progress. */
+  /** A transition between slides is in progress. */
   isMoving: boolean;
   /** The final narration of each lesson step that has been shown, by its index. */
   outcomes: Readonly<Partial<Record<number, string>>>;
@@ -44,7 +44,7 @@ export function isOver({ stops, at }: Talk): boolean {
   return at === stops.length;
 }
 
-/** Whether the run is at the stop (`standing`), playing towards one (`playing`), or off the script (`astray`). */
+/** Whether the run is at the slide (`standing`), playing towards one (`playing`), or off the script (`astray`). */
 export type Phase = GuideState['phase'];
 
 function phaseOf(stop: TalkStop | undefined, ofGuide: Phase, state: LabState): Phase {

@@ -1,4 +1,4 @@
-/** Navigates the run on screen through the stops (slides) of a talk. */
+/** Navigates the run on screen through the slides of a talk. */
 import { guideIds, loadGuide } from '../../../labs/guides';
 import type { Guide } from '../../../scenario/guide';
 import { lessonStepSentence } from '../../state/lesson/narration';
@@ -20,7 +20,9 @@ import { BEFORE_START, isOver, NO_TALK, currentPhase, currentStop, useTalk } fro
 let queue: Promise<void> = Promise.resolve();
 let pendingMoves = 0;
 
-/** A key press this soon after the run has reached a stop by itself was meant to skip to that stop, and is ignored. */
+/**
+ * A key press this soon after the run has reached a slide by itself was meant to skip to that slide, and is ignored.
+ */
 const LATE_PRESS_MS = 500;
 let isOnTheWay = false;
 let arrivedMs = -Infinity;
@@ -47,7 +49,7 @@ export function enqueueMove(move: () => void | Promise<void>): Promise<void> {
 /** The lab's talk, or else its tour. */
 let defaultGuide: Guide | null = null;
 
-/** Builds the list of stops for the open lab. A guide or a lesson step that is already on screen sets the position. */
+/** Builds the list of slides for the open lab. A guide or a lesson step that is already on screen sets the position. */
 export function planTalk(): Promise<void> {
   return enqueueMove(async () => {
     const { labId } = useLab.getState();
@@ -57,7 +59,7 @@ export function planTalk(): Promise<void> {
   });
 }
 
-/** Sets the stops of the talk. Any guide other than the lab's default is the whole talk, without the lesson steps. */
+/** Sets the slides of the talk. Any guide other than the lab's default is the whole talk, without the lesson steps. */
 function setStops(guide: Guide | null): void {
   const lesson = guide === defaultGuide ? useLesson.getState().lesson : null;
   const [stops, more] = talkPartsOf(lesson, guide);
@@ -69,14 +71,14 @@ function addSecondPart(): void {
   useTalk.setState(({ stops, more }) => ({ stops: [...stops, ...more], more: [] }));
 }
 
-/** Sets the current stop. Reaching a stop of the second part adds that part to the talk. */
+/** Sets the current slide. Reaching a slide of the second part adds that part to the talk. */
 function setCurrentStop(part: TalkStop['part'], index: number): void {
   if (indexOfStop(useTalk.getState().more, part, index) >= 0) addSecondPart();
   useTalk.setState(({ stops }) => ({ at: indexOfStop(stops, part, index) }));
 }
 
 /**
- * Updates the talk from the guide's state: a guide reaches stops by itself, and other shortcuts open and close guides.
+ * Updates the talk from the guide's state: a guide reaches slides by itself, and other shortcuts open and close guides.
  */
 function syncWithGuide(): void {
   const [{ guide, index }, talk] = [useGuide.getState(), useTalk.getState()];
@@ -99,7 +101,7 @@ export function followTalk(): () => void {
   };
 }
 
-/** @param plays a lesson step is played from its start; otherwise the run is paused at the step's outcome */
+/** @param shouldPlay a lesson step is played from its start; otherwise the run is paused at the step's outcome */
 async function openStop(at: number, plays = false): Promise<void> {
   const { stops, guide } = useTalk.getState();
   const [stop, { home }] = [stops[at], useShare.getState()];
@@ -136,7 +138,7 @@ function noteOutcome(): void {
   if (narration) useTalk.setState({ outcomes: { ...outcomes, [staged.index]: textOf(narration) } });
 }
 
-/** Jumps to a stop, wherever the run is. */
+/** Jumps to a slide, wherever the run is. */
 export function jumpToStop(at: number): Promise<void> {
   return enqueueMove(() => openStop(at));
 }
@@ -149,7 +151,7 @@ export function beginSecondPart(): Promise<void> {
   });
 }
 
-/** Plays to the next stop. If the run is already playing towards it, skips to it. */
+/** Plays to the next slide. If the run is already playing towards it, skips to it. */
 export function advanceTalk(): Promise<void> {
   if (performance.now() - arrivedMs < LATE_PRESS_MS) return queue;
   return enqueueMove(async () => {
@@ -165,19 +167,19 @@ export function advanceTalk(): Promise<void> {
   });
 }
 
-/** Jumps back to the last stop that the run has left. */
+/** Jumps back to the last slide that the run has left. */
 export function rewindTalk(): Promise<void> {
   return enqueueMove(async () => {
     const talk = useTalk.getState();
     const phase = currentPhase();
-    // While a lesson step plays, `at` is already that step. While a guide plays, `at` is the stop that it left.
+    // While a lesson step plays, `at` is already that step. While a guide plays, `at` is the slide that it left.
     const isLeft = phase === 'astray' || (phase === 'playing' && currentStop(talk)?.part === 'guide');
     const hasAct = useGuide.getState().act !== null;
     if (talk.at !== BEFORE_START) await openStop(Math.max(0, isLeft || hasAct ? talk.at : talk.at - 1));
   });
 }
 
-/** Returns to the start of the current stop or, if the run is already there, to the first stop. */
+/** Returns to the start of the current slide or, if the run is already there, to the first slide. */
 export function restartStop(): Promise<void> {
   return enqueueMove(() => {
     const [{ at }, phase] = [useTalk.getState(), currentPhase()];

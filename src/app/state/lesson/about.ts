@@ -14,8 +14,8 @@ export function useLessonStepNodes(): readonly string[] {
 
 /**
  * The label of the current step's fault, once it has hit these nodes and no others; otherwise empty.
- * @param apart members that the card draws separately. A tag on its edge could be next to the wrong one, so all of them
- * must be hit
+ * @param separateIds members that the card draws separately. A tag on its edge could be next to the wrong one, so all
+ * of them must be hit
  */
 export function useLessonStepFault(ids: readonly string[], apart: readonly string[]): string {
   return useLab((state) => {

@@ -17,7 +17,7 @@ export function ErrorPanel({
   /** Null when it would not help. */ again: (() => void) | null;
 }) {
   return (
-    <div className={styles.trouble} role="alert">
+    <div className={styles.errorPanel} role="alert">
       <p>{says}</p>
       {again && <Button onClick={again}>Try again</Button>}
       {!again && <Button onClick={() => void reload()}>Reload the page</Button>}

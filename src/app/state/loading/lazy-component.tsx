@@ -17,6 +17,7 @@ interface Options {
 }
 
 interface Fetched<P> {
+  /** The loaded component; null until its code has arrived. */
   Shown: ComponentType<P> | null;
   failed: { error: unknown } | null;
 }

@@ -16,7 +16,7 @@ export const RELOAD_ACTION: Notice['action'] = {
 /**
  * Loads the code of an action. When this fails, a notice offers to retry.
  * @param what the name of the code, as the subject of a sentence
- * @param again repeats the whole action
+ * @param retryAction repeats the whole action
  * @returns null when loading failed
  */
 export async function loadOrNotify<T extends object>(
@@ -37,7 +37,7 @@ export async function loadOrNotify<T extends object>(
 /**
  * Runs an action with code that is loaded for it.
  * @param what the code, as the subject of a sentence
- * @param failed the message when the action itself fails
+ * @param failureMessage the message when the action itself fails
  */
 export async function loadAndRun<T extends object>(
   what: string,

@@ -1,4 +1,4 @@
-/** State of a run that was opened from a resilience report or a rescue search, and the caption that explains it. */
+/** State of a run that was opened from a resilience report or a search for mitigations, and the caption that explains it. */
 import { create } from 'zustand';
 import type { RunSpec } from '../../../protocol/messages';
 import type { ResiliencePlan } from '../../../run/resilience/jobs';
@@ -28,7 +28,7 @@ export interface WatchedFix {
 
 interface ReportRun {
   text: string;
-  /** The dialog that it came from. */
+  /** The dialog that it came from. `rescue` is the search for mitigations. */
   from: 'report' | 'rescue';
   /** The text is true only for this run with these inputs. */
   run: object;

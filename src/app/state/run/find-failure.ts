@@ -18,6 +18,7 @@ export interface FailureQuery {
   from: number;
   runs: number;
   maxFaults: number;
+  /** Every fault ends before the last fifth of the run. */
   healed: boolean;
 }
 
@@ -26,6 +27,7 @@ interface FailureSearchState {
   /** The number of runs so far, and the maximum. */
   runs: number;
   most: number;
+  /** The result of the last search, which a banner shows. */
   says: FailureSearchResult | null;
 }
 

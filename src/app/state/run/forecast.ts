@@ -13,6 +13,7 @@ import { useLab } from './store';
 export interface Setting<S extends ParamSpec = ParamSpec> {
   spec: S;
   value: ParamValue;
+  /** Applies a new value. */
   turn: (value: ParamValue) => void | Promise<void>;
   /** The problem with a value; null when it is valid. */
   problem: (value: ParamValue) => string | null;

@@ -28,7 +28,7 @@ export const useHistory = create<History>(() => EMPTY);
 
 /**
  * Pushes a change onto the undo stack.
- * @param join a name for the changed thing; quick changes with the same name are one step
+ * @param mergeKey a name for the changed thing; quick changes with the same name are one step
  */
 export function recordUndoStep(step: UndoStep, join = ''): void {
   const nowMs = performance.now();
@@ -53,7 +53,9 @@ export function recordLeavingLab(place: ResumePoint | null): void {
 
 /** An undo or redo that leads to a run of another lab, and waits until the page has navigated there. */
 interface PendingNavigation {
+  /** The run to restore. */
   place: ResumePoint;
+  /** Called once the run has been restored in that lab. */
   arrived: () => void;
 }
 
@@ -73,7 +75,7 @@ export function endNavigation(labId: string): PendingNavigation | null {
   return ended?.place.labId === labId ? ended : null;
 }
 
-/** Notes an undone step. `again` repeats it. */
+/** Notes an undone step. `redoStep` repeats it. */
 export function noteUndone(again: UndoStep): void {
   useHistory.setState(({ past, future }) => ({
     past: past.slice(0, -1),
@@ -82,7 +84,7 @@ export function noteUndone(again: UndoStep): void {
   }));
 }
 
-/** Notes a repeated step. `back` undoes it. */
+/** Notes a repeated step. `undoStep` undoes it. */
 export function noteRedone(back: UndoStep): void {
   useHistory.setState(({ past, future }) => ({
     past: [...past, back],

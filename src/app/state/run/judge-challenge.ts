@@ -33,6 +33,7 @@ export async function judgeDesign(
 export interface JudgingState {
   verdict: ChallengeVerdict | null;
   isDone: boolean;
+  /** The error message if the check itself could not run. */
   failure: string | null;
 }
 

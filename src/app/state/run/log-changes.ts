@@ -18,8 +18,8 @@ const LABEL_EDITS: ReadonlySet<LogEdit['kind']> = new Set<LogEdit['kind']>(['ren
 
 /**
  * Changes the input log. Everything after the change is simulated again, and the playhead stays where it is.
- * @param words a short label for the change
- * @param join see `recordUndoStep`
+ * @param undoLabel a short label for the change
+ * @param mergeKey see `recordUndoStep`
  * @returns whether the change was possible
  */
 export async function changeLog(words: string, edit: LogEdit, join = ''): Promise<boolean> {

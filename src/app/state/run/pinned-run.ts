@@ -29,7 +29,7 @@ export class PinnedRun {
 
   /**
    * Moves the pinned run to the playhead of the run on screen.
-   * @param due whether all parts of the page get this frame; otherwise only those that need every frame
+   * @param isStoreUpdate whether all parts of the page get this frame; otherwise only those that need every frame
    * @param speed simulated seconds for each real second; 0 while the run is paused
    */
   follow(client: WorkerClient | null, us: number, due: boolean, speed: number): void {

@@ -14,10 +14,12 @@ export type ErrorLocator = (sentence: string, path: readonly PropertyKey[]) => s
 /** A run to be opened. */
 export interface RunStart {
   spec: RunSpec;
+  /** The position to open the run at; by default its start. */
   at?: Position | null;
   playing?: boolean;
   /** The name of the link or file that the run comes from, for the error message when it cannot be opened. */
   name?: string | null;
+  /** Adds the position in that file to the error message. */
   placed?: ErrorLocator;
 }
 
@@ -60,7 +62,7 @@ function changesBy(frame: Frame, state: LabState): Partial<LabState> {
   return change;
 }
 
-/** Copies a frame into the store. @param due the position is stored too; the caller throttles this */
+/** Copies a frame into the store. The caller throttles how often the position is stored. */
 export function storeFrame(frame: Frame, due: boolean): void {
   const change = changesBy(frame, useLab.getState());
   if (due) Object.assign(change, positionOf(frame), { invariants: frame.invariants, nextUs: frame.nextUs });

@@ -7,7 +7,7 @@ import { notify, useLab } from './store';
 /**
  * Shows why a request was rejected. The failure of a whole worker is reported elsewhere, through `onBroken`.
  * @param prefix the beginning of the sentence
- * @param placed adds the position in the file
+ * @param locateError adds the position in the file
  */
 export function reportRejection(error: unknown, prefix = '', placed?: ErrorLocator): void {
   if (!(error instanceof RequestProblem)) throw error;

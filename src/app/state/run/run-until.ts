@@ -13,7 +13,7 @@ const NOTICE_AFTER_MS = 500;
 
 /**
  * Runs until something happens, and reports it.
- * @param words the awaited event: `s1 gets a message`
+ * @param conditionText the awaited event: `s1 gets a message`
  */
 export async function runUntil(
   until: StopCondition,
@@ -31,7 +31,7 @@ export async function runUntil(
   if (!response) return;
   const { outcome, says, position } = response;
   if (outcome === 'there') {
-    // The trace names a state by its id, while `words` has its label.
+    // The trace names a state by its id, while `conditionText` has its label.
     const event = says === '' || until.kind === 'mode' ? words : says;
     const what = until.kind === 'time' ? '' : `: ${event}`;
     notify(`Stopped at ${formatMoment(position.us)}${what}.`);

@@ -65,8 +65,9 @@ export interface Baseline extends DivergenceSearch {
 export interface ResumePoint {
   labId: string;
   lab: Lab;
-  /** The experiment to which the run belongs, and the run that was put aside for it. */
+  /** The experiment to which the run belongs. */
   trial: ExperimentState | null;
+  /** The run that was put aside for that experiment. */
   aside: ResumePoint | null;
   spec: RunSpec;
   position: Position;
@@ -101,14 +102,19 @@ export interface LabState {
   position: Position;
   /** The latest time that has been simulated on this branch. */
   headUs: number;
+  /** The speed that the worker achieves, in simulated seconds per real second; 0 while paused. */
   realSpeed: number;
+  /** The level of detail at which messages are drawn. */
   detail: MessageDetailLevel;
+  /** What the card of each node shows, by node id. */
   summaries: Readonly<Record<string, SummaryView>>;
+  /** Notable events, for the timeline. */
   marks: readonly Mark[];
   /** The inputs as intervals on the timeline. */
   clips: readonly Clip[];
   log: InputLog | null;
   invariants: Frame['invariants'];
+  /** The simulated time of the next event. */
   nextUs: Frame['nextUs'];
   /** The step that led here; null once the run has moved or changed in another way. */
   step: CurrentStep | null;
@@ -118,7 +124,9 @@ export interface LabState {
   narration: Narration | null;
   selection: Selection | null;
   notices: readonly Notice[];
+  /** The experiment to which the run on screen belongs. */
   trial: ExperimentState | null;
+  /** The branch that the charts show for comparison. */
   overlay: Overlay | null;
   baseline: Baseline | null;
   /** How often the worker has been replaced. Each replacement also ends the comparison runs. */

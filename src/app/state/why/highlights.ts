@@ -4,7 +4,7 @@ import type { RunDescription, CausalChain } from '../../../protocol/messages';
 export interface ChainHighlights {
   events: ReadonlySet<number>;
   nodes: ReadonlySet<string>;
-  /** The indices of links in `Opened.links`. */
+  /** The indices of links in `RunDescription.links`. */
   links: ReadonlySet<number>;
   /** Messages in the format of `flightKey`. */
   flights: ReadonlySet<string>;

@@ -19,6 +19,7 @@ interface ReplayOrigin {
   position: Position;
   wasPlaying: boolean;
   selection: Selection | null;
+  /** The errors that the lesson step on screen counts, if there is one. */
   impact: ReplayQuery['impact'];
   /** The run was opened from a resilience report. */
   isOfReport: boolean;

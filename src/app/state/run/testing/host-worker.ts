@@ -5,9 +5,11 @@ import '../../../../worker/testing/parts';
 
 /** A worker that contains a real host and can be made to hang. Messages arrive one turn later, in both directions. */
 export class HostWorker {
+  /** Every worker created so far, oldest first. */
   static made: HostWorker[] = [];
   /** Schedules an action for a later turn. A test may replace this function to control the turns. */
   static soon: (action: () => void) => void = (action) => setTimeout(action);
+  /** The messages that the page has sent to this worker. */
   readonly got: ToWorker[] = [];
   /** Tells whether the files of new workers can be loaded. */
   static served = true;
@@ -58,10 +60,12 @@ export class HostWorker {
     this.ended = true;
   }
 
+  /** Simulates an uncaught error in the worker. */
   throws(message: string): void {
     this.onerror?.({ message, preventDefault: () => undefined });
   }
 
+  /** Delivers a message from the worker to the page. */
   says(message: FromWorker): void {
     this.onmessage?.({ data: message });
   }
