@@ -1,4 +1,4 @@
-/** State of a run that was opened from a resilience report or a search for mitigations, and the caption that explains it. */
+/** State of a run that was opened from a resilience report or a mitigation search, and its caption. */
 import { create } from 'zustand';
 import type { RunSpec } from '../../../protocol/messages';
 import type { ResiliencePlan } from '../../../run/resilience/jobs';
