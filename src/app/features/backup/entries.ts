@@ -25,6 +25,7 @@ export type WorkCategory =
   'system' | 'challenge' | 'exercise' | 'guide draft' | 'recent run' | 'layout' | 'progress';
 
 interface EntryKind {
+  /** Matches the storage keys of this kind. */
   name: RegExp;
   /** What the entry is counted as in the notification after a save or a restore. */
   category: WorkCategory;
@@ -42,6 +43,7 @@ const KINDS: readonly EntryKind[] = [
     category: 'system',
     schema: v.object({
       scenario: schemaFrom((scenario) => parseStoredScenario(scenario) !== null),
+      /** A random id of this saved version. */
       stamp: v.string(),
       savedAtMs: timeSchema,
     }),
@@ -52,7 +54,9 @@ const KINDS: readonly EntryKind[] = [
     category: 'challenge',
     schema: v.strictObject({
       design: v.nullish(schemaFrom((design) => checkScenario(design).ok)),
+      /** How many hints the user has revealed. */
       hints: amount,
+      /** The lowest cost of a design that passed. */
       best: amount,
     }),
     merge: mergeChallenge,
@@ -86,7 +90,9 @@ const KINDS: readonly EntryKind[] = [
       name: v.string(),
       walks: v.array(
         v.object({
+          /** The guide's fingerprint. */
           mark: v.string(),
+          /** The index of the current slide. */
           stop: v.number(),
           result: schemaFrom((result) => checkResult(result).ok),
         }),

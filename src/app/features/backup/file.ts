@@ -19,6 +19,7 @@ const fileSchema = v.strictObject({
   faultline: v.literal('backup'),
   version: v.literal(VERSION),
   savedAtMs: timeSchema,
+  /** The `localStorage` entries, by key. */
   stored: anObject,
   progress: progressSchema,
   runs: v.array(runSchema, 'must be a list'),

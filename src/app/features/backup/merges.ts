@@ -109,14 +109,14 @@ export const mergeFailures: Merge = (plan, name, theirs) => {
 };
 
 /**
- * `answers` has two characters per guide stop: the chosen answer (0 for none), and whether the task is done (`n`: no).
+ * `answers` has two characters per guide slide: the chosen answer (0 for none), and whether the task is done (`n`: no).
  */
 function mergeResults(ours: Result, theirs: Result): Result {
   const answers = ours.answers.replace(/[0n]/g, (own, at: number) => theirs.answers.at(at) ?? own);
   return { ...ours, answers, tries: { ...theirs.tries, ...ours.tries } };
 }
 
-/** Merges the progress in each guide (`walks`, identified by `mark`). The backup only fills in unanswered stops. */
+/** Merges the progress in each guide (`walks`, identified by `mark`). The backup only fills in unanswered slides. */
 export const mergeGuideProgress: Merge = (plan, name, theirs) => {
   const ours = plan.read(name);
   const walks = unionBy(ours.walks, theirs.walks, 'mark').map((walk) => {

@@ -60,7 +60,7 @@ export function Palette() {
               onValueChange={setText}
             />
             <Menu.List ref={list} className={styles.list} label="Commands">
-              <Menu.Empty className={styles.nothing}>No command matches “{text.trim()}”.</Menu.Empty>
+              <Menu.Empty className={styles.empty}>No command matches “{text.trim()}”.</Menu.Empty>
               {groups.map((group) => (
                 <Menu.Group key={group.title} className={styles.group} heading={group.title}>
                   {group.commands.map((command) => (
@@ -92,12 +92,12 @@ function Item({ command }: { command: Command }) {
         command.run();
       }}
     >
-      <span className={styles.words}>
+      <span className={styles.text}>
         <span className={styles.title}>
           {title}
           {context !== undefined && <span className={styles.context}> {context}</span>}
         </span>
-        {subtitle !== undefined && <span className={styles.under}>{subtitle}</span>}
+        {subtitle !== undefined && <span className={styles.subtitle}>{subtitle}</span>}
       </span>
       {shortcut !== undefined && <Kbd>{shortcut}</Kbd>}
     </Menu.Item>

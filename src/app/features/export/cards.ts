@@ -9,6 +9,7 @@ import { drawMarks, type Tokens } from '../../diagram/widgets/paint';
 import type { Pen } from '../../../ui/pen';
 
 export interface DiagramLayout {
+  /** The positioned cards of the diagram. */
   picture: Diagram;
   scene: Scene;
   links: RunDescription['links'];

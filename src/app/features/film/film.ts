@@ -19,9 +19,12 @@ import { FILM_SIZE } from './frame-times';
 const LOAD_TIMEOUT_MS = 60_000;
 
 export interface Film {
+  /** The simulated time of each frame, in microseconds. */
   times: readonly number[];
   speed: number;
+  /** The views and expanded cards to film. */
   shown: DiagramContent;
+  /** What the lesson chart shows. */
   subject: Subject;
 }
 

@@ -19,6 +19,7 @@ import { VIEWS } from '../../views/views';
 import { captureElement } from './camera';
 import type { FilmSpec, DrawFrame } from './shot';
 
+/** What the film's page renders: the spec (`shot`), the caption (`line`) and the data of the charts (`row`). */
 export const useFilmFrame = create<{ shot: FilmSpec | null; line: Narration['parts']; row: Row | null }>(
   () => ({
     shot: null,

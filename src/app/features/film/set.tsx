@@ -26,10 +26,10 @@ export function FilmPage() {
     if (hasArrived && root.current) frame.onReady(prepareFilm(frame.shot, root.current));
   }, [hasArrived]);
   return (
-    <div ref={root} className={styles.set} style={FILM_SIZE}>
+    <div ref={root} className={styles.page} style={FILM_SIZE}>
       <div
         ref={diagram}
-        className={styles.picture}
+        className={styles.diagram}
         style={{
           width: DIAGRAM_SIZE.width,
           minHeight: DIAGRAM_SIZE.height,
@@ -38,7 +38,7 @@ export function FilmPage() {
       >
         {shot && <ViewLayout width={DIAGRAM_SIZE.width} {...shot.shown} />}
       </div>
-      <div className={styles.line}>
+      <div className={styles.caption}>
         <p>
           {line.map(({ text, link }, i) =>
             link ? (

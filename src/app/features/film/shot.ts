@@ -10,6 +10,7 @@ import type { Selection } from '../../state/run/store';
 export interface FilmSpec {
   lab: Lab;
   spec: RunSpec;
+  /** The views and expanded cards to film. */
   shown: DiagramContent;
   /** What the lesson chart shows. It is passed in because the iframe has no lesson state. */
   subject: Subject;

@@ -1,4 +1,4 @@
-/** The question, task or goal of a guide's stop. Used by the guide's card and wherever else a guide is shown. */
+/** The question, task or goal of a guide's slide. Used by the guide's card and wherever else a guide is shown. */
 import { Zap } from 'lucide-react';
 import { taskInput } from '../../../scenario/guide';
 import { Button } from '../../../ui/button';
@@ -10,7 +10,7 @@ import { useGuide, type AtStop } from '../../state/guide';
 
 const GoalPrompt = lazyComponent('The task', async () => (await import('./goal')).GoalPrompt);
 
-/** The question of a stop with its answers, and its task or goal. */
+/** The question of a slide with its answers, and its task or goal. */
 export function StopPrompt(at: AtStop) {
   return at.stop.goal ? <GoalPrompt {...at} goal={at.stop.goal} /> : <Prediction {...at} />;
 }
@@ -24,7 +24,7 @@ function Prediction({ guide, index, stop: { question, task, clock } }: AtStop) {
   const alternativeHint = input?.action === 'set' ? 'Or do it under Settings.' : 'Or do it in the diagram.';
   return (
     <div className={styles.column} role="group" aria-label={question ? 'Prediction' : 'Task'}>
-      <h3 className={styles.asks}>{question?.asks ?? 'Your turn'}</h3>
+      <h3 className={styles.question}>{question?.asks ?? 'Your turn'}</h3>
       {question && (
         <div className={styles.answers}>
           {question.answers.map(({ text }, i) => (

@@ -87,7 +87,7 @@ export function saveGuideDraft({ title, choices }: Draft, moment: Moment): void 
   requestPersistence();
 }
 
-/** Tells whether a draft was made for a run with this log: they have a stop in common. */
+/** Tells whether a draft was made for a run with this log: they have a slide in common. */
 export function isDraftOfRun(moment: Moment, log: InputLog): boolean {
   const times = new Set(stopCandidatesOf(moment.log).map(({ us }) => us));
   return stopCandidatesOf(log).some(({ us }) => times.has(us));

@@ -66,7 +66,7 @@ function KnobList({
   const count = Object.keys(turned).length;
   const problem = knobsProblem(trouble, goal, turned);
   return (
-    <div className={styles.parts}>
+    <div className={styles.stack}>
       <p>
         <b>{goal.says}</b> {allowedWords(goal)} The traffic and the fault stay as they are.
       </p>
@@ -98,7 +98,7 @@ function KnobList({
             {section !== undefined && section !== shown[i - 1]?.section && (
               <h3 className={styles.section}>{section}</h3>
             )}
-            <div className={classes(styles.knob, target in turned && styles.turned)}>
+            <div className={classes(styles.knob, target in turned && styles.changed)}>
               <KnobControl
                 spec={spec}
                 value={knobValue(now, target) ?? spec.default}
@@ -106,7 +106,7 @@ function KnobList({
                 problem={problemOf}
               />
               {rejected?.target === target && rejected.why !== null && (
-                <p className={styles.problem} role="alert">
+                <p className={styles.error} role="alert">
                   {rejected.why}
                 </p>
               )}
@@ -115,7 +115,7 @@ function KnobList({
         );
       })}
       {shown.length === 0 && <p className={styles.hint}>No setting matches “{search}”.</p>}
-      <div className={classes(styles.sending, styles.stuck)}>
+      <div className={classes(styles.actions, styles.sticky)}>
         <div className={styles.buttons}>
           <Button
             look="primary"
@@ -136,7 +136,7 @@ function KnobList({
               <Undo2 size={14} aria-hidden="true" /> Reset all
             </Button>
           )}
-          <span className={problem === null ? styles.hint : styles.problem} role="status">
+          <span className={problem === null ? styles.hint : styles.error} role="status">
             {problem ?? `${counted(count, 'setting')} changed`}
           </span>
         </div>

@@ -34,7 +34,7 @@ export function GoalPrompt({ guide, index, stop, goal }: AtStop & { goal: Goal }
   };
   return (
     <div className={styles.column} role="group" aria-label="Goal">
-      <h3 className={styles.asks}>
+      <h3 className={styles.question}>
         Goal: {goal.says} {allowedWords(goal)}
       </h3>
       <div aria-live="polite">
@@ -58,7 +58,7 @@ export function GoalPrompt({ guide, index, stop, goal }: AtStop & { goal: Goal }
         </p>
       </div>
       <Button
-        className={submitted?.isMet && !isTrying ? styles.again : styles.task}
+        className={submitted?.isMet && !isTrying ? styles.retry : styles.task}
         onClick={() => {
           setDialogOpen(true);
         }}
@@ -78,7 +78,7 @@ export function GoalPrompt({ guide, index, stop, goal }: AtStop & { goal: Goal }
 function Progress({ fromSec, toSec }: { fromSec: number; toSec: number }) {
   const sec = useLab(({ position }) => position.us / US_PER_S);
   return (
-    <p className={styles.way} aria-live="off">
+    <p className={styles.progress} aria-live="off">
       <progress aria-label="Progress to the result" max={toSec - fromSec} value={sec - fromSec} />
       The same run, with your settings
     </p>

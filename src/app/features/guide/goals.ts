@@ -38,6 +38,9 @@ export function candidateAims(lesson: Lesson | null, invariants: RunDescription[
   return [FAILED_REQUESTS, SUCCESSFUL_REQUESTS, P95_LATENCY, ...impactAimsOf(lesson), ...allInvariants];
 }
 
+/** The first aims of `candidateAims` are about requests. The lab's own follow. */
+const REQUEST_AIM_COUNT = 3;
+
 export interface SuggestedGoal {
   title: string;
   aims: Aim[];
@@ -52,8 +55,8 @@ export interface SuggestedGoal {
 export function suggestGoals(aims: readonly Aim[], figures: Judged['figures']): SuggestedGoal[] {
   const [failed = 0, answers = 0, time = 0] = figures.map((figure) => figure ?? 0);
   const round = (value: number): number => Number(value.toPrecision(2));
-  const own = aims.slice(3).map((aim, i): SuggestedGoal => {
-    const figure = figures[i + 3] ?? 0;
+  const own = aims.slice(REQUEST_AIM_COUNT).map((aim, i): SuggestedGoal => {
+    const figure = figures[i + REQUEST_AIM_COUNT] ?? 0;
     const atMost = aim.stat === 'last' ? Math.floor(round(figure / 4)) : 0;
     const title = aim.stat === 'broken' ? `“${aim.says}” must hold` : `At most … ${aim.says}`;
     return { title, aims: [{ ...aim, atMost }], isMissed: figure > atMost };
@@ -127,6 +130,7 @@ export interface GoalSearch {
 
 export interface Solution {
   knobs: Knobs;
+  /** How the run with these knobs measured against the goal. */
   judged: Judged;
 }
 

@@ -7,6 +7,7 @@ type Input = Clip['input'];
 /** `trying`: the user is changing the task's knob, but has not reached the required value. */
 type GuideAction = 'nothing' | 'task' | 'trying' | 'other';
 
+/** The actions that end a fault. */
 const HEALING_ACTIONS = ['heal', 'restart', 'resume', 'restore'];
 
 /** A canonical form of a target, independent of the order of its sides and of their nodes. */

@@ -1,4 +1,4 @@
-/** The card of an open guide: the current stop's text, its question or task, and the navigation buttons. */
+/** The card of an open guide: the current slide's text, its question or task, and the navigation buttons. */
 import { SingleChart } from '../../charts/live/single-chart';
 import { ArrowLeft, ArrowRight, Check, RotateCcw, X } from 'lucide-react';
 import { useEffect, useRef, type ReactNode } from 'react';
@@ -35,7 +35,7 @@ export function GuideCard() {
   if (!guide || !stop) return null;
   if (phase !== 'astray') return <Card guide={guide} index={index} stop={stop} />;
   return (
-    <section className={styles.astray} aria-label="Guide">
+    <section className={styles.offGuide} aria-label="Guide">
       <p>You are trying your own idea. The guide waits at slide {index + 1}.</p>
       <Button look="primary" onClick={() => void goToStop(index)}>
         Back to the guide
@@ -108,7 +108,7 @@ function Card(at: AtStop) {
   );
 }
 
-/** Shown while the run plays to the next stop: the pending question or task, and a progress bar. */
+/** Shown while the run plays to the next slide: the pending question or task, and a progress bar. */
 function PlayingText({ guide, index, stop }: AtStop) {
   const { guesses, done } = useGuide();
   const us = useLab(({ position }) => position.us);
@@ -126,7 +126,7 @@ function PlayingText({ guide, index, stop }: AtStop) {
       )}
       <h2 className={styles.caption}>{question?.asks ?? (task ? 'Watch what follows.' : stop.caption)}</h2>
       {guessed && <p className={styles.text}>Your guess: {guessed.text}</p>}
-      <p className={styles.way} aria-live="off">
+      <p className={styles.progress} aria-live="off">
         <progress
           aria-label="The way to the next slide"
           max={Math.max(1, toUs - fromUs)}
@@ -154,7 +154,7 @@ function GuideNarration() {
     return isClickHint(narration.parts[i + 1]) ? { ...part, text: part.text.trimEnd() } : part;
   });
   return (
-    <p className={styles.told}>{shown.map(({ text, link }, i) => (link ? <b key={i}>{text}</b> : text))}</p>
+    <p className={styles.narration}>{shown.map(({ text, link }, i) => (link ? <b key={i}>{text}</b> : text))}</p>
   );
 }
 
@@ -179,14 +179,14 @@ function Footer({ guide, index, stop }: AtStop) {
   const step = useLab((lab) => (lab.step && offersStep(guide, index, lab.step) ? lab.step : null));
   const skipLabel = isPlaying || isTrying ? 'Skip ahead' : step ? 'Skip the steps' : skipPromptLabel;
   return (
-    <div className={styles.foot}>
+    <div className={styles.footer}>
       <StopPosition guide={guide} index={index}>
         {!isPlaying && !isTrying && (
-          <span className={styles.stands}>{isLast && !isGoalUnmet ? 'finished' : 'the run waits'}</span>
+          <span className={styles.status}>{isLast && !isGoalUnmet ? 'finished' : 'the run waits'}</span>
         )}
       </StopPosition>
       <Actions />
-      <div className={styles.moves}>
+      <div className={styles.navigation}>
         {(index > 0 || isPlaying) && (
           <Button look="ghost" title="PageUp" onClick={() => void previousStop()}>
             <ArrowLeft size={16} aria-hidden="true" /> Back
@@ -234,10 +234,10 @@ function Footer({ guide, index, stop }: AtStop) {
 
 function StopPosition({ guide, index, children }: Omit<AtStop, 'stop'> & { children?: ReactNode }) {
   return (
-    <div className={styles.where}>
+    <div className={styles.position}>
       <span className={styles.dots} aria-hidden="true">
         {guide.stops.map((_, i) => (
-          <i key={i} className={classes(i < index && styles.past, i === index && styles.here)} />
+          <i key={i} className={classes(i < index && styles.past, i === index && styles.current)} />
         ))}
       </span>
       {index + 1} of {guide.stops.length}

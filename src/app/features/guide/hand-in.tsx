@@ -9,6 +9,7 @@ import { MAX_LINK_CHARS } from '../share/link';
 import { useLink } from '../share/use-link';
 
 interface Props {
+  /** The kind of work, as the labels name it. */
   what: 'design' | 'code';
   /** The link is made again when this function changes. */
   pathOf: (name: string, atSec: number) => Promise<string>;
@@ -45,7 +46,7 @@ function Form({ what, pathOf, onSave }: Props) {
   const { name, atSec, field } = useNameField();
   const link = useLink(useMemo(() => pathOf(name, atSec), [pathOf, name, atSec]));
   return (
-    <div className={styles.parts}>
+    <div className={styles.stack}>
       {field}
       <div className={styles.buttons}>
         <CopyButton

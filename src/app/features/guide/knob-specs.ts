@@ -10,7 +10,7 @@ import type { Knobs } from '../../state/guide';
 
 export type KnobWithSpec = LabKnob & { spec: ParamSpec };
 
-/** The lab, its traffic sources and the inputs up to a goal's stop. They determine which knobs are locked. */
+/** The lab, its traffic sources and the inputs up to a goal's slide. They determine which knobs are locked. */
 export function faultContextOf(lab: Lab, inputs: readonly Clip['input'][], atSec: number): Trouble {
   const nodes = useLab.getState().opened?.nodes ?? [];
   return {

@@ -1,4 +1,4 @@
-/** Makes the stops of a guide from the bookmarks and inputs of a run, without changing the run. Pure. */
+/** Makes the slides of a guide from the bookmarks and inputs of a run, without changing the run. Pure. */
 import { US_PER_S } from '../../../kernel/time';
 import type { SuggestedQuestion, Bookmark, Clip, InputLog } from '../../../protocol/messages';
 import { currentBranch, sharedUntilUs } from '../../../run/history/log';
@@ -11,14 +11,14 @@ import { describeGoal } from './goals';
 type Input = Clip['input'];
 export type Question = NonNullable<Stop['question']>;
 
-/** A time at which a guide can stop: at a bookmark, right before an input, or both. */
+/** A time at which a guide can pause: at a bookmark, right before an input, or both. */
 export interface StopCandidate {
   us: number;
   bookmark?: Bookmark;
   input?: Input;
 }
 
-/** What the author has entered for a candidate stop. */
+/** What the author has entered for a candidate slide. */
 export interface StopChoice {
   caption?: string;
   /** The text of the task, if the user is to perform the input. */
@@ -31,17 +31,17 @@ export interface StopChoice {
   notes?: string;
 }
 
-/** Choices by the time of their candidate stop, in microseconds. */
+/** Choices by the time of their candidate slide, in microseconds. */
 export type StopChoices = Readonly<Record<number, StopChoice>>;
 
-/** The user waits at most this many real seconds for the next stop. */
+/** The user waits at most this many real seconds for the next slide. */
 const MAX_WAIT_SEC = 12;
 
 export function activeInputsOf(log: InputLog): Input[] {
   return currentBranch(log).inputs.filter(({ muted }) => !muted);
 }
 
-/** The candidate stops of the current branch, up to its last bookmark. */
+/** The candidate slides of the current branch, up to its last bookmark. */
 export function stopCandidatesOf(log: InputLog): StopCandidate[] {
   const marks = (log.bookmarks ?? []).filter(
     ({ branch, us }) => us <= sharedUntilUs(log, branch, log.current),
@@ -63,7 +63,7 @@ export function stopCandidatesOf(log: InputLog): StopCandidate[] {
   return [...places.values()].sort((a, b) => a.us - b.us);
 }
 
-/** The candidates that become stops: those with a bookmark or a task. */
+/** The candidates that become slides: those with a bookmark or a task. */
 export function chosenStops(log: InputLog, choices: StopChoices): StopCandidate[] {
   return stopCandidatesOf(log).filter(
     ({ us, bookmark }) => bookmark !== undefined || choices[us]?.task !== undefined,
@@ -124,7 +124,7 @@ export function stopsOf(
   });
 }
 
-/** Identifies a question by the conditions of its answers, ignoring its text and the time of its stop. */
+/** Identifies a question by the conditions of its answers, ignoring its text and the time of its slide. */
 export function questionKey({ answers }: Question): string {
   return JSON.stringify(
     answers.map(({ when }) => when),
@@ -137,15 +137,15 @@ export function isOwnQuestion({ answers }: Question): boolean {
   return answers.some(({ when }) => when.some((fact) => 'isRight' in fact));
 }
 
-/** The question with its metrics measured from this stop on. */
+/** The question with its metrics measured from this slide on. */
 function measuredFrom(us: number, { asks, answers }: Question): Question {
   const from = (fact: Fact): Fact => ('fromSec' in fact ? { ...fact, fromSec: us / US_PER_S } : fact);
   return { asks, answers: answers.map((answer) => ({ ...answer, when: answer.when.map(from) })) };
 }
 
 /**
- * Turns a task on or off, which can add or remove a stop. A question is judged at the next stop, so it is moved to stay
- * just before that stop, and its answer does not change.
+ * Turns a task on or off, which can add or remove a slide. A question is judged at the next slide, so it is moved to
+ * stay just before that slide, and its answer does not change.
  * @param task its text; undefined for no task
  */
 export function withTask(
@@ -164,7 +164,7 @@ export function withTask(
   return { ...changed, [from]: rest, [to]: { ...changed[to], question, right } };
 }
 
-/** A goal is measured from the first stop, or from just before the first input if that is earlier. */
+/** A goal is measured from the first slide, or from just before the first input if that is earlier. */
 export function goalStartUs(log: InputLog, places: readonly StopCandidate[], us: number): number {
   const times = [
     ...places.map((place) => place.us),
@@ -175,8 +175,8 @@ export function goalStartUs(log: InputLog, places: readonly StopCandidate[], us:
 }
 
 /**
- * Why a stop is not ready to be shared, if it is not.
- * @param offered the questions that have exactly one right answer at this stop
+ * Why a slide is not ready to be shared, if it is not.
+ * @param offered the questions that have exactly one right answer at this slide
  */
 export function stopProblem(
   { question, goal }: Partial<Stop> = {},

@@ -1,4 +1,4 @@
-/** The guide editor's form for a stop's goal: its bounds, the knobs that may be changed, and whether it can be met. */
+/** The guide editor's form for a slide's goal: its bounds, the knobs that may be changed, and whether it can be met. */
 import { useEffect, useMemo, useState } from 'react';
 import { US_PER_S } from '../../../kernel/time';
 import { stopSetup, type Aim, type Goal, type Guide } from '../../../scenario/guide';
@@ -116,7 +116,7 @@ export function GoalForm({
             />
           ))}
           {baseline?.at === at && (
-            <div className={styles.offer} role="status">
+            <div className={styles.callout} role="status">
               <p>
                 With no setting changed, from {formatSince(fromUs)} to {formatSince(us)}:{' '}
                 <b>
@@ -127,7 +127,7 @@ export function GoalForm({
                 </b>
                 .{' '}
                 {isMet ? (
-                  <span className={styles.problem}>
+                  <span className={styles.error}>
                     That meets the goal, so students have nothing to do. Choose another goal, or break
                     something.
                   </span>
@@ -202,7 +202,7 @@ function AllowedKnobs({ at, goal: { knobs, most }, set }: PartProps) {
   const fixed = all.filter(({ why }) => why !== null);
   return (
     <>
-      <div className={styles.pair}>
+      <div className={styles.twoColumns}>
         <select
           aria-label="Settings that students may change"
           value={knobs ? 'some' : 'any'}
@@ -228,7 +228,7 @@ function AllowedKnobs({ at, goal: { knobs, most }, set }: PartProps) {
         </select>
       </div>
       {knobs && (
-        <div className={styles.pair}>
+        <div className={styles.twoColumns}>
           {all.map(({ target, spec, why }) =>
             why !== null ? null : (
               <label key={target} className={styles.check}>
@@ -295,7 +295,7 @@ function SolvabilityCheck({ at, goal, set }: PartProps) {
   });
   if (!best || turned.length === 0)
     return (
-      <p className={styles.problem}>
+      <p className={styles.error}>
         No setting was found that helps. Choose another goal, or allow more settings.
       </p>
     );
@@ -315,7 +315,7 @@ function SolvabilityCheck({ at, goal, set }: PartProps) {
   return (
     <>
       <p>
-        <b className={styles.problem}>No solution was found.</b> The best attempt was {words}
+        <b className={styles.error}>No solution was found.</b> The best attempt was {words}
       </p>
       <Button
         onClick={() => {

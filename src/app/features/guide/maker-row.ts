@@ -5,17 +5,20 @@ import type { Lab } from '../../../scenario/types';
 import type { StopChoice, StopCandidate } from './make';
 
 export interface StopRowProps {
+  /** The time of this row, with its bookmark or input. */
   place: StopCandidate;
-  /** The index of the stop; −1 for an input that the guide performs itself. */
+  /** The index of the slide; −1 for an input that the guide performs itself. */
   index: number;
   lab: Lab;
   /** The guide without its texts, questions and goals. */
   bare: Guide;
-  /** The time from which a goal of this stop is measured. */
+  /** The time from which a goal of this slide is measured. */
   fromUs: number;
-  /** The questions that the run can answer at the next stop; undefined until they are known. */
+  /** The questions that the run can answer at the next slide; undefined until they are known. */
   offered: readonly SuggestedQuestion[] | undefined;
+  /** What the author has entered in this row. */
   choice: StopChoice;
+  /** Merges a change into the row's `choice`. */
   choose: (change: StopChoice) => void;
   setTask: (task: string | undefined) => void;
 }

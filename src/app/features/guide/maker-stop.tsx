@@ -1,4 +1,4 @@
-/** One row of the guide editor: a candidate stop with its caption, task, question or goal, and speaker notes. */
+/** One row of the guide editor: a candidate slide with its caption, task, question or goal, and speaker notes. */
 import { Plus, X } from 'lucide-react';
 import type { GuideAnswer } from '../../../scenario/guide';
 import { GUIDE_LIMITS } from '../../../scenario/guide-file';
@@ -20,7 +20,7 @@ export function StopRow(props: StopRowProps) {
     (input !== undefined && choice.task !== undefined) || (mayAsk && choice.question !== undefined);
   const hasGoal = choice.goal !== undefined && !isAsking;
   return (
-    <li className={classes(styles.stop, input && styles.input)}>
+    <li className={classes(styles.slide, input && styles.hasInput)}>
       {index >= 0 && (
         <label>
           <b>Slide {number}</b> at {formatMoment(us)}: caption
@@ -129,7 +129,7 @@ function Prediction({ index, offered, choice: { question, right }, choose }: Sto
             <b>{currentAnswer === undefined ? (offered ? 'none' : '…') : textOf(currentAnswer)}</b>
           </p>
           {currentAnswer !== undefined && right !== undefined && currentAnswer !== right && (
-            <p className={styles.problem} role="alert">
+            <p className={styles.error} role="alert">
               The answer was “{textOf(right)}” when you chose this question. The slides have changed since.
             </p>
           )}

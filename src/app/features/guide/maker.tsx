@@ -94,9 +94,9 @@ function Form({ spec, log, lab }: { spec: RunSpec; log: InputLog; lab: Lab }) {
     if (stored && (await openMoment(stored.moment, 'Your draft'))) setDraft(stored);
   };
   return (
-    <div className={styles.parts}>
+    <div className={styles.stack}>
       {stored && draft === EMPTY && (
-        <Button className={styles.long} onClick={() => void resumeDraft()}>
+        <Button className={styles.multiline} onClick={() => void resumeDraft()}>
           Go on with your draft{stored.title && ` “${stored.title}”`}
         </Button>
       )}
@@ -117,7 +117,7 @@ function Form({ spec, log, lab }: { spec: RunSpec; log: InputLog; lab: Lab }) {
           }}
         />
       </label>
-      <ol className={styles.parts}>
+      <ol className={styles.stack}>
         {stopCandidatesOf(log).map((place) => {
           const index = places.findIndex(({ us }) => us === place.us);
           return (
@@ -147,7 +147,7 @@ function Form({ spec, log, lab }: { spec: RunSpec; log: InputLog; lab: Lab }) {
       ) : checked.ok && !problem ? (
         <GuideSharing own={checked.value} />
       ) : (
-        <p className={styles.problem} role="alert">
+        <p className={styles.error} role="alert">
           {problem ?? (checked.ok ? '' : checked.problem)}
         </p>
       )}
@@ -162,7 +162,7 @@ function OtherDrafts({ labId, take }: { labId: string; take: (draft: Draft) => v
     take(draft);
   };
   return otherDrafts(labId).map((other) => (
-    <Button key={other.name} className={styles.long} onClick={() => void open(other)}>
+    <Button key={other.name} className={styles.multiline} onClick={() => void open(other)}>
       Switch to your other draft{other.draft.title && ` “${other.draft.title}”`}
     </Button>
   ));
@@ -178,7 +178,7 @@ function GoalShortcut({ choose }: { choose: (us: number, change: StopChoice) => 
     setBusy(false);
   };
   return (
-    <div className={styles.offer}>
+    <div className={styles.callout}>
       <Button look="primary" refusal={isBusy ? 'One moment.' : null} onClick={() => void set()}>
         <Target size={14} aria-hidden="true" /> Set a task with a goal
       </Button>
@@ -200,7 +200,7 @@ function useGuideSkeleton(stops: Guide['stops']): Guide {
   return useMemo(() => ({ id: 'own', title: '', stops: JSON.parse(text) as Guide['stops'] }), [text]);
 }
 
-/** The questions that each stop can ask; undefined until the run has reported them. */
+/** The questions that each slide can ask; undefined until the run has reported them. */
 function useSuggestedQuestions(lab: Lab, guide: Guide): SuggestedQuestion[][] | undefined {
   const [known, setKnown] = useState<{ guide: Guide; questions: SuggestedQuestion[][] } | null>(null);
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** The logic of the stop of an outage at which the user is on call, names the cause and tries responses (`acts`). */
+/** The logic of the slide of an outage at which the user is on call, names the cause and tries responses (`acts`). */
 import { US_PER_S } from '../../../kernel/time';
 import { stopUs, type Stop } from '../../../scenario/guide';
 import type { ActOutcome, GuideState } from '../../state/guide';

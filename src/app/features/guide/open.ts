@@ -22,6 +22,9 @@ import { autosaveProgress, progressToResume } from './walks';
 
 export { leaveGuide, nextStop, previousStop, restartGuide } from './player';
 
+/** In the path of a guide, this segment precedes a submitted result. */
+const RESULT_SEGMENT = 'r';
+
 const ownPaths = new WeakMap<Guide, string | null>();
 const ownFingerprints = new WeakMap<Guide, string>();
 
@@ -92,7 +95,7 @@ export async function openGuidePath(path: string): Promise<void> {
   const lab = useShare.getState().home?.id ?? '';
   const [, kind, code = '', mark, work = ''] = path.slice(lab.length + 1).split('/');
   const before = useGuide.getState().guide;
-  const savesProgress = mark !== 'r';
+  const savesProgress = mark !== RESULT_SEGMENT;
   if (kind === 'guide') await showGuide(/^[a-z]*/i.exec(code)?.[0] ?? '', savesProgress ? 'goOn' : 'look');
   else {
     const read = await readGuideLink(lab, code);
@@ -160,7 +163,10 @@ async function applyWork(guide: Guide, work: Work): Promise<boolean> {
   return true;
 }
 
-/** `goOn`: resume where this browser left the guide. `look`: view somebody else's result, without saving progress. */
+/**
+ * `begin`: start at the first slide. `goOn`: resume where this browser left the guide. `look`: view somebody else's
+ * result, without saving progress.
+ */
 type Purpose = 'begin' | 'goOn' | 'look';
 
 async function beginGuide(guide: Guide, purpose: Purpose, lab?: Lab): Promise<void> {

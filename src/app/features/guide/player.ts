@@ -1,5 +1,5 @@
 /**
- * Plays a guide (a walkthrough): moves the run on screen from stop to stop, and tracks what the user does meanwhile.
+ * Plays a guide (a walkthrough): moves the run on screen from slide to slide, and tracks what the user does meanwhile.
  */
 import { US_PER_S } from '../../../kernel/time';
 import { changeBranch, createLog, currentBranch, type Branch } from '../../../run/history/log';
@@ -56,12 +56,12 @@ export function startGuide(guide: Guide, index = 0, lab?: Lab): Promise<void> {
   return enqueue(() => pauseAtStop(guide, index));
 }
 
-/** Pauses the run exactly at a stop, wherever it is now. */
+/** Pauses the run exactly at a slide, wherever it is now. */
 export function goToStop(index: number): Promise<void> {
   return enqueueForGuide((guide) => pauseAtStop(guide, index));
 }
 
-/** Plays to the next stop, or jumps there if already playing. An on-call stop first reveals its cause and responses. */
+/** Plays to the next slide, or jumps there if already playing. An on-call slide first reveals cause and responses. */
 export function nextStop(): Promise<void> {
   return enqueueForGuide(async (guide, index) => {
     const next = guide.stops[index + 1];
@@ -79,7 +79,7 @@ export function nextStop(): Promise<void> {
   });
 }
 
-/** Goes back to the last stop that the run has left. */
+/** Goes back to the last slide that the run has left. */
 export function previousStop(): Promise<void> {
   return enqueueForGuide((guide, index) => {
     const { phase, act } = useGuide.getState();
@@ -87,7 +87,7 @@ export function previousStop(): Promise<void> {
   });
 }
 
-/** Returns to the first stop, and forgets guesses and tasks. */
+/** Returns to the first slide, and forgets guesses and tasks. */
 export function restartGuide(): Promise<void> {
   return enqueueForGuide(async (guide) => {
     await pauseAtStop(guide, 0);
@@ -107,7 +107,7 @@ function resetPace(): void {
   if (lab && spec && !trial) controller.setSpeed(lab.scenario.pace);
 }
 
-/** Records a prediction. The run continues to the verdict, unless the stop still has a task or is an on-call stop. */
+/** Records a prediction. The run continues to the verdict, unless the slide still has a task or is an on-call slide. */
 export async function guess(answer: number): Promise<void> {
   const { guide, index, phase, guesses } = useGuide.getState();
   if (phase !== 'standing' || pendingMoves > 0) return;
@@ -116,7 +116,7 @@ export async function guess(answer: number): Promise<void> {
   if (!stop?.task && !stop?.onCall) await nextStop();
 }
 
-/** Marks the stop's task as done, and continues with its input applied. */
+/** Marks the slide's task as done, and continues with its input applied. */
 export async function doTask(): Promise<void> {
   const { index, phase, done } = useGuide.getState();
   if (phase !== 'standing' || pendingMoves > 0) return;
@@ -127,7 +127,7 @@ export async function doTask(): Promise<void> {
 /** An attempt is played within this many real seconds. */
 const ATTEMPT_SEC = 5;
 
-/** Evaluates the stop's goal with these knobs, and plays that run. A failed attempt never replaces a successful one. */
+/** Evaluates the slide's goal with these knobs, and plays that run. A failed attempt never replaces a success. */
 export function tryGoal(knobs: Knobs): Promise<void> {
   return enqueueForGuide(async (guide, index) => {
     const [lab, stop, startGeneration] = [labOf(guide), guide.stops[index], generation];
@@ -182,7 +182,7 @@ async function skipAttempt(guide: Guide, index: number): Promise<void> {
   endAttempt();
 }
 
-/** Plays a response to an outage from its stop, replacing any earlier response. */
+/** Plays a response to an outage from its slide, replacing any earlier response. */
 export function tryResponse(chosen: number): Promise<void> {
   return enqueueForGuide(async (guide, index) => {
     const [lab, stop, startGeneration] = [labOf(guide), guide.stops[index], generation];
@@ -262,7 +262,7 @@ async function pauseAtStop(guide: Guide, wanted: number): Promise<void> {
   });
 }
 
-/** Moves the run to a stop. Going back reopens the run, so that no chart gives away what comes next. */
+/** Moves the run to a slide. Going back reopens the run, so that no chart gives away what comes next. */
 async function moveRunTo(lab: Lab, guide: Guide, index: number, us: number): Promise<boolean> {
   const now = useGuide.getState();
   const { inputs, ...setup } = stopSetup(lab, guide, index);
@@ -361,7 +361,7 @@ function watchInputs(state: LabState, task: ReturnType<typeof taskInput>): void 
   }
 }
 
-/** Each input to a paused run advances it by a microsecond, which does not count as leaving the stop. */
+/** Each input to a paused run advances it by a microsecond, which does not count as leaving the slide. */
 const STOP_TOLERANCE_US = 500;
 
 function watchStop(state: LabState, before: LabState, guide: Guide, index: number): void {

@@ -27,7 +27,7 @@ export function ResultDialog({ guide }: { guide: Guide }) {
         useGuide.setState({ showsResult: false, sender: null });
       }}
     >
-      <div className={styles.parts}>
+      <div className={styles.stack}>
         <p className={styles.lead}>
           {guide.title}
           <br />
@@ -38,7 +38,7 @@ export function ResultDialog({ guide }: { guide: Guide }) {
           ))}
           <b>{scoreOf(guide, state)}</b>
         </p>
-        <ol className={styles.parts}>
+        <ol className={styles.stack}>
           {verdictsOf(guide, state).map((verdict, i) => (
             <li key={i}>
               {verdict.about}
@@ -82,7 +82,7 @@ function SubmitResult({ guide }: { guide: Guide }) {
   const refusal = lacksName ? 'Type your name first.' : encoded?.name === name ? null : 'One moment.';
   const senderDetails = name === '' ? [] : [`Name: ${name}, ${dateWords(atSec)}`];
   return (
-    <div className={styles.sending}>
+    <div className={styles.actions}>
       {field}
       <div className={styles.buttons}>
         <CopyButton look="primary" refusal={refusal} text={link}>

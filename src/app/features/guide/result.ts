@@ -10,12 +10,13 @@ export interface GuideVerdict {
   /** The question or the task. */
   about: string;
   outcome: 'good' | 'bad' | 'skipped';
+  /** The feedback sentence. */
   says: string;
   /** The same in several lines, where each has an outcome of its own. */
   lines?: readonly GuideVerdict[];
 }
 
-/** The verdict on the question of a stop; null until the run has given one. */
+/** The verdict on the question of a slide; null until the run has given one. */
 export function verdictOf(
   { stops }: Guide,
   index: number,

@@ -38,7 +38,7 @@ export function GuideSharing({ own }: { own: OwnGuide }) {
     }
   };
   return (
-    <div className={classes(styles.sending, styles.stuck)}>
+    <div className={classes(styles.actions, styles.sticky)}>
       <div className={styles.buttons}>
         {link !== null && (
           <CopyButton look="primary" text={link}>

@@ -1,4 +1,4 @@
-/** The guide editor's shortcut to a goal: adds one stop before the fault, and one at which its impact is visible. */
+/** The guide editor's shortcut to a goal: adds one slide before the fault, and one at which its impact is visible. */
 import { US_PER_S } from '../../../kernel/time';
 import { lessonStepsOf } from '../../../scenario/lesson';
 import { playLessonStep } from '../lesson/player';
@@ -19,7 +19,7 @@ export function defaultFaultTitle(state: LabState): string | undefined {
     : undefined;
 }
 
-/** Adds the stops that the run lacks. @returns the time of the stop for the goal */
+/** Adds the slides that the run lacks. @returns the time of the slide for the goal */
 export async function addStopsForGoal(): Promise<number | undefined> {
   if (defaultFaultTitle(useLab.getState()) !== undefined) await playLessonStep(0);
   controller.pause();

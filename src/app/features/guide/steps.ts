@@ -1,13 +1,13 @@
-/** Decides whether the user may single-step between two stops of a guide. Pure. */
+/** Decides whether the user may single-step between two slides of a guide. Pure. */
 import type { NarratedStep } from '../../../protocol/messages';
 import { stopUs, type Guide, type Stop } from '../../../scenario/guide';
 
-/** Stepping is not allowed from a stop with a task or a question, because it would skip them. */
+/** Stepping is not allowed from a slide with a task or a question, because it would skip them. */
 export function allowsStepping({ step, task, question }: Stop): boolean {
   return step !== undefined && !task && !question;
 }
 
-/** Tells whether the card offers the next step: up to the next stop, or to the end of the case that the stop names. */
+/** Whether the card offers the next step: up to the next slide, or to the end of the case that the slide names. */
 export function offersStep(
   { stops }: Guide,
   index: number,

@@ -32,7 +32,7 @@ export function saveUserName(name: string): void {
   saveFields(STORAGE_KEY, PROGRESS_FORMAT, { ...loadStored(), name });
 }
 
-/** Presentation mode and embeds always begin at the first stop. */
+/** Presentation mode and embeds always begin at the first slide. */
 function isWholePage(): boolean {
   return displayModeOf(location.hash).length === 0;
 }

@@ -37,6 +37,7 @@ import { isRepeat, isSameQuestion, outcomesOf, withMark, withAnswerShown } from 
 export interface RoundProps {
   /** The name under which the round is stored. */
   id: string;
+  /** One practice session: its questions, and the position in them. */
   round: Round;
   /** The lab of the question runs beside it. */
   isInLab: boolean;
@@ -83,7 +84,7 @@ export function QuestionScreen({ id, round, isInLab }: RoundProps) {
           </Button>
         </div>
       )}
-      <nav className={styles.ways} aria-label="Questions">
+      <nav className={styles.navigation} aria-label="Questions">
         {at > 0 && (
           <Button look="ghost" onClick={goTo(at - 1)}>
             Back
@@ -112,7 +113,7 @@ function RoundPosition({ round, step, isInLab }: Omit<RoundProps, 'id'> & { step
     : `Question ${at + 1} of ${outcomes.length}`;
   return (
     <>
-      <div className={styles.place}>
+      <div className={styles.position}>
         {!isInLab && <Thumb labId={lab} />}
         <p>
           <b>{count}</b> {topic !== lab && `${titleOf(topic)} · ${titleOf(lab)}`}
@@ -129,7 +130,7 @@ function RoundPosition({ round, step, isInLab }: Omit<RoundProps, 'id'> & { step
 
 function OwnAnswer({ lab, words }: ReviewStep) {
   return (
-    <label className={styles.own}>
+    <label className={styles.userAnswer}>
       {isUnstored(ANSWERS_PREFIX + lab)
         ? 'Your answer. This browser cannot store it: it is lost when you leave.'
         : 'Your answer: type it, or say it aloud. What you type is not sent anywhere.'}
@@ -155,7 +156,7 @@ function GoodAnswer({ step, isInLab }: { step: ReviewStep; isInLab: boolean }) {
   if (!question) return <p>The lab no longer has this question. Go on to the next one.</p>;
   const proofs = experiments.filter(({ id }) => linkedExperimentIds(question.answer).includes(id));
   return (
-    <section aria-label="A good answer" className={styles.good}>
+    <section aria-label="A good answer" className={styles.modelAnswer}>
       <strong>A good answer</strong>
       {isInLab ? (
         <AnswerInLab {...question} proofs={proofs} />

@@ -38,7 +38,7 @@ export function LessonButton({ staysInLab = false }: { staysInLab?: boolean }) {
     return (
       <Button
         look="primary"
-        className={line.stays}
+        className={line.alwaysVisible}
         data-main-button
         onClick={ignoreDoubleClick(() => {
           navigate(`/${nextLabEntry?.id ?? ''}`);
@@ -60,7 +60,7 @@ export function LessonButton({ staysInLab = false }: { staysInLab?: boolean }) {
   const title = isRestart ? 'From the start' : isFix ? fixTitle(lesson.cure) : lessonStep.button;
   return (
     <Button
-      className={line.break}
+      className={line.mainButton}
       data-main-button
       aria-busy={isBusy}
       title={hasLeftLesson ? 'Resets the run to this step of the lesson, without your changes' : undefined}

@@ -14,6 +14,7 @@ interface Props {
   /** The result of importing the text before any correction by the user. */
   guessed: Imported;
   onBack: () => void;
+  /** Called when the user accepts the guesses, just before the system opens. */
   onDrawn: () => void;
 }
 

@@ -43,7 +43,7 @@ export function BreakButton({ isFirst = false }: { isFirst?: boolean }) {
   if (!next) return null;
   return (
     <Button
-      className={styles.break}
+      className={styles.mainButton}
       data-main-button
       refusal={target === undefined ? `There is no ${role ?? 'target'} yet.` : null}
       onClick={() => {

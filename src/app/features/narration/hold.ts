@@ -10,8 +10,11 @@ const ANNOUNCE_AFTER_MS = 1_000;
 
 /** Narrations of these rules are shown immediately. */
 const URGENT_RULES: readonly Narration['rule'][] = ['invariant', 'outage', 'healing', 'lessonStep'];
+/** Rules that report failed (`loses`), waiting (`waits`) or no successful requests (`outage`). */
 const IMPACT_RULES: readonly Narration['rule'][] = ['loses', 'waits', 'outage'];
+/** Rules that report no impact, or a full recovery (`well`). */
 const HEALTHY_RULES: readonly Narration['rule'][] = ['early', 'none', 'needless', 'unaffected', 'well'];
+/** Rules whose text can include a count of failed requests. */
 const FAILURE_RULES: readonly Narration['rule'][] = ['loses', 'outage', 'until', 'over', 'invariant'];
 
 /** The narration on the screen. */

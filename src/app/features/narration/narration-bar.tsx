@@ -52,7 +52,7 @@ export function NarrationBar() {
   // The replay of a shared link shows its own text.
   const isReplaying = useShare(({ replayingUs }) => replayingUs !== null);
   return (
-    <section className={styles.line} aria-label="What happens">
+    <section className={styles.bar} aria-label="What happens">
       {step ? (
         <StepNarration step={step} />
       ) : narration ? (
@@ -62,7 +62,7 @@ export function NarrationBar() {
       )}
       {!isAtThing && selection && selection.kind !== 'message' && (
         <div className={styles.actions}>
-          <b className={styles.whose}>
+          <b className={styles.selectionName}>
             {selection.kind === 'node' ? selection.id : `${selection.from} ↔ ${selection.to}`}
           </b>
           <ActionButtons about={selection} />
@@ -84,11 +84,11 @@ function Intro() {
   const opened = useReportRun((state) => state.opened);
   const isReportRun = useLab((state) => opened !== null && isReportRunOnScreen(state));
   // No fault button here: another fault would change the run that the user has opened from the report.
-  if (isReportRun) return <p className={styles.words}>This is just before it goes wrong.</p>;
-  if (isLoading) return <p className={classes(styles.words, styles.try)}>Loading…</p>;
+  if (isReportRun) return <p className={styles.text}>This is just before it goes wrong.</p>;
+  if (isLoading) return <p className={classes(styles.text, styles.try)}>Loading…</p>;
   return (
     <>
-      <p className={styles.words}>
+      <p className={styles.text}>
         {invitation ? (
           <>
             <GlossaryTerms text={invitation.is} />{' '}
@@ -123,7 +123,7 @@ function ActionNarration({ narration }: { narration: Narration }) {
     : runNarration && whyHandlerOf(runNarration);
   return (
     <>
-      <p className={styles.words}>
+      <p className={styles.text}>
         <NarrationText parts={narration.parts} isBad={narration.tone === 'bad'} />
       </p>
       <Buttons>

@@ -19,7 +19,7 @@ export function StepThroughButton({ input }: { input: string }) {
   if (atUs === null) return null;
   return (
     <Button
-      className={styles.stays}
+      className={styles.alwaysVisible}
       onClick={() => {
         select(null);
         void stepThrough(atUs);

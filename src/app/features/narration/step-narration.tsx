@@ -28,7 +28,7 @@ export function StepNarration({ step }: { step: CurrentStep }) {
         >
           <Play size={16} aria-hidden="true" /> Play on
         </Button>
-        <StepButton step={step} className={line.break} />
+        <StepButton step={step} className={line.mainButton} />
       </div>
     </>
   );
@@ -41,7 +41,7 @@ export function StepText({ step: { parts, next, at } }: { step: CurrentStep }) {
   const waitUs = next ? next.atUs - at.us : 0;
   return (
     <div className={styles.step} aria-live="polite">
-      <p className={styles.did}>
+      <p className={styles.lastStep}>
         <NarrationText parts={parts} />
       </p>
       {next && (

@@ -31,7 +31,7 @@ function TextPart({ part, next, isBad }: { part: NarrationPart; next?: Narration
   const text = withKeyNames(part.text, keys);
   if (mark)
     return (
-      <span className={styles.whole}>
+      <span className={styles.noWrap}>
         <b className={styles.number} data-mark={mark}>
           {text}
         </b>
@@ -45,7 +45,7 @@ function TextPart({ part, next, isBad }: { part: NarrationPart; next?: Narration
     else void askWhy(isFailedRequests ? lostRequestsQuery(link) : { about: 'event', event: link.event });
   };
   return (
-    <span className={styles.whole}>
+    <span className={styles.noWrap}>
       <button
         type="button"
         className={classes(styles.ref, isFailedRequests && isBad && styles.bad)}

@@ -75,7 +75,7 @@ export function OmissionList({ outage }: { outage: Outage }) {
  */
 export function FixLabLinks({ outage, target }: { outage: Outage; target?: '_blank' }) {
   return (
-    <p className="outage-cures">
+    <p className="outage-fix-labs">
       Learn the fix:{' '}
       {entriesOf(outage.cures).map(({ id, title }, i) => (
         <Fragment key={id}>

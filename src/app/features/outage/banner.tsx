@@ -16,7 +16,7 @@ export function OutageBanner({ outage }: { outage: Outage }) {
   const isOpen = useGuide(({ guide }) => guide?.id === 'tour');
   if (!hasArrived || isWalkthroughLeading) return null;
   const play = (): void => {
-    // Keep `history.state`, which lets the walkthrough resume at the stop where the user left it.
+    // Keep `history.state`, which lets the walkthrough resume at the slide where the user left it.
     history.replaceState(history.state, '', `#/${OUTAGE_LAB}${outage.id}`);
     void withGuides((code) => code.showGuide('tour', 'goOn'));
   };

@@ -14,7 +14,7 @@ import { editCopy } from '../open-system/edit-copy';
 import { OutageStory } from './story';
 
 /**
- * One stop of the walkthrough.
+ * One slide of the walkthrough.
  * @param children the first items in the row of buttons
  */
 export function OutageCard({ children, ...at }: AtStop & { children: ReactNode }) {
@@ -45,7 +45,7 @@ function Navigation(at: AtStop) {
   const isLast = at.index === at.guide.stops.length - 1;
   const [label, isMain] = nextButtonOf(state, at);
   return (
-    <div className="outage-moves">
+    <div className="outage-navigation">
       {(isLast || at.stop.onCall) && !isPlaying(state) && (
         <Button look="ghost" onClick={editCopy}>
           <Pencil size={14} aria-hidden="true" /> Edit a copy

@@ -4,7 +4,7 @@ import type { Clip } from '../../../protocol/messages';
 import { stopUs, type Guide, type Stop } from '../../../scenario/guide';
 
 /**
- * The axis ends just after the on-call stop until the first response, then at the end of the outage. So it rescales
+ * The axis ends just after the on-call slide until the first response, then at the end of the outage. So it rescales
  * only once.
  */
 export function axisEndSec({ stops }: Guide, isPastOnCall: boolean): number {
@@ -23,7 +23,7 @@ function fixStepsOf({ cure = {}, inputs = [] }: Stop): { atUs: number; name: str
 
 /**
  * Labels by input id, for: the first input after the healthy period, the one that ends the trigger, and the steps of
- * the fix or else the first input after the on-call stop.
+ * the fix or else the first input after the on-call slide.
  */
 export function markerLabelsOf(
   { stops }: Guide,

@@ -1,5 +1,5 @@
 /**
- * The two columns of the stop at which the user is on call. The user names the cause, picks a response (an `Act`), and
+ * The two columns of the slide at which the user is on call. The user names the cause, picks a response (an `Act`), and
  * sees its outcome.
  */
 import { Check, Play, Rewind, X } from 'lucide-react';
@@ -81,7 +81,7 @@ function Outcome({ act, over, outcome }: Pick<OnCall, 'over'> & { act: Act; outc
           .
         </span>
       </h2>
-      <ul className="outage-met" aria-label="The goal">
+      <ul className="outage-conditions" aria-label="The goal">
         {over.map(({ says }, i) => {
           const Icon = met[i] ? Check : X;
           return (
@@ -92,7 +92,7 @@ function Outcome({ act, over, outcome }: Pick<OnCall, 'over'> & { act: Act; outc
           );
         })}
       </ul>
-      <p className="outage-says">{act.says}</p>
+      <p className="outage-explanation">{act.says}</p>
     </>
   );
 }
@@ -101,7 +101,7 @@ function BeforeAndAfter({ chart, figures }: Pick<ActOutcome, 'figures'> & { char
   const spec = useLab(({ lab }) => lab?.charts.find(({ id }) => id === chart));
   const isMean = spec?.series.some(({ stat }) => stat === 'rate');
   return (
-    <ul className="outage-figures" aria-label="Before and after the action">
+    <ul className="outage-values" aria-label="Before and after the action">
       {spec && (
         <li>
           {spec.title}
@@ -126,7 +126,7 @@ export function OnCallChoices({ index, stop: { question, look }, onCall }: Props
   if (question && awaitsCause(state)) {
     return (
       <div className="outage-column" role="group" aria-label="The cause">
-        <h3 className="outage-asks">{question.asks}</h3>
+        <h3 className="outage-question">{question.asks}</h3>
         <div className="outage-choices">
           {question.answers.map(({ text }, i) => (
             <Button key={text} onClick={() => void guess(i)}>
@@ -163,7 +163,7 @@ function ResponseButtons({ acts, over }: OnCall) {
   const ending = right[ENDING];
   return (
     <div className={classes('outage-column', playing && 'outage-playing')} role="group" aria-label="Actions">
-      <h3 className="outage-asks">
+      <h3 className="outage-question">
         Your goal: <span>{over.map(({ says }) => says).join(', ')}.</span>
       </h3>
       <div className="outage-choices">

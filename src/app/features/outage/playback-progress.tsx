@@ -8,7 +8,7 @@ export function PlaybackProgress({ fromUs, toUs }: { fromUs: number; toUs: numbe
   const us = useLab(({ position }) => position.us);
   const speed = useLab((state) => state.speed);
   return (
-    <p className={card.way} aria-live="off">
+    <p className={card.progress} aria-live="off">
       <progress aria-label="Played so far" max={Math.max(1, toUs - fromUs)} value={us - fromUs} />
       {describeSpeed(speed)}
     </p>

@@ -1,4 +1,4 @@
-/** The text and chart for one stop in the walkthrough of an outage. The page, presentation mode and embeds share it. */
+/** The text and chart for one slide of an outage’s walkthrough. The page, presentation mode and embeds share it. */
 import { useEffect, useRef, type ReactNode } from 'react';
 import { outageOf, type Outage } from '../../../labs/outages/index';
 import { A_MODEL, STOP_NAMES } from '../../../labs/outages/words';
@@ -17,6 +17,7 @@ import { OnCallChoices, OnCallText } from './on-call';
 import { PlaybackProgress } from './playback-progress';
 
 interface StoryProps extends AtStop {
+  /** The display mode. `stage` is presentation mode. */
   form: 'page' | 'stage' | 'embed';
   /** In a locked embed the user cannot inject faults, so *Next* performs the task. */
   isLocked?: boolean;
@@ -36,7 +37,7 @@ export function OutageStory({ form, isLocked = false, children, ...at }: StoryPr
   const task = isLocked || form === 'stage' ? undefined : stop.task;
   const chart = stop.look?.chart;
   return (
-    <div className="outage-room">
+    <div className="outage-container">
       <div ref={story} className={classes('outage-story', `outage-${form}`, onCall && 'outage-on-call')}>
         <Header {...at} outage={outage} Title={form === 'page' ? 'span' : 'h1'} />
         <div className="outage-columns">
@@ -79,11 +80,11 @@ function useScrollToTop() {
 
 function Header({ index, stop, outage, Title }: AtStop & { outage: Outage; Title: 'span' | 'h1' }) {
   const modelTime = useLab(({ position }) => formatSince(position.us));
-  // The incident report gives times for the stops, but not for the run between them or for the user's responses.
+  // The incident report gives times for the slides, but not for the run between them or for the user's responses.
   const isOffTimeline = useGuide(({ phase, act }) => phase === 'playing' || act !== null);
   return (
     <div className="outage-head" data-outage-words>
-      <div className="outage-place">
+      <div className="outage-position">
         <b>{STOP_NAMES[index]}</b>
         <Title>{outage.title}</Title>
         <span>
@@ -102,7 +103,7 @@ function Header({ index, stop, outage, Title }: AtStop & { outage: Outage; Title
 
 function StopText({ guide, index, stop }: AtStop) {
   const state = useGuide();
-  // The verdict on the cause has already been shown at the on-call stop.
+  // The verdict on the cause has already been shown at the on-call slide.
   const verdict = guide.stops[index - 1]?.onCall ? null : verdictOf(guide, index - 1, state);
   return (
     <>
@@ -122,13 +123,13 @@ function PlayingText({ guide, index, stop }: AtStop) {
   return (
     <>
       <h2 className="outage-caption">{says}</h2>
-      {guessed && !onCall && <p className="outage-says">Your guess: {guessed.text}</p>}
+      {guessed && !onCall && <p className="outage-explanation">Your guess: {guessed.text}</p>}
       <PlaybackProgress fromUs={stopUs(stop)} toUs={stopUs(guide.stops[index + 1] ?? stop)} />
     </>
   );
 }
 
-/** The current stop in presentation mode, or the closing slide. */
+/** The current slide in presentation mode, or the closing slide. */
 export function OutageSlide({ isEnd = false }: { isEnd?: boolean }) {
   const { guide, index } = useGuide();
   const outage = useLab(({ labId }) => outageOf(labId));

@@ -29,6 +29,8 @@ import { useLink } from '../share/use-link';
 
 /** The number of runs from which the initial targets are derived, and which check that the challenge is not trivial. */
 const QUICK_CHECK_SEEDS = 4;
+/** The rank of clients in the builder's palette. All other components have a higher one. */
+const CLIENTS_RANK = 0;
 
 async function captureCurrentRun(): Promise<Made | null> {
   const { spec, log, position } = useLab.getState();
@@ -49,7 +51,7 @@ export function ChallengeMaker() {
     void captureCurrentRun().then(setMade);
   }, []);
   const draft = useMemo(() => made && draftOf(kinds, made), [made]);
-  const hasClients = made && cardsOf(made.scenario).some(({ part }) => part?.rank === 0);
+  const hasClients = made && cardsOf(made.scenario).some(({ part }) => part?.rank === CLIENTS_RANK);
   const { verdict, isDone, failure } = useVerdict(
     hasClients ? draft : null,
     made?.scenario ?? null,
@@ -145,7 +147,7 @@ function Form({ made, first }: { made: Made; first: Challenge }) {
     </label>
   );
   return (
-    <div className={styles.parts}>
+    <div className={styles.stack}>
       {text('title', 'Title', 'input')}
       {text('brief', 'Task', 'textarea')}
       <p>
@@ -173,9 +175,9 @@ function Form({ made, first }: { made: Made; first: Challenge }) {
       </div>
       <details>
         <summary>Available components, hints and the reference</summary>
-        <div className={styles.parts}>
-          <div className={styles.pair} role="group" aria-label="Available components">
-            {PALETTE.filter(({ family, rank, id }) => family && rank > 0 && id !== 'partner').map(
+        <div className={styles.stack}>
+          <div className={styles.twoColumns} role="group" aria-label="Available components">
+            {PALETTE.filter(({ family, rank, id }) => family && rank > CLIENTS_RANK && id !== 'partner').map(
               ({ id, title }) => (
                 <Checkbox
                   key={id}
@@ -235,12 +237,12 @@ function ChallengeSharing({ task, whole, design }: { task: Challenge; whole: Cha
     );
   };
   return (
-    <div className={classes(styles.sending, styles.stuck)}>
-      <p role="status" className={classes((!checked.ok || (isDone && !verdict?.passes)) && styles.problem)}>
+    <div className={classes(styles.actions, styles.sticky)}>
+      <p role="status" className={classes((!checked.ok || (isDone && !verdict?.passes)) && styles.error)}>
         {checked.ok ? (failure ?? says) : checked.problem}
       </p>
       {isTrivial && (
-        <p role="alert" className={styles.problem}>
+        <p role="alert" className={styles.error}>
           The given components meet these targets as they are, so students have nothing to do. Tighten the
           targets, or give fewer components.
         </p>

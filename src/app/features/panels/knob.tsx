@@ -40,7 +40,7 @@ export function Knob({ knob }: { knob: LabKnob }) {
     <div data-knob={knob.target}>
       <KnobControl spec={spec} value={value} turn={turn} problem={problem} inputFor={inputFor} />
       {rejection !== '' && (
-        <p className={styles.problem} role="alert">
+        <p className={styles.error} role="alert">
           {rejection}
         </p>
       )}
@@ -148,7 +148,7 @@ function NumberKnob(setting: Setting<NumberSpec>) {
       />
       <p
         id={`${id}-help`}
-        className={problem === null ? styles.help : styles.problem}
+        className={problem === null ? styles.help : styles.error}
         role={problem === null ? undefined : 'alert'}
       >
         {problem ?? (parsed?.value === value ? parsed.says : null) ?? spec.help}

@@ -148,7 +148,7 @@ function Rows({ feed, log, nothing }: { feed: LogFeed; log: LogRows; nothing: st
           {newer}
         </Button>
       )}
-      {rows.length === 0 && <p className={styles.nothing}>{nothing}</p>}
+      {rows.length === 0 && <p className={styles.empty}>{nothing}</p>}
       <ol
         ref={list}
         className={styles.rows}
@@ -208,7 +208,7 @@ function Row({ row, now, reachable, onFocus }: RowProps) {
           styles[row.tone],
           current && styles.current,
           row.event > now && styles.later,
-          isHighlighted && styles.lit,
+          isHighlighted && styles.highlighted,
         )}
         aria-current={current ? 'true' : undefined}
         tabIndex={reachable ? 0 : -1}

@@ -53,9 +53,9 @@ export function More() {
       {selection?.kind === 'node' ? (
         <SelectedNodeSummary id={selection.id} />
       ) : (
-        <p className={styles.none}>Select a node in the diagram: its values appear here.</p>
+        <p className={styles.empty}>Select a node in the diagram: its values appear here.</p>
       )}
-      <nav className={styles.doors} aria-label="Further tools">
+      <nav className={styles.triggers} aria-label="Further tools">
         {!wide && <NarrowScreenTriggers hasStory={isLab} />}
         <Trigger
           title="Break it for me"

@@ -114,7 +114,7 @@ function HighlightLink({ point, id, words }: { point: (id: string) => void; id: 
   return (
     <button
       type="button"
-      className={styles.pointer}
+      className={styles.highlightLink}
       onClick={() => {
         point(id);
       }}
@@ -150,7 +150,7 @@ function Term({ nodes }: { nodes: readonly StoryNode[] }) {
   const inner = <StoryNodes nodes={nodes} />;
   if (icon === null) return <em>{inner}</em>;
   return (
-    <span className={styles.word}>
+    <span className={styles.term}>
       {'glyph' in icon ? <GlyphMark glyph={icon.glyph} /> : <MessageMark mark={icon.mark} size={14} />}
       {inner}
     </span>

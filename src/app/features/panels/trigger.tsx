@@ -12,7 +12,7 @@ interface TriggerProps extends ButtonHTMLAttributes<HTMLButtonElement> {
 
 export function Trigger({ title, icon, children, ...rest }: TriggerProps) {
   return (
-    <button type="button" className={styles.door} aria-label={title} {...rest}>
+    <button type="button" className={styles.trigger} aria-label={title} {...rest}>
       {icon}
       <span>
         <b>{title}</b>

@@ -21,8 +21,11 @@ const verdictSchema = v.picklist(['knew', 'again'], 'must be "knew" or "again"')
 export const markSchema = v.strictObject({ is: verdictSchema, atMs: timeSchema });
 const stepSchema = v.strictObject({
   lab: idText,
+  /** The text of the question, which also identifies it. */
   words: textOf(1_000),
+  /** The user's self-assessment in this round. */
   mark: v.optional(verdictSchema),
+  /** The model answer is revealed. */
   isShown: v.optional(v.boolean()),
 });
 export const roundSchema = v.pipe(
@@ -38,8 +41,11 @@ export const roundSchema = v.pipe(
   v.check(({ at, steps }) => at <= steps.length, 'must stand at one of its steps'),
 );
 
+/** A self-assessment of a question (`is`: known, or to be asked again), and when it was made. */
 export type Mark = v.InferOutput<typeof markSchema>;
+/** One question in a round. */
 export type ReviewStep = v.InferOutput<typeof stepSchema>;
+/** One interview practice session. */
 export type Round = v.InferOutput<typeof roundSchema>;
 
 /** Separates two merged answers to the same question. */

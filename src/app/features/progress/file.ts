@@ -47,10 +47,15 @@ const recordSchema = <T extends v.GenericSchema>(name: v.GenericSchema<string>, 
 
 const placeSchema = v.strictObject({ lab: idText, atMs: timeSchema });
 export const progressSchema = v.strictObject({
+  /** The ids of the completed labs. */
   done: v.optional(listOf(idText, MAX_LABS, 'labs'), []),
+  /** The lab that was visited last. */
   place: v.nullish(placeSchema, null),
+  /** Typed interview answers, by lab and question. */
   answers: v.optional(recordSchema(idText, recordSchema(v.string(), v.string('must be a text'))), {}),
+  /** Self-assessments, by lab and question. */
   marks: v.optional(recordSchema(idText, recordSchema(v.string(), markSchema)), {}),
+  /** Interview practice sessions, by their id. */
   rounds: v.optional(recordSchema(idText, roundSchema), {}),
 });
 const fileSchema = v.strictObject({

@@ -19,7 +19,7 @@ interface Props<T> extends ProgressProps<T> {
 export function AnalysisHeadline<T>({ status, toggle, description, says }: Props<T>) {
   return (
     <>
-      <p className={styles.says} role="status">
+      <p className={styles.headline} role="status">
         {status.is === 'working' ? description : status.is === 'done' ? says(status.result) : status.says}
       </p>
       <Progress status={status} toggle={toggle} />
@@ -31,7 +31,7 @@ export function Progress<T>({ status, toggle }: ProgressProps<T>) {
   const work = status.is === 'working' ? status : null;
   if (!work && status.is !== 'stopped') return null;
   return (
-    <div className={styles.working}>
+    <div className={styles.progress}>
       {work && <progress value={work.done} aria-label="Progress" />}
       <span>{work && `${work.doing}…`}</span>
       <Button onClick={toggle}>{work ? 'Stop' : 'Start again'}</Button>

@@ -54,7 +54,7 @@ export function Curves({ analysis, onPlay }: Props) {
         <Lane key={curve.rescue.title} analysis={analysis} curve={curve} onPlay={onPlay} />
       ))}
       <div className={styles.lane}>
-        <span className={styles.what}>{NO_MITIGATION_LABEL}</span>
+        <span className={styles.rowTitle}>{NO_MITIGATION_LABEL}</span>
         <div
           className={styles.plot}
           role="img"
@@ -107,9 +107,9 @@ function Lane({ analysis, curve, onPlay }: Props & { curve: MitigationCurve }) {
   const description = describePoint(rescue.title, point, analysis.futures);
   return (
     <div className={styles.lane}>
-      <span className={styles.what}>
+      <span className={styles.rowTitle}>
         {sentenceCase(rescue.title)}{' '}
-        <em data-saves={curve.saving !== null}>{describeWorkingInterval(analysis, curve)}</em>
+        <em data-recovers={curve.saving !== null}>{describeWorkingInterval(analysis, curve)}</em>
       </span>
       <Button
         size="small"
@@ -167,7 +167,7 @@ function Plot({
       {points.map((point) => (
         <i
           key={point.atUs}
-          data-saves={mostlyEndsWell(point)}
+          data-recovers={mostlyEndsWell(point)}
           data-chosen={point === chosen}
           style={{ left: cssPercent(axisPosition(analysis, point.atUs)), top: cssPercent(1 - point.well) }}
         />

@@ -16,6 +16,9 @@ import { saveLatencyLimit, savedLatencyLimit } from './latency-limit';
 import { sampleInputs, sampleStart } from './subject';
 import type { ReportSubject } from '../../state/resilience/opened';
 
+/** A new notice replaces the previous one with the same topic. */
+const NOTICE_TOPIC = 'mend';
+
 /** Applies the fix in the builder, as an edit that can be undone. A lab is first copied into the builder. */
 export function applyFix({ id, visit: { back, challenge }, lab, plan }: ReportSubject, fix: Fix): void {
   const { says, cures, scenario } = fix;
@@ -23,7 +26,7 @@ export function applyFix({ id, visit: { back, challenge }, lab, plan }: ReportSu
   if (back && challenge) {
     challenge.take(scenario);
     navigate(back.path);
-    afterRunCloses(() => notify(`Applied: ${says}. Undo takes it back.`, 'calm', undefined, 'mend'));
+    afterRunCloses(() => notify(`Applied: ${says}. Undo takes it back.`, 'calm', undefined, NOTICE_TOPIC));
     return;
   }
   if (lab) openSystem({ ...plan.scenario, copyOf: lab.id }, { isEditing: true });

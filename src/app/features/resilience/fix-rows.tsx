@@ -28,7 +28,7 @@ export function FixRows(props: Props) {
         {FIXES_HEADING} {!isLocked && <span>each fix was tried</span>}
       </h3>
       {isLocked ? (
-        <p className={styles.rest}>In a challenge, fixes come after the last hint.</p>
+        <p className={styles.note}>In a challenge, fixes come after the last hint.</p>
       ) : (
         <Fixes {...props} />
       )}
@@ -53,15 +53,15 @@ function Fixes({ subject, report }: Props) {
     if (fixSearch) useLastFixes.setState({ report, fixSearch });
   }, [report, fixSearch]);
   return (
-    <div aria-live="polite" aria-busy={status.is === 'working'} className={styles.mends}>
-      {status.is === 'stopped' && <p className={styles.rest}>{status.says}</p>}
+    <div aria-live="polite" aria-busy={status.is === 'working'} className={styles.resultList}>
+      {status.is === 'stopped' && <p className={styles.note}>{status.says}</p>}
       <Progress status={status} toggle={toggle} />
       {fixSearch?.mends.map((fix) => (
         <FixRow key={fix.says} {...{ subject, report, fix }} />
       ))}
       {fixSearch &&
         unfixedNotes(fixSearch).map((note) => (
-          <p key={note} className={styles.rest}>
+          <p key={note} className={styles.note}>
             {note}
           </p>
         ))}
@@ -72,8 +72,8 @@ function Fixes({ subject, report }: Props) {
 function FixRow({ subject, report, fix }: Props & { fix: Fix }) {
   const { says, why, cures, before, after, costs } = fix;
   return (
-    <div role="group" aria-label={says} className={styles.mend}>
-      <div className={styles.what}>
+    <div role="group" aria-label={says} className={styles.fix}>
+      <div className={styles.rowTitle}>
         {says}
         <p>
           When {cures}:{' '}

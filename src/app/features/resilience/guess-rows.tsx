@@ -31,7 +31,7 @@ export function GuessesCaveat({ report }: { report: Report }) {
   const guessed = useLastGuesses((last) => (last.report === report ? last.guessed : undefined));
   if (guessed && !guessed.guesses) return null;
   return (
-    <p className={styles.adds}>
+    <p className={styles.detail}>
       Some values of this system are guesses.{' '}
       <Button
         look="ghost"
@@ -73,10 +73,10 @@ export function GuessRows({ plan, report }: { plan: ResiliencePlan; report: Repo
       <h3 className={styles.heading}>
         {GUESSES_HEADING} <span>one at a time was changed</span>
       </h3>
-      <div aria-live="polite" aria-busy={status.is === 'working'} className={styles.mends}>
-        {status.is === 'stopped' && <p className={styles.rest}>{status.says}</p>}
+      <div aria-live="polite" aria-busy={status.is === 'working'} className={styles.resultList}>
+        {status.is === 'stopped' && <p className={styles.note}>{status.says}</p>}
         <Progress status={status} toggle={toggle} />
-        {guessed?.guesses && <p className={styles.holds}>{sensitivitySummary(guessed.guesses)}</p>}
+        {guessed?.guesses && <p className={styles.sensitivitySummary}>{sensitivitySummary(guessed.guesses)}</p>}
       </div>
       {guessed?.guesses && <Rows work={guessed.guesses} />}
     </section>
@@ -89,9 +89,9 @@ function Rows({ work }: { work: Guesswork }) {
   const all = rows.length + work.untried.length + work.fixed.length;
   const shown = rows.filter(({ isFirst }) => isFirst || showsAll);
   return (
-    <div className={styles.mends}>
+    <div className={styles.resultList}>
       {shown.map(({ guess, isFirst }) => (
-        <div key={guess.target} className={styles.what}>
+        <div key={guess.target} className={styles.rowTitle}>
           {isFirst ? `Measure first: ${guess.title}` : capitalised(guess.title)}{' '}
           <em>now {formatGuessValue(guess.value, guess)}</em>
           {[guess.halved, guess.doubled].map(
@@ -102,7 +102,7 @@ function Rows({ work }: { work: Guesswork }) {
       ))}
       {showsAll &&
         untestedNotes(work).map((note) => (
-          <p key={note} className={styles.rest}>
+          <p key={note} className={styles.note}>
             {note}
           </p>
         ))}

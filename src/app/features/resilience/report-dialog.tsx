@@ -80,7 +80,7 @@ function ReportBody({ subject, limitMs: chosenMs, onLimit }: Props) {
       />
       {report && (
         <>
-          {report.adds.length > 0 && <p className={styles.adds}>{report.adds.join(' ')}</p>}
+          {report.adds.length > 0 && <p className={styles.detail}>{report.adds.join(' ')}</p>}
           {hasGuesses && <GuessesCaveat report={report} />}
           <ReportRows
             report={report}
@@ -112,7 +112,7 @@ function SavedLimitNote({
   const ms = defaultLimitMs(baseline.p99Ms);
   if (ms === limitMs) return null;
   return (
-    <p className={styles.kept}>
+    <p className={styles.savedLimit}>
       The limit stays at {limitMs}&nbsp;ms, as in the last report, so you can compare the percentages.
       <Button
         look="ghost"

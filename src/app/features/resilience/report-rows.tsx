@@ -48,7 +48,7 @@ export function ReportRows({
         <h3 className={styles.heading}>
           Worst single failures <span>requests failed or slow</span>
         </h3>
-        <p className={styles.rest}>{impactDefinition(report)}</p>
+        <p className={styles.note}>{impactDefinition(report)}</p>
         {limitNote}
         {(showsAll ? failures : worst).map((one) => (
           <Row
@@ -96,7 +96,7 @@ export function ReportRows({
           {loadRows(report).map(({ title, note, run }) => (
             <Row key={title} title={title} note={note} onClick={openHandler(formatRequestRate(run), run)} />
           ))}
-          {growth.length > 0 && <p className={styles.rest}>{growth.join(' ')}</p>}
+          {growth.length > 0 && <p className={styles.note}>{growth.join(' ')}</p>}
         </section>
       )}
     </>
@@ -106,6 +106,7 @@ export function ReportRows({
 interface RowProps {
   title: string;
   note?: string;
+  /** The lowest and highest fraction of requests that failed or were slow. */
   harmed?: Range;
   isMild?: boolean;
   onClick: () => void;
@@ -114,7 +115,7 @@ interface RowProps {
 function Row({ title, note = '', harmed: impacted, isMild, onClick }: RowProps) {
   return (
     <button type="button" className={styles.row} data-mild={isMild} title="Watch this run" onClick={onClick}>
-      <span className={styles.what}>
+      <span className={styles.rowTitle}>
         {title} {note !== '' && <small>{note}</small>}
       </span>
       {impacted && (

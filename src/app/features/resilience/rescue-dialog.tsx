@@ -31,7 +31,7 @@ function RescueBody({ question }: { question: RescueQuery }) {
       />
       {analysis && (
         <>
-          <p className={styles.adds}>{describeNoReturn(analysis).adds}</p>
+          <p className={styles.detail}>{describeNoReturn(analysis).adds}</p>
           <Curves
             analysis={analysis}
             onPlay={(rescue, point) => {

@@ -1,4 +1,4 @@
-/** Sets up the point-of-no-return analysis for the run on screen, and plays a mitigation (a rescue) on a new branch. */
+/** Sets up the point-of-no-return analysis for the run on screen, and plays a mitigation on a new branch. */
 import { US_PER_S } from '../../../kernel/time';
 import type { Futures, Mitigation } from '../../../run/resilience/jobs';
 import { findNoReturn, type NoReturnAnalysis } from '../../../run/resilience/no-return';

@@ -12,6 +12,7 @@ export interface Analysis<T> {
   coordinate: (runJob: RunJob, onProgress: (done: number, doing: string) => void) => Promise<T | string>;
 }
 
+/** `done` is the progress from 0 to 1, and `doing` names the current phase. `refused`: there is no result. */
 export type AnalysisStatus<T> =
   | { is: 'working'; done: number; doing: string }
   | { is: 'stopped' | 'refused'; says: string }

@@ -12,7 +12,7 @@ export function Banner({
   children?: ReactNode;
 }) {
   return (
-    <div className={styles.line} role="status">
+    <div className={styles.banner} role="status">
       <p title={text}>
         {text}
         {warning !== null && <strong className={styles.warning}> {warning}</strong>}

@@ -8,9 +8,12 @@ import styles from './share-dialog.module.css';
 const COPIED = 'Copied.';
 
 interface CopyFieldProps {
+  /** The accessible label of the field. */
   name: string;
+  /** The noun on the button: "Copy link". */
   what: string;
   text: string;
+  /** The text is already on the clipboard. */
   copied?: boolean;
   /** The number of visible lines. With it, the field is a textarea. */
   rows?: number;
@@ -50,7 +53,7 @@ export function CopyField({ name, what, text, copied = false, rows, children }: 
           <Copy size={14} aria-hidden="true" /> Copy {what}
         </Button>
       </div>
-      <p className={styles.said} role="status">
+      <p className={styles.note} role="status">
         {last.text === text && <b>{last.said}</b>} {children}
       </p>
     </>

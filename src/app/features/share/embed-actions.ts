@@ -5,6 +5,9 @@ import { formatInput } from '../../../scenario/words';
 import { faultTitleOf } from '../narration/breaks';
 import type { LabState } from '../../state/run/store';
 
+/** The action that waits for the precondition of the lab's first fault, and then applies that fault. */
+export const FIRST_FAULT_ACTION = 'break';
+
 export interface EmbedAction {
   title: string;
   /** The action, in the input syntax of the command line. */
@@ -44,8 +47,7 @@ export function embedActions({
   ];
   const all = [
     ...(hasLeader ? roles : []),
-    // `break` applies the lab's first fault, and waits for its precondition.
-    ...breaksOf(lab).map((one, i) => toAction(one, i === 0 && lab.firstBreakWhen ? 'break' : undefined)),
+    ...breaksOf(lab).map((one, i) => toAction(one, i === 0 && lab.firstBreakWhen ? FIRST_FAULT_ACTION : undefined)),
     { title: 'Heal everything', does: 'heal' },
     ...opened.nodes.flatMap(({ id, present }) =>
       present ? { title: `Crash ${id}`, does: `crash ${id}` } : [],

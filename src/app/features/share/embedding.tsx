@@ -9,7 +9,7 @@ import { CopyField } from './copy-field';
 import { useShare } from '../../state/share';
 import { frameCode, linkCode } from './embed-code';
 import styles from './embedding.module.css';
-import { embedActions } from './embed-actions';
+import { embedActions, FIRST_FAULT_ACTION } from './embed-actions';
 
 /** The value of the menu option for an action that the user types. */
 const CUSTOM = '';
@@ -90,7 +90,7 @@ function LinkCode({ address }: { address: string }) {
       </label>
       {chosen === CUSTOM && <CustomActionField words={custom} onChange={setCustom} />}
       {problem !== null || title.trim() === '' ? (
-        <p role="alert" className={styles.problem}>
+        <p role="alert" className={styles.error}>
           {problem ?? 'Type what the link does.'}
         </p>
       ) : (
@@ -133,7 +133,7 @@ function CustomActionField({ words, onChange }: { words: string; onChange: (word
 function useActionError(text: string): string | null {
   const [known, setKnown] = useState<{ text: string; problem: string | null }>();
   useEffect(() => {
-    if (['', 'break'].includes(text.trim())) return;
+    if (['', FIRST_FAULT_ACTION].includes(text.trim())) return;
     void controller.tryRequest('typedAct', { text }).then((read) => {
       setKnown({ text, problem: !read || read.ok || read.isVacant ? null : read.problem });
     });

@@ -46,6 +46,7 @@ interface AutosaveState {
 
 /** A run to be stored, with its position. */
 interface RunSnapshot {
+  /** The autosave state of the run. */
   run: AutosaveState;
   moment: WrittenMoment;
 }

@@ -73,12 +73,12 @@ function Row({ run, time, isOnScreen }: { run: ListedDraft; time: string; isOnSc
           <strong>{time}</strong>{' '}
           {draft.ok ? describeLastInputs(draft.value.moment) : 'This run cannot be read.'}
         </p>
-        <p className={styles.parts}>
+        <p className={styles.facts}>
           {draft.ok ? momentPhrases(draft.value.moment).join(', ') : draft.problem}
         </p>
       </div>
       {isOnScreen ? (
-        <span className={styles.parts}>on screen</span>
+        <span className={styles.facts}>on screen</span>
       ) : (
         <OpenOrDownloadButton run={run} time={time} />
       )}

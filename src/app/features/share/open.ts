@@ -42,7 +42,9 @@ const SLOW_REPLAY_MS = 600;
 
 interface IncomingMoment {
   moment: Moment;
+  /** Names the source in messages, such as "The link". */
   name: string;
+  /** Adds the position in the source file to an error message. */
   placed?: ErrorLocator;
 }
 
@@ -53,6 +55,7 @@ let pendingMoment: IncomingMoment | null = null;
 export interface LabToOpen {
   lab: Lab;
   start?: RunStart;
+  /** The saved moment at which the lab opens. */
   brought?: IncomingMoment;
   onOpen?: () => void;
 }

@@ -22,7 +22,7 @@ export function ShareDialog() {
       <p className={styles.lead}>
         Opens <strong>{title}</strong> paused at this moment, with:
       </p>
-      <ul className={styles.parts}>
+      <ul className={styles.facts}>
         {momentPhrases(moment).map((part) => (
           <li key={part}>{part}</li>
         ))}
@@ -90,7 +90,7 @@ function Files({ shared }: { shared: SharedMoment }) {
           <FolderOpen size={14} aria-hidden="true" /> Open a file…
         </Button>
       </div>
-      <p className={styles.said}>
+      <p className={styles.note}>
         A recording contains the run with all its branches, and this moment. A scenario contains only the
         system with its current settings. Drop either file on the page to open it.
       </p>

@@ -25,7 +25,7 @@ export function useCopy(current?: string): CopyState {
     copy: (text) => void copy(text),
     copied: shown?.isCopied ? shown.text : null,
     manualCopy: shown?.isCopied === false && (
-      <label className={styles.byHand}>
+      <label className={styles.manualCopy}>
         The browser does not allow copying here. Copy this with the keyboard:
         <textarea
           readOnly

@@ -20,7 +20,7 @@ export function BookmarkList() {
       <Button size="small" shortcut={shortcutOf('bookmark')} onClick={() => void addBookmark()}>
         Bookmark {formatMoment(us)}
       </Button>
-      {sorted.length === 0 && <p className={styles.none}>No moment is bookmarked yet.</p>}
+      {sorted.length === 0 && <p className={styles.empty}>No moment is bookmarked yet.</p>}
       <ul className={styles.list}>
         {sorted.map((mark) => (
           <BookmarkRow key={mark.id} mark={mark} />
@@ -58,7 +58,7 @@ function BookmarkRow({ mark }: { mark: Bookmark }) {
         onClick={() => void goToBookmark(mark)}
       >
         {time}
-        {otherBranchTitle !== undefined && <span className={styles.elsewhere}>{otherBranchTitle}</span>}
+        {otherBranchTitle !== undefined && <span className={styles.branchName}>{otherBranchTitle}</span>}
       </Button>
       <label htmlFor={id} className="visually-hidden">
         Note at {time}

@@ -183,7 +183,7 @@ function DivergenceNote() {
   const { title, divergence } = overlay;
   const sharedUs = sharedUntilUs(log, log.current, overlay.branch);
   return (
-    <div className={styles.says} role="status">
+    <div className={styles.divergenceNote} role="status">
       {divergence ? (
         describeDivergence(divergence, `“${here}”`, `“${title}”`).map((line) => <p key={line}>{line}</p>)
       ) : (

@@ -70,6 +70,7 @@ export function pasteClip(): void {
 export interface ClipAction {
   title: string;
   shortcut?: string;
+  /** Why the action is disabled. */
   refusal?: string;
   run: () => void;
 }

@@ -48,8 +48,8 @@ export const ClipBar = memo(function ClipBar({
     <button
       type="button"
       className={classes(
-        isInstant ? styles.moment : styles.clip,
-        !isInstant && endsAtUs === null && styles.open,
+        isInstant ? styles.instant : styles.clip,
+        !isInstant && endsAtUs === null && styles.openEnded,
         clip.input.muted && styles.muted,
         span !== null && styles.dragged,
       )}
@@ -93,7 +93,7 @@ export const ClipBar = memo(function ClipBar({
         openClipMenu(clip.input.id, event.clientX, event.clientY);
       }}
     >
-      {(!isInstant || isNewest) && <span className={isNamedBeside ? styles.name : styles.words}>{name}</span>}
+      {(!isInstant || isNewest) && <span className={isNamedBeside ? styles.sideLabel : styles.innerLabel}>{name}</span>}
       {span && <span className={styles.tag}>{formatTimeSpan(atUs, isInstant ? atUs : endsAtUs)}</span>}
     </button>
   );

@@ -45,7 +45,7 @@ function ShownRange({ rangeUs, headUs }: { rangeUs: number; headUs: number }) {
   const shown = useChartView((view) => view.shown);
   if (!shown) return null;
   const width = cssPercent(Math.max(0, Math.min(shown.toUs, headUs) - shown.fromUs), rangeUs);
-  return <div className={styles.shown} style={{ left: cssPercent(shown.fromUs, rangeUs), width }} />;
+  return <div className={styles.chartRange} style={{ left: cssPercent(shown.fromUs, rangeUs), width }} />;
 }
 
 function MarkDot({ mark, rangeUs }: { mark: Mark; rangeUs: number }) {

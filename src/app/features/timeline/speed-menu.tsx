@@ -1,4 +1,4 @@
-/** The menu of playback speeds, with the switch for adaptive pace. */
+/** The menu of playback speeds, with the switch for adaptive speed. */
 import { Button } from '../../../ui/button';
 import type { MenuGroup } from '../../../ui/menu';
 import { formatSpeed } from '../../../ui/format';

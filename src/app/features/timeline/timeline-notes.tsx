@@ -43,7 +43,7 @@ export function TimelineNotes({ rangeUs }: { rangeUs: number }) {
         </div>
       )}
       {currentStep && firstRun !== undefined && (
-        <div className={styles.firstRun} style={between(currentStep.now.atUs, currentStep.toldUs)}>
+        <div className={styles.comparedRun} style={between(currentStep.now.atUs, currentStep.toldUs)}>
           <span>{firstRun}</span>
         </div>
       )}

@@ -165,7 +165,7 @@ function Field({
   return (
     <div className={styles.row}>
       <label htmlFor={id}>{title}</label>
-      <span className={styles.answer}>
+      <span className={styles.control}>
         <input
           id={id}
           className={styles.field}
@@ -203,7 +203,7 @@ export function Choice({
   return (
     <div className={styles.row}>
       <label htmlFor={id}>{title}</label>
-      <span className={styles.answer}>
+      <span className={styles.control}>
         <select
           id={id}
           className={styles.field}

@@ -24,6 +24,7 @@ export type UntilKind = Exclude<StopCondition['kind'], 'meaningful' | 'gauge' | 
 export interface UntilFormValues {
   kind: UntilKind;
   seconds: string;
+  /** The type of event to stop at. */
   what: AwaitedEvent;
   node: string;
   /** The state machine, its state and that state's label, as encoded by `machineStateKey`. */
@@ -31,6 +32,7 @@ export interface UntilFormValues {
   invariant: string;
   /** The `key` of a `WatchedSeries`. */
   line: string;
+  /** Stop when the series is above `value`; otherwise when it is below. */
   above: boolean;
   value: string;
 }
@@ -40,6 +42,7 @@ export interface WatchedSeries {
   key: string;
   title: string;
   unit: string;
+  /** Builds the stop condition for a threshold. */
   until: (above: boolean, value: number) => StopCondition;
   /** The factor between the values of the worker and the displayed values. */
   factor: number;

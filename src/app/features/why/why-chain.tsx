@@ -51,7 +51,7 @@ export function WhyChain({ chain }: { chain: CausalChain }) {
           />
         ))}
       </ol>
-      {chain.cut !== null && <p className={styles.cut}>{chain.cut}</p>}
+      {chain.cut !== null && <p className={styles.truncationNote}>{chain.cut}</p>}
     </section>
   );
 }
@@ -75,7 +75,7 @@ function Step({ step, before }: { step: WhyStep; before: WhyStep | null }) {
       >
         <EntryMark row={step} />
         <span>
-          {before && <span className={styles.link}>{relationLabel(step, before)} </span>}
+          {before && <span className={styles.relation}>{relationLabel(step, before)} </span>}
           <span className={styles.text}>{text}</span>
           {root && (root !== 'input' || text.startsWith('you')) && (
             <span className={styles.root}>{ROOT_CAUSE_LABELS[root]}</span>
