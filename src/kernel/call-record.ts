@@ -25,6 +25,7 @@ export interface Call {
   startedAtUs: number;
   /** The deadline of the call, and that of the incoming request that it serves; Infinity for none. */
   endsByUs: number;
+  /** The deadline of the incoming request that the call serves; Infinity for none. */
   servedByUs: number;
   /** Index of this record in `SimNode.calls`. */
   slot: number;
@@ -39,6 +40,7 @@ export interface Call {
   /** Control traffic, such as a health check, which is not counted as a request. */
   control: boolean;
   status: Status;
+  /** The response body. */
   answer: Plain;
   /** What ended the call: see `CallEnd.by`. */
   by: string;
@@ -56,6 +58,7 @@ export interface Attempt {
   passed: PassedPolicy | null;
   /** The pending event that ends the attempt (a timeout or a rejection), and the policy that set the timeout. */
   giveUp: EventHandle;
+  /** The id of the policy that set the timeout. */
   givenUpBy: string;
   /** The pending event that starts a hedged attempt. */
   hedge: EventHandle;

@@ -29,6 +29,7 @@ export type BlamedEvent = number | { atUs: number } | { event: number; link: num
 export interface Invariant<M = unknown> {
   id: string;
   title: string;
+  /** What the invariant means, for the user. */
   explain: string;
   /** When it is checked. `observe` sees the trace entry first; the trigger `state` has no entry. */
   on: readonly CheckTrigger[];
@@ -92,6 +93,7 @@ export interface InvariantState {
   memo: unknown;
   /** −1 while it holds. */
   brokenAtUs: number;
+  /** The number of the event that first violated it; −1 while it holds. */
   brokenAtEvent: number;
 }
 
@@ -102,6 +104,7 @@ export interface InvariantStatus {
   brokenAtUs: number;
   brokenAtEvent: number;
   says: string;
+  /** Its data for a view, if it provides any. */
   shows?: InvariantView;
 }
 

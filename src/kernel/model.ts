@@ -69,7 +69,9 @@ export interface Model extends ModelParts {
   names: NameTable;
   /** Metric indices: the first run-wide request counter, the latency of successes, and the latency of all requests. */
   runRequests: number;
+  /** The index of the histogram of the latency of successful requests. */
   responseTime: number;
+  /** The index of the histogram of the latency of all requests, including errors. */
   answerTime: number;
 }
 

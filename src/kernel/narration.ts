@@ -29,6 +29,7 @@ export interface HealthyState {
 
 /** A node and the latest fault: what `KindNarration.explains` gets. */
 export interface FaultContext<S, P> {
+  /** The id of the node. */
   me: string;
   /** Null while the node is down. */
   state: S | null;
@@ -76,6 +77,7 @@ export interface KindNarration<S = unknown, P = unknown> {
     /** Id of the invariant that a change of leader can violate. The narration also reports when it has held. */
     risks?: string;
   };
+  /** The states in which the node is reacting to a fault, each with its sentence. */
   answers?: FaultReactions;
   /** Recovery from a healed fault is not complete until the node's state machines are back in this state. */
   until?: HealthyState;

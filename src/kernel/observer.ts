@@ -95,7 +95,7 @@ export class Observer {
       : model.nodes[index].kind.data?.answerBytes?.(world.nodes[index].params);
   }
 
-  /** @param known results so far, so that each name is followed once. A cycle contributes no endpoint */
+  /** @param memo results so far, so that each name is followed once. A cycle contributes no endpoint */
   private endsOf(name: string, op: Operation, known: Map<string, Endpoint[]>): Endpoint[] {
     if (!known.has(name)) known.set(name, []).set(name, [...new Set(this.follow(name, op, known))]);
     return known.get(name) ?? [];

@@ -31,7 +31,7 @@ const specs = {
     min: 0.5,
     max: 1000,
     default: 50,
-    low: 'good answers are thrown away.',
+    low: 'good responses are thrown away.',
     high: 'callers wait for the dead.',
   }),
   strategy: choice({
@@ -88,7 +88,7 @@ describe('what is wrong with a value', () => {
     [
       'timeoutMs',
       0.4,
-      'timeoutMs must be from 0.5 to 1000 ms; 0.4 is too low: good answers are thrown away.',
+      'timeoutMs must be from 0.5 to 1000 ms; 0.4 is too low: good responses are thrown away.',
     ],
     [
       'timeoutMs',

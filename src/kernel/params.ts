@@ -50,6 +50,7 @@ export interface NumberSpec extends CommonSpec {
   default: number;
   /** The effects of a value that is too low and of one that is too high, where the range does not show them. */
   low?: string;
+  /** The effect of a value that is too high. */
   high?: string;
   /** The value must not be higher, or lower, than another parameter. Such a combination is rejected. */
   atMost?: Bound;

@@ -97,6 +97,7 @@ export interface PolicyKind<P extends ParamSpecs = ParamSpecs, S = unknown> {
   switchedBy?: string;
   params: P;
   init: (ctx: PolicyContext<P>) => S;
+  /** Called before each attempt: lets it pass, rejects it or delays it. */
   before: (ctx: PolicyContext<P>, state: S, attempt: AttemptView) => PolicyDecision;
   /**
    * Called when the attempt has ended, for the policies that let it pass, innermost first.
@@ -111,6 +112,7 @@ export interface PolicyKind<P extends ParamSpecs = ParamSpecs, S = unknown> {
   machine?: (state: S, params: ParamsOf<P>) => MachineView;
   /** For the narration: the states in which it is reacting to a fault, and (`until`) its healthy state. */
   answers?: FaultReactions;
+  /** Its healthy state, to which it must return before the narration reports recovery. */
   until?: HealthyState;
   /** For stepping: a clause for each timer, by name: `the breaker of {me} has waited long enough`. */
   events?: Readonly<Record<string, string>>;

@@ -25,8 +25,11 @@ const WINDOWS_ADDED = 64;
  * way (`givenUp`). The rest are still in flight.
  */
 export interface CohortTotals {
+  /** The requests that were sent. */
   asked: number;
+  /** Those that succeeded. */
   answered: number;
+  /** Those that failed, timed out or ended in any other way. */
   givenUp: number;
 }
 

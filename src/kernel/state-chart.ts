@@ -19,6 +19,7 @@ export interface StateChart {
   initial: string;
   /** The event with which a node leaves the initial state as soon as it starts. */
   start?: string;
+  /** The states. One with `needs` is drawn only while those options are on. */
   modes: { id: string; title: string; help: string; needs?: string[] }[];
   edges: ChartEdge[];
 }

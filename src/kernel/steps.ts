@@ -16,6 +16,7 @@ export interface ProtocolStep {
   of?: string;
   /** It is the first step of its operation, or the last one. */
   opens?: boolean;
+  /** It is the last step of its operation. */
   ends?: boolean;
   /** It is the first sign that the system has detected a fault, such as a timeout. *Step through it* begins here. */
   notices?: boolean;

@@ -37,6 +37,7 @@ export interface TraceEntry {
    * run).
    */
   event: number;
+  /** The event that caused this entry's event; 0 for the start of the run. */
   cause: number;
   atUs: number;
   /** Index of the node, or of the link for `send` and `drop`; −1 for none. */

@@ -10,6 +10,9 @@ import type { Note, TraceEntry } from '../kernel/trace';
 import { moveWords, spell, withArticle } from '../scenario/wording';
 import { inputWords } from '../scenario/words';
 
+/** The policy key of a node's calls to its default dependency. Unlike other keys, it is not the name of a node. */
+export const DEFAULT_CALL_KEY = 'downstream';
+
 /** The name by which an input targets a message: `lb->s1#17`. */
 export function messageName(message: Message): string {
   return `${message.from}->${message.to}#${message.number}`;
@@ -159,7 +162,7 @@ function describeTransition(
   node: string | null,
 ): { text: string; tone: Tone; node: string | null } {
   const key = machine.split('/')[0];
-  const who = key === '' || key === 'downstream' ? id : `${id} on ${key}`;
+  const who = key === '' || key === DEFAULT_CALL_KEY ? id : `${id} on ${key}`;
   if (change.from === change.to) {
     const refused = change.refused.map((one) => spell(one.guard)).join(', ');
     const text = `${who} stays ${spell(change.from, '-')} at ${spell(change.event)}`;

@@ -30,19 +30,25 @@ export interface SummaryView {
   id: string;
   /** The lifecycle status, which is drawn over the content that the kind provides. */
   life: 'up' | 'down' | 'absent';
+  /** Why the node died by itself, such as out of memory; otherwise empty. */
   died: string;
   /** The process was killed, but its machine is up and rejects calls. */
   killed?: true;
+  /** The time since which the node has been up or down. */
   sinceUs: number;
   paused: boolean;
+  /** The slowdown factor; 1 for none. */
   slow: number;
   isolated: boolean;
   /** For a hit ratio, `lookups` is its weight in the average of a group. */
   headline: { value: number | string; unit: string; help: string; lookups?: number };
+  /** The status badge. */
   chip: { text: string; tone: Tone } | null;
+  /** Whether the node is the leader, or holds the lock. */
   leads?: boolean;
   /** An invariant found the run's failure at this node. */
   isBlamed?: true;
+  /** The bars on the card. With `places`, a pool is drawn slot by slot. */
   meters: {
     label: string;
     text: number | string;
@@ -51,6 +57,7 @@ export interface SummaryView {
     tone: Tone;
     places?: Tone[];
   }[];
+  /** A row of cells, such as a queue. `hidden` counts those that are not drawn. */
   slots: { label: string; tones: Tone[]; hidden: number } | null;
   note: string;
   /** Set only for traffic sources. */
@@ -191,6 +198,7 @@ export interface NodeDetails {
   counters: { name: string; value: number }[];
   /** The kind's actions. `refusal` says why one is unavailable right now. */
   actions: (OfferedAction & { refusal: string | null })[];
+  /** The faults that have no effect on the node, each with the reason. */
   unaffectedBy: Readonly<Record<string, string>>;
 }
 

@@ -36,6 +36,7 @@ export interface FixOptions extends WorkOptions {
 
 /** A failure to find fixes for. */
 interface FixTarget {
+  /** The name of the component that fails. */
   part: string;
   title: string;
   fault: NonNullable<Trial['fault']>;
@@ -114,7 +115,7 @@ function impactOf({ run, tried }: TrialComparison): number {
 const helps = (before: number, after: number): boolean =>
   before - after >= Math.max(IMPACT_THRESHOLD, MIN_GAIN * before);
 
-/** @returns the fixes that are not in `known` yet, or a sentence that explains why there are none */
+/** @returns the fixes that are not in `knownFixes` yet, or a sentence that explains why there are none */
 async function fixOne(
   context: SearchContext,
   target: FixTarget,

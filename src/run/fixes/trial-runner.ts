@@ -43,7 +43,7 @@ export class TrialRunner {
     for (const trial of this.trials) trial.mostEvents = mostEvents;
   }
 
-  /** Runs one seed, given by its index. @param changed the modified scenario, or null for the original */
+  /** Runs one seed, given by its index. @param modifiedScenario the modified scenario, or null for the original */
   async runSeed(
     changed: Scenario | null,
     fault: Trial['fault'],

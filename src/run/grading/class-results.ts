@@ -33,12 +33,14 @@ export type ResultSource = { name: string } & (
 export interface GuideSubmissions {
   lab: GuideLab;
   guide: Guide;
+  /** The students' submissions, without duplicates. */
   handed: Handed[];
   /** The student's name from each duplicate submission. */
   copies: string[];
 }
 
 export interface CollectedResults {
+  /** The submissions, grouped by guide. */
   piles: GuideSubmissions[];
   /** Links and files for challenges. They are only collected here, and graded elsewhere. */
   challenges: { links: (FoundLink & { place: string })[]; files: { name: string; bytes: Uint8Array }[] };
@@ -61,6 +63,7 @@ interface ResolvedGuide {
 /** A link with the place where it was found, and its guide (`known`) if it names one. */
 interface LocatedLink extends FoundLink {
   source: ResultSource;
+  /** Where the link was found, in words: the file and the line. */
   place: string;
   known: Checked<ResolvedGuide> | null;
 }

@@ -7,7 +7,7 @@ import { createLog } from '../history/log';
 import { Session } from '../session';
 import { runViewOf } from '../metrics/view';
 
-/** Runs an experiment to its end. @param beside runs its comparison setup instead */
+/** Runs an experiment to its end. @param isComparisonRun runs its comparison setup instead */
 export function runExperiment(
   catalogue: Catalogue,
   lab: Lab,

@@ -30,7 +30,7 @@ const GRACE_PERIOD_US = PATIENCE_SEC * US_PER_S;
 const WINDOW_US = 100_000;
 /** An attempt must keep at least this fraction of the baseline's successful responses. */
 const MIN_SUCCESS_SHARE = 0.5;
-/** The event limit of an attempt: `times` the baseline's events, but at least `always`. */
+/** The event limit of an attempt: `times` the baseline's events, but at least `atLeast`. */
 const MAX_EVENTS = { times: 20, always: 1_000_000 };
 
 interface GoalMeasurement extends Pick<Judged, 'figures' | 'hung'> {

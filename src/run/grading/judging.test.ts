@@ -55,7 +55,7 @@ describe('a goal', () => {
     expect(refusal).toContain(why);
   });
 
-  it('is missed, and no rule is broken, when its aims hold but few good answers are left', async () => {
+  it('is missed, and no rule is broken, when its aims hold but few requests succeed', async () => {
     const guide = guideOf(['3s crash s2'], { aims: [{ ...NO_FAILURE, atMost: 1e6 }] });
     expect((await judged({}, guide)).isMet).toBe(true);
     const { isMet, refusal, shortfall } = await judged({ 'clients.timeoutMs': 1 }, guide);

@@ -10,8 +10,14 @@ import type { GuideLab } from '../../scenario/guide-goal';
 import { machinesOf } from '../cards/summaries';
 import { factHolds } from './facts';
 import type { Session } from '../session';
+import { DEFAULT_CALL_KEY } from '../describe-trace';
 import { runViewOf } from '../metrics/view';
 import { visitStops, type Resumable } from './run-guide';
+
+/** The title of the state machine that describes a node's own role. */
+const ROLE_TITLE = 'Role';
+/** The title of a state machine that tracks one of many operations begins with this: `One saga`. */
+const PER_OPERATION_TITLE_PREFIX = 'One ';
 
 type Question = NonNullable<Stop['question']>;
 
@@ -94,7 +100,7 @@ function questionsBetween(before: RunSnapshot, now: RunSnapshot, session: Sessio
 
 /** Whether a state machine describes the node itself, not a peer, a call policy or one of many operations. */
 function isRole({ title }: MachineView): boolean {
-  return title === 'Role';
+  return title === ROLE_TITLE;
 }
 
 /** Questions such as `Which of the servers will be “Leader”?` */
@@ -120,8 +126,8 @@ function stateQuestions(before: RunSnapshot, now: RunSnapshot): Question[] {
     // Skip state machines that track the latest transaction or key: they describe another one at the next slide.
     const lasting = (up ? machines : (earlier?.machines ?? []).filter(isRole)).filter(
       ({ id, title }) =>
-        !title.startsWith('One ') &&
-        (title === 'Role' || earlier?.machines.some((one) => one.id === id && one.title === title) === true),
+        !title.startsWith(PER_OPERATION_TITLE_PREFIX) &&
+        (title === ROLE_TITLE || earlier?.machines.some((one) => one.id === id && one.title === title) === true),
     );
     return lasting.map((machine) => {
       const modes = machine.chart.modes.map(({ id: mode, title }): GuideAnswer => ({
@@ -139,6 +145,6 @@ function stateQuestionText(node: string, machine: MachineView, nodes: readonly s
   if (isRole(machine)) return `In which state will ${node} be?`;
   if (nodes.includes(id)) return `What will ${node} think of ${id}?`;
   const callee = id.split('/')[0];
-  const towards = callee !== id && callee !== 'downstream' ? ` for ${callee}` : '';
+  const towards = callee !== id && callee !== DEFAULT_CALL_KEY ? ` for ${callee}` : '';
   return `In which state will “${title}” of ${node}${towards} be?`;
 }

@@ -14,6 +14,8 @@ export const NEAR_LIMIT = 1.15;
 /** A smaller ratio between the two capacities of a guess may be due to the coarse search. */
 const CLEAR_SWING = 1.5;
 const MAX_NAMED = 3;
+/** How the sentences about single variations begin. The rows repeat those, so the summary leaves them out. */
+const VARIATION_OPENING = 'With ';
 
 type SensitivityFindings = Omit<Guesswork, 'says' | 'measureFirst'>;
 
@@ -179,7 +181,7 @@ export function guessRows({ tried, measureFirst }: Guesswork): { guess: TriedGue
 
 /** The conclusions, without those that the rows repeat. */
 export const sensitivitySummary = ({ says }: Guesswork): string =>
-  says.filter((one, i) => i === 0 || !one.startsWith('With ')).join(' ');
+  says.filter((one, i) => i === 0 || !one.startsWith(VARIATION_OPENING)).join(' ');
 
 export const capitalised = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1);
 

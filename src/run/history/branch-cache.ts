@@ -4,6 +4,7 @@ import { limitMarks, type MarkList } from './marks';
 
 /** What a session caches for a branch: its checkpoints (`list`), the first at time 0, and its timeline marks. */
 export interface BranchCache {
+  /** The checkpoints, in order of time. */
   list: readonly Checkpoint[];
   marks: MarkList;
 }

@@ -237,7 +237,7 @@ export function withCheckpoint(list: readonly Checkpoint[], added: Checkpoint): 
 /**
  * Removes checkpoints until the list fits the memory budget. Each round removes the one whose neighbours are closest
  * together, but never the first, the last or those around the playhead.
- * @param around number of checkpoints that stay on each side of the playhead
+ * @param protectedPerSide number of checkpoints that stay on each side of the playhead
  */
 export function thinCheckpoints(
   list: readonly Checkpoint[],

@@ -69,7 +69,7 @@ export function marksBefore(list: MarkList, us: number): MarkList {
   return { marks, upTo: Math.min(list.upTo, us === Infinity ? list.upTo : (marks.at(-1)?.event ?? 0)) };
 }
 
-/** Thins the marks evenly to about `most`. Invariant violations are always kept. */
+/** Thins the marks evenly to about `maxCount`. Invariant violations are always kept. */
 export function limitMarks(list: MarkList, most: number): MarkList {
   const { marks, upTo } = list;
   if (marks.length <= most) return list;
@@ -79,7 +79,7 @@ export function limitMarks(list: MarkList, most: number): MarkList {
 
 /**
  * Adds the marks of new trace entries to the list.
- * @param scanned number of the first entry that has not been read
+ * @param firstUnread number of the first entry that has not been read
  * @returns the same number for the next call
  */
 export function collectMarks(list: MarkList, recorder: Recorder, model: Model, scanned: number): number {

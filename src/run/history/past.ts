@@ -71,6 +71,7 @@ function firstCompleteEvent(recorder: Recorder): number {
 
 /** Reads a session's trace for one query, with a limited budget of replayed events. Replayed ranges are cached. */
 export class PastTrace {
+  /** The run whose trace is read. */
   readonly traced: TraceSource;
   private readonly segments: TraceSegment[] = [];
   private eventsLeft = MAX_QUERY_EVENTS;

@@ -11,6 +11,7 @@ import { startMeasuringFigure } from './figure';
 import { playLessonRun, type LessonRunResult, type LessonStepStart } from './play';
 
 export interface LessonStepVerdict extends Pick<LessonStep, 'id' | 'button'> {
+  /** Whether the runs support the step's claim. */
   held: boolean;
   says: string;
 }
@@ -25,9 +26,12 @@ const MIN_TRADE_OFF_FACTOR = 1.2;
 
 type Result = Pick<LessonRunResult, 'value' | 'broken'>;
 
+/** The id of a liveness invariant ends with this. */
+const LIVENESS_SUFFIX = '-in-time';
+
 /** Whether no safety invariant was violated. Liveness invariants are expected to fail while a protocol is stalled. */
 function isSafe({ broken }: Result): boolean {
-  return broken.every((id) => id.endsWith('-in-time'));
+  return broken.every((id) => id.endsWith(LIVENESS_SUFFIX));
 }
 
 type Claim = (now: Result, before: Result, minImpact: number) => boolean;

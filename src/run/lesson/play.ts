@@ -21,12 +21,14 @@ export interface LessonStepStart {
 }
 
 export interface LessonRunResult {
+  /** The step's figure at the end of the measurement window. */
   value: number;
   /** The time at which the faults began, and their inputs with roles such as `$leader` resolved to node ids. */
   atUs: number;
   inputs: readonly string[];
   /** Ids of the invariants violated before the step began, and by its end. */
   brokenBefore: readonly string[];
+  /** Ids of the invariants violated by the end of the step. */
   broken: readonly string[];
   /** The reason for each rejected input. */
   refusals: readonly string[];

@@ -23,6 +23,7 @@ import { SAMPLE_INTERVAL_US, playLessonRun, type LessonRunResult, type LessonSte
 export interface LessonStepRequest {
   lesson: Lesson;
   index: number;
+  /** When the user pressed the step's button, and with which seed. */
   press: LessonStepStart;
 }
 
@@ -39,7 +40,9 @@ export interface LessonRunSeries {
 }
 
 export interface StagedLessonStep extends Omit<LessonStepRequest, 'lesson'> {
+  /** The run that is shown. */
   now: LessonRunSeries;
+  /** The comparison run. */
   before: LessonRunSeries;
   everyUs: number;
   /** The times at which the outcome is narrated, and at which the measurement window ends. */
@@ -61,7 +64,7 @@ const CACHED_RUNS = 4;
 
 /**
  * Returns a function that plays either run of a lesson step, or takes it from the cache.
- * @param shown the session on screen, which supplies the scenario
+ * @param shownSession the session on screen, which supplies the scenario
  * @param heartbeat called regularly during a run
  */
 export function createStepRunner(

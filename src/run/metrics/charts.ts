@@ -57,6 +57,7 @@ function placeOfFirst(model: Model, parts: readonly string[]): RegisteredMetric 
 interface LineSpec {
   label: string;
   colour: string;
+  /** The names of the metrics that are summed. */
   parts: readonly string[];
   id: string;
   series: ChartSeries;

@@ -93,7 +93,7 @@ function runningTotal(run: ReplayableRun, counters: number[], sinceUs: number, r
 
 /**
  * The time series of a gauge.
- * @param isOfGroup plots the maximum over the named node's group, since a fault can hit any member
+ * @param plotsGroupMax plots the maximum over the named node's group, since a fault can hit any member
  */
 function gaugeSeries(
   run: ReplayableRun,

@@ -46,6 +46,7 @@ export interface ChartRowData {
   lesson: LessonChartData | null;
   /** The running total of failed requests, from the same start as `lesson`. */
   failed: LessonChartData | null;
+  /** Where and when the lesson step's fault first took effect. */
   acts: { node: string; us: number }[];
   charts: ChartData[];
   /** The duration that one point of `charts` covers. */

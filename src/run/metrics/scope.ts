@@ -17,6 +17,7 @@ export interface SignalSources {
   latencies: readonly number[];
   /** The index of a server's latency histogram; null when it has none. */
   serverLatency: number | null;
+  /** Indices of the caches' counters of hits and of lookups. */
   hits: readonly number[];
   lookups: readonly number[];
 }

@@ -176,7 +176,7 @@ export function signalsNow(run: MeasuredRun, scope: SignalScope, grid: Grid): Si
 const MERGED_SEC = [1, 2, 5, 10, 20, 60, 120, 600, 3_600, 36_000, 360_000];
 
 /**
- * Divides a range into windows, up to the current one. It uses longer windows than the grid's when more than `most`
+ * Divides a range into windows, up to the current one. It uses longer windows than the grid's when more than `maxCount`
  * would be needed, or when the run stores only longer ones.
  */
 export function windowsOf(run: MeasuredRun, grid: Grid, range: Span, most = Infinity): Span[] {
@@ -197,7 +197,7 @@ export function windowsOf(run: MeasuredRun, grid: Grid, range: Span, most = Infi
 
 /**
  * The individual latencies in a range, reconstructed from the histograms, as pairs of end time and milliseconds. Null
- * when there are more than `most`.
+ * when there are more than `maxCount`.
  */
 export function singleLatencies(
   run: MeasuredRun,

@@ -36,7 +36,7 @@ const WORDS_BY_STATUS = {
   lost: ['was lost', 'were lost'],
 } as const;
 
-/** `14 requests got no answer`: how they failed, and whose they were if other clients are unaffected. */
+/** `14 requests timed out`: how they failed, and whose they were if other clients are unaffected. */
 export function describeFailures({ context, outcomes }: Facts): NarrationPart[] {
   const { since, from } = outcomes;
   const sources = from.length > 0 ? from : sourcesOf(context);

@@ -30,7 +30,9 @@ type RunAtLoad = (factor: number) => Promise<TrialComparison>;
  * Brackets the capacity for one seed: the highest load that was sustained, and the lowest that saturated the system.
  */
 interface CapacityBracket {
+  /** The run with the highest load that was sustained. */
   held: LoadRun | null;
+  /** The run with the lowest load that saturated the system. */
   tipped: LoadRun | null;
   /** The search stopped because a higher load would take too many events. */
   isCut: boolean;

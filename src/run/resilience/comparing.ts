@@ -15,8 +15,10 @@ export const MIN_DEFAULT_LIMIT_MS = 10;
 const MIN_IMPACTED_REQUESTS = 2;
 
 export interface TrialComparison {
+  /** The result of the run with the fault or the extra load. */
   tried: TrialResult;
   baseline: TrialResult;
+  /** That run as the report quotes it. */
   run: Sample;
   /** The share of failed or slow requests, among those that would be good in the baseline run. */
   added: number;

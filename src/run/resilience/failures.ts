@@ -29,7 +29,7 @@ interface FaultRuns {
   runs: TrialComparison[];
 }
 
-/** The smallest slowdown with an excessive impact, for the seed at index `nth`. */
+/** The smallest slowdown with an excessive impact, for one seed. `nth` is the index of that seed. */
 type SlowdownThreshold = TrialComparison & { factor: number; nth: number };
 
 export function faultsToInject({ name: part, isZone, canSlow, hasPrimary }: Part): Fault[] {

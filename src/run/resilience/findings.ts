@@ -47,6 +47,7 @@ export interface Failure {
 
 /** The smallest slowdown of a component that makes more than 5 % of the otherwise good requests fail or be slow. */
 export interface Slowness {
+  /** The name of the component. */
   part: string;
   factor: number;
   /** Over all seeds for the most sensitive component, and from the worst seed for the others. */
@@ -75,6 +76,7 @@ export interface Load {
   heldSec: number;
   /** Clients wait for their responses, so the load rose less than was requested. */
   isClosedLoop: boolean;
+  /** A side effect that the requests do not show, as in a `Failure`. */
   also: string | null;
   /** The run of the seed with the lowest capacity. */
   run: Sample;
@@ -83,6 +85,7 @@ export interface Load {
 export interface Report {
   /** The conclusion, in one sentence. It names the weakest components, and `weakest` is the first of them. */
   says: string;
+  /** The name of the weakest component; null when none stands out. */
   weakest: string | null;
   /** Further sentences, such as the other single points of failure. */
   adds: string[];

@@ -25,6 +25,7 @@ export interface Part {
   isZone: boolean;
   /** All its nodes, including a router or helper. */
   nodes: string[];
+  /** The number of its instances. */
   members: number;
   /** What its members are called: `servers`, `replicas`. */
   unit: string;
@@ -82,6 +83,7 @@ export interface Trial {
 
 /** Counts of requests. `asked` is the number that were sent. */
 export interface RequestCounts {
+  /** The number of requests that were sent. */
   asked: number;
   /** Those that failed or exceeded the latency limit. */
   harmed: number;
@@ -92,6 +94,7 @@ export interface NodeLoad {
   node: string;
   /** The share of the time in which its queue was non-empty, and the share of requests that it rejected or dropped. */
   queued: number;
+  /** The share of requests that it rejected or dropped. */
   refused: number;
   /** The share of the time since its queue was last empty. */
   queuedAtEnd: number;
@@ -146,6 +149,7 @@ export interface Mitigation {
   ends: { id: string; fromUs: number; toUs: number }[];
   /** It ends all faults, which is worth reporting only when no smaller mitigation does as well. */
   isAll?: true;
+  /** The input that it adds. It applies only after `afterUs`. */
   adds?: Pick<Input, 'action' | 'target' | 'args'> & { afterUs: number; lastsUs?: number };
 }
 
@@ -169,6 +173,7 @@ export interface Futures {
   atUs: number;
   /** The share of the futures that end well, and their mean number of failed requests. */
   well: number;
+  /** The mean number of failed requests in a continuation. */
   failed: number;
   /** The future with the run's own seed ends well. That is the one which a branch of the run replays. */
   isOwnWell: boolean;

@@ -22,9 +22,12 @@ const [UNPROCESSED_METRICS, FAILED_METRICS] = [
 
 class NodeMonitor {
   readonly node: SimNode;
+  /** The requests in flight, summed over the samples. */
   open = 0;
+  /** The number of samples in which the queue was not empty. */
   queued = 0;
   private lastEmpty = 0;
+  /** The busy workers and the busy cores, each summed over the samples. */
   private workers = 0;
   private cores = 0;
   private disk = 0;
@@ -78,6 +81,7 @@ class NodeMonitor {
 
 /** Monitors a queue or topic, and the services that consume its messages. */
 class ConsumerMonitor {
+  /** The number of samples in which messages were waiting. */
   waits = 0;
   private readonly sim: Simulation;
   private readonly node: SimNode;

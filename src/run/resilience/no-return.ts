@@ -7,6 +7,7 @@ import type { RunJob, ResiliencePlan, WorkOptions, Futures, JobOf, Mitigation, I
 import { applyMitigation } from './mitigations';
 
 const MOMENTS = 12;
+/** The number of continuations from each moment. The budget decides it, within this range. */
 const FUTURES = { most: 20, least: 4 };
 const MAX_MITIGATIONS = 5;
 const BUDGET_EVENTS = 4_000_000;
@@ -22,6 +23,7 @@ export const mostlyEndsWell = ({ well }: Futures): boolean => well >= MIN_SUCCES
 
 /** How well one mitigation works, depending on when it is applied. */
 export interface MitigationCurve {
+  /** The mitigation that is tried. */
   rescue: Mitigation;
   /** In order of time, at the moments at which the mitigation can be applied. */
   points: Futures[];
@@ -30,7 +32,9 @@ export interface MitigationCurve {
 }
 
 export interface NoReturnAnalysis {
+  /** The incident that the mitigations should prevent or end. */
   trouble: Incident;
+  /** The number of continuations from each moment, each with a different seed. */
   futures: number;
   /** The control group: the futures without any mitigation. */
   luck: Futures[];

@@ -49,7 +49,7 @@ export class SimulationFactory {
 
   /**
    * A simulation just before the time `us`. The warm-up is computed once and then restored from a snapshot.
-   * @param early the inputs of the warm-up, in place of the plan's
+   * @param warmUpInputs the inputs of the warm-up, in place of the plan's
    */
   *startBefore(
     us: number,

@@ -19,8 +19,10 @@ const FAULT_OFFSETS_US = [300_000, 1_000_000, 1_700_000];
 export const faultOffsetUs = (seed: number): number => FAULT_OFFSETS_US[seed % FAULT_OFFSETS_US.length];
 
 export interface ReportSize {
+  /** The components into which faults are injected. */
   parts: Part[];
   seeds: number;
+  /** Whether each component's slowdown threshold is searched for. */
   seeksSlowness: boolean;
   fromUs: number;
   toUs: number;

@@ -31,6 +31,7 @@ export class ClusterObserver {
   private readonly partialBroadcasts = new Map<string, Broadcast & { to: Set<string> }>();
   private readonly last = new Map<string, Broadcast & { leads: boolean }>();
   private readonly sim: Simulation;
+  /** The targets of the search: its nodes, allowed faults and time range. */
   private readonly aim: Aim;
 
   constructor(sim: Simulation, aim: Aim) {

@@ -24,6 +24,7 @@ export interface Move {
   restMs?: number;
   cue?: Cue;
   afterMs: number;
+  /** The duration of the fault. */
   forMs: number;
   /**
    * How the nodes are ordered for `target`. `any` uses `order` as it is. `cued` puts the nodes of the cue first, or
@@ -51,6 +52,7 @@ export const LINK_FAULT_ARGS: Readonly<Partial<Record<string, readonly number[]>
 export class MoveGenerator {
   readonly aim: Aim;
   readonly store: string | undefined;
+  /** Draws an integer from 0 to n − 1. */
   readonly below: (n: number) => number;
 
   constructor(aim: Aim, seed: number, stream = 'search/moves') {

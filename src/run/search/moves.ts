@@ -129,7 +129,7 @@ function earlyFault(random: MoveGenerator): Move[] {
 
 const faultPeriodMs = ({ aim }: MoveGenerator): number => (aim.untilUs - aim.fromUs) / US_PER_MS;
 
-/** Up to `most` rounds, spread over the run. */
+/** Up to `maxRounds` rounds, spread over the run. */
 function randomRounds(random: MoveGenerator, most: number, round: (restMs: number) => Move[]): Move[] {
   const length = 1 + random.below(most);
   const longestMs = 10 * Math.floor((0.15 * faultPeriodMs(random)) / (length + 0.6));

@@ -17,8 +17,8 @@ export interface SeedBlockResult<H> {
 }
 
 /**
- * The seeds of shard `part` of `of`: every `of`-th seed of a range. No seed is in two shards, and all shards together
- * have every seed.
+ * The seeds of shard `shardNumber` of `shardCount`: every `shardCount`-th seed of a range.
+ * No seed is in two shards, and all shards together have every seed.
  * @param to the last seed of the range
  */
 export function shardOf(from: number, to: number, part: number, of: number): Seeds {

@@ -128,7 +128,7 @@ function untilEvent(session: Session, until: EventCondition, limitUs: number): R
   };
 }
 
-/** The first trace entry of the latest event that matches `wanted`, or null. */
+/** The first trace entry of the latest event that satisfies `matches`, or null. */
 function findEntryOfEvent(
   recorder: Recorder,
   event: number,

@@ -107,8 +107,8 @@ function trailStep(
 /**
  * Decides where the session pauses for a step: after the step's event, or later if that is needed for the next step's
  * message to be in flight. At the end of an operation it does not run ahead to the next one.
- * @param passed the number of events already handled; the session does not rewind, and the next step comes after them
- * @param stays if true, the session does not advance either
+ * @param handledEvents the session does not rewind to before these events, and the next step comes after them
+ * @param keepsPosition if true, the session does not advance either
  */
 function positionForStop(session: Session, stop: StepStop | null, passed = 0, stays = false): StepPosition {
   const { model } = session;

@@ -33,6 +33,7 @@ export interface NarratedStep {
    * The narrated event; 0 at the start of the run. The playhead may be later, so that the next message is in flight.
    */
   event: number;
+  /** The narration, as plain text and links. */
   parts: readonly NarrationPart[];
   /** The node at which it happened, and then the sender of its message. Empty for an input. */
   nodes?: readonly string[];

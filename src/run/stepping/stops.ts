@@ -31,7 +31,7 @@ function stopFor(observed: ObservedEvent, followed: string | null): StepStop | n
   return { ...observed, steps, follows: steps.some(({ ends }) => ends) ? null : followed };
 }
 
-/** Like `stopFor`, but starts following the operation of the event's first major step that `fits`. */
+/** Like `stopFor`, but starts following the operation of the event's first major step that `matches`. */
 function stopWithNewOperation(
   observed: ObservedEvent,
   fits: (step: ProtocolStep) => boolean | undefined,
@@ -44,7 +44,7 @@ function anyStop(observed: ObservedEvent): StepStop | null {
   return stopWithNewOperation(observed, () => true);
 }
 
-/** The first stop after `events` that `wanted` accepts. If none comes in time, the first stop of any operation. */
+/** The first stop after `events` that passes `accept`. If none comes in time, the first stop of any operation. */
 function firstStop(
   traced: TraceSource,
   events: number,
@@ -93,7 +93,7 @@ export function stopUpTo(traced: TraceSource, event: number, follows: string | n
   return own ?? lastStop(traced, event, anyStop);
 }
 
-/** The last stop at or before an event that `wanted` accepts. It replays checkpoint intervals, latest first. */
+/** The last stop at or before an event that passes `accept`. It replays checkpoint intervals, latest first. */
 function lastStop(
   traced: TraceSource,
   event: number,

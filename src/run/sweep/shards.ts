@@ -68,7 +68,7 @@ export class ShardMerger<P extends { name: string }> {
 
   /**
    * Records a line.
-   * @param place the position of the line, and the name of its file
+   * @param location the position of the line, and the name of its file
    * @returns an error message, or null
    */
   note(line: ShardLine | null, place: P): string | null {

@@ -27,6 +27,7 @@ export interface EndedRequest {
   request: number;
   startedUs: number;
   endedUs: number;
+  /** Whether it succeeded. */
   good: boolean;
 }
 

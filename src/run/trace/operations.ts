@@ -35,6 +35,7 @@ export interface OperationView {
   request: number;
   /** The linearization point in the order that was found, and the position in its key's order, from 1. Or null. */
   effectUs: number | null;
+  /** The position in its key's linearization order, from 1; or null. */
   place: number | null;
   /** The operation belongs to the minimal sub-history that is not linearizable. */
   failing: boolean;
@@ -64,8 +65,11 @@ export interface HistoryQuery {
 
 /** A sub-history that is not linearizable. Later operations cannot change that. */
 export interface LinearizabilityViolation {
+  /** The minimal sub-history that is not linearizable. */
   readonly part: readonly Recorded[];
+  /** The operation that cannot be linearized with the others. */
   readonly misfit: Recorded;
+  /** The order that the checker had found before it got stuck. */
   readonly order: readonly Recorded[];
   readonly says: string;
 }
@@ -133,6 +137,7 @@ function sessionNumber(session: string): number {
 interface CheckResult {
   verdict: HistoryView['verdict'];
   says: string;
+  /** The violation, if there is one. */
   flaw: LinearizabilityViolation | null;
   /** For each record, its linearization point and its position in the order of its key. */
   effects: Map<OperationRecord | OpenOperation, { us: number; place: number }>;

@@ -71,7 +71,7 @@ export class ShivizWriter {
     return action.clock;
   }
 
-  /** Writes an event of a host, merging in the vector clock `known`. @returns the new clock of the host */
+  /** Writes an event of a host, merging in the vector clock `receivedClock`. @returns the new clock of the host */
   private write(
     host: string,
     text: string,

@@ -11,6 +11,7 @@ import { isStale } from './anomalies';
 
 export interface CauseCaption {
   caption: Caption;
+  /** The user action that the caption blames; null for none. */
   act: Clip | null;
 }
 

@@ -30,7 +30,9 @@ export interface Diagnosis {
   arrival: Arrival | undefined;
   /** The loss of that call's request or response. */
   loss: Loss | undefined;
+  /** The rejection of a call by one of that node's client-side policies. */
   refusal: ScannedRequest['refusals'][number] | undefined;
+  /** The user action that explains the outcome, if any. */
   blame: Blame | undefined;
 }
 
@@ -171,7 +173,7 @@ function blameOf(
 /**
  * Blames the action that made a node lose messages in an interval.
  * @param incoming whether messages to the node count, or messages from it
- * @param only if given, only messages exchanged with this peer count
+ * @param onlyPeer if given, only messages exchanged with this peer count
  */
 function blameLostMessages(
   { losses, traced: { model } }: Scan,

@@ -12,6 +12,7 @@ export interface RequestFacts {
   scan: Scan;
   actions: readonly Clip[];
   request: ScannedRequest;
+  /** The outcome of the request. */
   fate: RequestOutcome;
   endUs: number;
   diagnosis: Diagnosis;

@@ -10,6 +10,7 @@ import { checkpointAtEvent, checkpointAtTime } from '../history/checkpoints';
 import { replayFrom, type TraceSource } from '../history/past';
 import { isStale, isAnomaly, type AnomalyName } from './anomalies';
 
+/** An event at a node. */
 export interface Moment {
   atUs: number;
   event: number;

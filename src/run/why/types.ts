@@ -58,6 +58,7 @@ export interface Replay {
   question: string;
   /** In order of time. */
   captions: Caption[];
+  /** The messages of the request, for its trail on the diagram. */
   legs: Leg[];
   /** The attempts of the request. */
   tries: TimeBar[];

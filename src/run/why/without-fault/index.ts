@@ -38,7 +38,7 @@ const hasFailed = ({ end }: ScannedRequest): boolean =>
   end !== null && !isGood(end.status) && end.status !== 'cancelled';
 
 /**
- * A sentence such as `All writes are refused: pg has no primary.` Null when no request has failed recently.
+ * A sentence such as `All writes are rejected: pg has no primary.` Null when no request has failed recently.
  * @param drawing the builder's diagram, whose cards are named in place of the groups inside them
  */
 export function whyFailing(traced: TraceSource, nowUs: number, drawing?: Scenario): NarrationPart[] | null {
@@ -99,7 +99,7 @@ function typeOf({ entries }: ScannedRequest): string | undefined {
   return entries.length > 0 ? messageOf(entries[0])?.type : undefined;
 }
 
-/** `All writes are refused`, `40 % of the requests of robot time out`. */
+/** `All writes are rejected`, `40 % of the requests of robot time out`. */
 function describeFailing({ requests, untilUs }: Scan, failed: readonly ScannedRequest[]): string {
   // Of the newest requests only the fast ones have ended, so they are left out to avoid bias.
   const longestUs = failed.reduce((us, { start, end }) => Math.max(us, (end?.atUs ?? 0) - start.atUs), 0);
