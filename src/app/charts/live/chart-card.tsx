@@ -51,7 +51,7 @@ export function ChartCard({
     readings.length === 1 ? 1 - Math.min(1, (readings[0]?.value ?? 0) / chart.top || 0) : undefined;
   return (
     <figure
-      className={classes(styles.chart, isLesson ? styles.lesson : isLow && styles.low)}
+      className={classes(styles.chart, isLesson ? styles.lesson : isLow && styles.compact)}
       data-chart={chart.id}
       aria-labelledby={id}
     >
@@ -93,7 +93,7 @@ export function ChartCard({
 function LargeNumber({ number, words, ink, before }: Reading) {
   return (
     <p style={{ color: cssColour(ink) }} data-ink={ink} data-long={number.length > 4}>
-      {before !== undefined && <span className={styles.before}>{before} → </span>}
+      {before !== undefined && <span className={styles.currentValue}>{before} → </span>}
       <b>{number}</b> <span>{words}</span>
     </p>
   );

@@ -47,6 +47,7 @@ export function ChartRow({ isExpanded = false, leastWidth = MIN_WIDTH }) {
   );
 }
 
+/** `isLow` selects the compact layout, with the numbers beside the titles. */
 export function AllCharts({ row, lab, isLow }: { row: Row; lab: Lab; isLow: boolean }) {
   const { first, more } = row;
   const columns = !first[0]?.isLesson ? 'even' : first.length > 3 ? 'cache' : 'usual';
@@ -65,7 +66,7 @@ export function AllCharts({ row, lab, isLow }: { row: Row; lab: Lab; isLow: bool
         ))}
       </div>
       {more.length > 0 && (
-        <div className={styles.more}>
+        <div className={styles.moreCharts}>
           {more.map((chart, i) => (
             <ChartCard key={chart.id} row={row} lab={lab} chart={chart} index={first.length + i} isLow />
           ))}
@@ -96,7 +97,7 @@ function FirstChart({ row, lab }: { row: Row; lab: Lab }) {
       <div className={styles.row}>
         <ChartCard row={row} lab={lab} chart={chart} index={0} isLow>
           <p
-            className={styles.figures}
+            className={styles.otherReadings}
             title={others.map(({ title, subtitle }) => `${title}: ${subtitle}`).join('\n')}
           >
             {figures}

@@ -3,7 +3,7 @@ import { useId } from 'react';
 import { Area, ComposedChart, Curve, Line, XAxis, YAxis, type LineDrawShapeProps } from 'recharts';
 import type { Chart, Point } from '../model/chart';
 import type { Box } from '../model/labels';
-import { areaPaint, cssColour, HATCH, linePaint } from '../model/paint';
+import { areaPaint, cssColour, HATCH, linePaint, SPREAD_SUFFIX } from '../model/paint';
 import type { Range } from '../time-axis';
 
 export interface PlotProps extends Pick<Chart, 'series' | 'top'> {
@@ -53,7 +53,7 @@ export function Plot({ series, top, range, box, width, height }: PlotProps) {
         (one) =>
           one.fill && (
             <Area
-              className={one.id.endsWith(' spread') ? 'spread' : undefined}
+              className={one.id.endsWith(SPREAD_SUFFIX) ? 'spread' : undefined}
               key={`${one.id} area`}
               data={one.points}
               dataKey={readRange}

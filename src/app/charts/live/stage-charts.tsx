@@ -11,7 +11,7 @@ export function StageCharts() {
   const fontSize = useFontSize(box);
   const shown = useRow('row');
   return (
-    <div ref={box} className={styles.room} role="group" aria-label="Charts">
+    <div ref={box} className={styles.container} role="group" aria-label="Charts">
       <div className={styles.strip}>
         {fontSize !== null &&
           shown?.row.first

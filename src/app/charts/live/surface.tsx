@@ -105,7 +105,7 @@ export function Surface({ row, lab, chart, plot, range, describedBy, children }:
       {children}
       {marked && (
         <div
-          className={styles.marked}
+          className={styles.highlight}
           style={{ left, width: right - left, top: plot.y, height: plot.height }}
         />
       )}

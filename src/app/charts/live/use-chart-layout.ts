@@ -7,6 +7,7 @@ import { layoutChart, type Layout, type ChartStyle } from '../model/layout';
 export interface LaidOutChart {
   chart: Chart;
   frame: Frame;
+  /** The size, font size and background of the chart. */
   look: ChartStyle;
   layout: Layout;
 }

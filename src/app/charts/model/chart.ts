@@ -12,6 +12,7 @@ export interface Point {
 /** A line, an area, or both. Bars, steps and dots are made of these: see `shapes.ts`. */
 export interface Series {
   id: string;
+  /** The colour, as a theme token. */
   ink: Ink;
   points: readonly Point[];
   fill?: 'solid' | 'tint' | 'hatch';
@@ -33,6 +34,7 @@ export interface Reading {
   value?: number;
 }
 
+/** An injected fault or change, drawn as a band. `words` is its label; empty for none. */
 export interface Fault {
   fromUs: number;
   toUs: number;

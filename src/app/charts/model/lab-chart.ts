@@ -8,6 +8,7 @@ import { formatReading } from '../ticks';
 import { formatTime } from '../time-axis';
 import { isShare, shownUnit } from '../units';
 import type { Chart, Frame, Point, Series } from './chart';
+import { SPREAD_SUFFIX } from './paint';
 import { highest, pointsFromPairs, axisMaxOf, valueAt } from './shapes';
 
 type Nodes = readonly { id: string; group: string }[];
@@ -28,6 +29,7 @@ export interface LabChartInput {
   /** The window length. `wholeUs` is the end of the last complete window. */
   stepUs: number;
   wholeUs: number;
+  /** The comparison run. */
   other?: { name: string; data: ChartData };
   /** The maximum number of lines to draw. */
   maxLines: number;
@@ -160,7 +162,7 @@ export function withSpreads(chart: Chart, bands: readonly SpreadBand[]): Chart {
       base: low * factor,
       value: high * factor,
     }));
-    return ink ? { id: `${label} spread`, ink, fill: 'tint', points: range } : [];
+    return ink ? { id: label + SPREAD_SUFFIX, ink, fill: 'tint', points: range } : [];
   });
   return behind.length === 0 ? chart : { ...chart, series: [...behind, ...chart.series] };
 }

@@ -23,7 +23,9 @@ export interface Patch extends Box {
 
 export interface Layout {
   plot: Box;
+  /** Drawn under the series: the gridlines and fault bands. */
   under: Patch[];
+  /** Drawn over the series: the fault lines, and the fading of incomplete data. */
   over: Patch[];
   labels: Label[];
 }

@@ -19,6 +19,7 @@ export interface LessonInput {
   atUs: number;
   /** The comparison run, used outside lesson steps. */
   other?: { name: string; data: LessonChartData };
+  /** The lower bound for the y-axis maximum, so that the axis does not shrink during a lesson step. */
   leastTop: number;
 }
 

@@ -9,6 +9,9 @@ export type Attributes = Readonly<Record<string, string | number | undefined>>;
 
 export const cssColour: ColourOf = (ink) => `var(--${ink})`;
 
+/** Ends the id of a series that shows the spread across seeds. */
+export const SPREAD_SUFFIX = ' spread';
+
 const OPACITY = { solid: 0.88, tint: 0.16, hatch: 1 };
 
 /** @param hatch the id of the pattern */

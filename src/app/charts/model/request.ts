@@ -8,7 +8,9 @@ import type { ChartedStep, Subject } from './subject';
 /** What the charts depend on besides the data of the run. */
 export interface RowConfig {
   lab: Lab;
+  /** The description of the current run. */
   opened: Pick<RunDescription, 'nodes' | 'metrics' | 'params'>;
+  /** What the lesson chart plots. */
   subject: Subject;
   /** The ids of the visible nodes and groups; null if all are visible. */
   shown: readonly string[] | null;

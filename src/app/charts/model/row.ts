@@ -23,6 +23,7 @@ export interface RowInput extends RowConfig {
   absent: ReadonlySet<string>;
   /** The comparison run: the one that a lesson step refers to (`isFirstRun`), or another that the user compares. */
   other?: { name: string; data: ChartRowData; isFirstRun: boolean };
+  /** The previewed outcome of an action. `words` is its label. */
   forecast?: { words: string; data: ChartRowData };
   /** The previous charts of the same lesson step. Their y axes are kept from shrinking. */
   earlier?: readonly Chart[];
@@ -34,6 +35,7 @@ export interface Row {
   first: Chart[];
   more: Chart[];
   signals: SignalData;
+  /** The comparison run. */
   other?: SignalInput['other'];
   /** The simulated time up to which there is data. */
   atUs: number;

@@ -12,6 +12,7 @@ import type { StepGrid } from '../../../scenario/signals';
 import type { Lab } from '../../../scenario/types';
 import { runLabelsOf, faultLabelOfStep } from '../../state/lesson/narration';
 
+/** What the lesson chart plots. */
 export interface Subject {
   /** The lab's main metric; null to plot failed requests. */
   figure: Counted | null;
@@ -22,7 +23,9 @@ export interface Subject {
 }
 
 export interface ChartedStep {
+  /** The step as the worker has prepared it, with its times and samples. */
   staged: StagedLessonStep;
+  /** The time windows of the charts during the step. */
   grid: StepGrid;
   /** A short label for the fault. */
   fault: string;
@@ -32,6 +35,7 @@ export interface ChartedStep {
   recovery?: string;
   /** The run that this step is compared with, and the request that computes it. */
   firstRun: {
+    /** The request to the worker for that run. */
     ask: LessonStepRequest;
     /** Null if the chart does not plot the metric that the step compares. */
     figure: Counted | null;

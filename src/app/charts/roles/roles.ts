@@ -7,6 +7,7 @@ type RoleStyle = 'follower' | 'preCandidate' | 'candidate' | 'leader' | 'stopped
 
 /** The states of one kind of cluster: lease, failover, election, or one that a node kind declares. */
 export interface Family {
+  /** The style of each state, by its name. */
   looks: ReadonlyMap<string, RoleStyle>;
   /** The word for a leadership epoch, such as `term`. */
   epoch: string;
@@ -16,6 +17,7 @@ export interface Family {
   leadersOnly: boolean;
   /** The legend: each style with its description. */
   key: readonly (readonly [look: RoleStyle, words: string])[];
+  /** Whether the nodes elect their leader. */
   elects: boolean;
 }
 

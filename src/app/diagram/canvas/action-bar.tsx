@@ -40,7 +40,7 @@ export function ActionBar({ picture, cables }: { picture: Diagram; cables: reado
   return (
     <ViewportPortal>
       <div
-        className={classes(styles.place, place.x + place.width < BAR.widths[0] && styles.atEdge)}
+        className={classes(styles.anchor, place.x + place.width < BAR.widths[0] && styles.atEdge)}
         style={{ transform: `translate(${place.x}px, ${place.y}px)`, width: place.width }}
       >
         <ActionButtons about={selection} />

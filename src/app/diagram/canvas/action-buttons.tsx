@@ -187,6 +187,7 @@ function menuOpenerFor(about: NodeOrLink) {
 }
 
 interface ButtonBarProps {
+  /** The name of the node or link, or the question that the bar asks. */
   about: string;
   label?: string;
   choices: readonly Choice[];
@@ -204,7 +205,7 @@ export function ButtonBar({ about, label = about, choices, question, onMore, onB
           <ChevronLeft size={16} aria-hidden="true" />
         </button>
       )}
-      {question !== undefined && <span className={styles.asks}>{question}</span>}
+      {question !== undefined && <span className={styles.question}>{question}</span>}
       {choices.map(({ title, Icon, of, help, refusal, run }, i) => {
         const isFirst = i === 0 && !onBack;
         const suffix = isFirst ? about : of;
@@ -215,14 +216,14 @@ export function ButtonBar({ about, label = about, choices, question, onMore, onB
             // Keyed by position, so that the button keeps the focus when Crash becomes Restart.
             key={i}
             type="button"
-            className={classes(isFirst && styles.first)}
+            className={classes(isFirst && styles.primary)}
             aria-disabled={isDisabled || undefined}
             onClick={isDisabled ? undefined : run}
           >
             <Icon size={20} aria-hidden="true" />
             <span>
               {title}
-              {suffix !== undefined && <span className={styles.named}> {suffix}</span>}
+              {suffix !== undefined && <span className={styles.touchLabel}> {suffix}</span>}
             </span>
           </button>
         );
@@ -244,7 +245,7 @@ export function ButtonBar({ about, label = about, choices, question, onMore, onB
           onClick={onMore}
         >
           <Ellipsis size={20} aria-hidden="true" />
-          <span className={styles.named}>More</span>
+          <span className={styles.touchLabel}>More</span>
         </button>
       )}
     </div>

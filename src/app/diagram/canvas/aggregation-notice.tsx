@@ -12,7 +12,7 @@ export function AggregationNotice() {
   const detail = useLab((state) => (state.life === 'running' ? state.detail : 'single'));
   return (
     detail !== 'single' && (
-      <p className={styles.upcoming}>
+      <p className={styles.notice}>
         <span>{DETAIL_WORDS[detail]}</span>
       </p>
     )

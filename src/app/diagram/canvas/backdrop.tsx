@@ -20,7 +20,7 @@ export function Backdrop({ picture: { frames, headings = [] } }: { picture: Diag
             {frame.shape === 'open' && (
               <button
                 type="button"
-                className={classes(styles.fold, 'nopan')}
+                className={classes(styles.collapseButton, 'nopan')}
                 aria-label={`Collapse ${frame.group}`}
                 title="Collapse the group"
                 onClick={() => {

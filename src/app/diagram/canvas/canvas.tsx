@@ -148,7 +148,7 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
       {...(isCurrentRun && menus)}
     >
       {caption !== undefined && <div className={styles.caption}>{caption}</div>}
-      <div ref={room} className={styles.room} />
+      <div ref={room} className={styles.layoutArea} />
       <MessageLayer picture={picture} scene={scene} boxes={boxes} />
       <div className={styles.flow}>
         <ReactFlow

@@ -23,6 +23,7 @@ const FONT_SCALE = { number: 1.6, large: 1.85 };
  */
 const STUCK_THRESHOLD = { count: 3, sec: 0.5 };
 
+/** The width of text in the small font of statuses and units. */
 const smallWidth = (text: string): number => widthOf(text, { size: 12 });
 /** Short numbers count as three digits, so that adjacent text does not flicker as they change. */
 const numberWidth = (text: string): number => Math.max(nameWidth(text), nameWidth('000'));

@@ -22,6 +22,7 @@ export function selectionAt(element: Element, message: MessageSelection | null =
   return { kind: 'link', from, to } as const;
 }
 
+/** A message in flight, by its link and its sequence number on that link. */
 type MessageSelection = Extract<Selection, { kind: 'message' }>;
 
 /** The position at which a menu opens: at the pointer, or in the middle of the focused element. */

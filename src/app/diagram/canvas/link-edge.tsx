@@ -27,10 +27,10 @@ export const LinkEdgeView = memo(function LinkEdgeView({ id, data, selected }: E
       interactionWidth={18}
       className={classes(
         styles.edge,
-        isShown && styles.edgeShown,
+        isShown && styles.edgeGuideFocus,
         isBlamed && styles.edgeBlamed,
-        isAimed && styles.edgeAimed,
-        selected && styles.edgeChosen,
+        isAimed && styles.edgePreviewed,
+        selected && styles.edgeSelected,
       )}
     />
   );

@@ -33,7 +33,10 @@ export function measureLinks(previous: LinkRates | null, us: number, sent: Float
   return { us, sent, rates };
 }
 
+/** The offsets of the two counters within a link's row of `Traffic['links']`. */
+const COUNTER_OFFSETS = [1, 8];
+
 /** Two counters for each link: all messages, and those that are neither responses nor control messages. */
 export function sentCounters(links: Traffic['links']): Float64Array {
-  return links.filter((_, i) => i % LINK_FRAME_STRIDE === 1 || i % LINK_FRAME_STRIDE === 8);
+  return links.filter((_, i) => COUNTER_OFFSETS.includes(i % LINK_FRAME_STRIDE));
 }

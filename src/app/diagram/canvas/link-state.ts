@@ -74,8 +74,8 @@ export function labelOf(state: LinkState, flowing: boolean): string {
     state.partlyCut,
     state.delayUs > 0 && `+${formatSpan(state.delayUs)}`,
     share(state.loss, 'lost'),
-    share(state.twice, 'twice'),
-    share(state.overtaken, 'overtaken'),
+    share(state.twice, 'duplicated'),
+    share(state.overtaken, 'reordered'),
   ]
     .filter(Boolean)
     .join(', ');

@@ -41,7 +41,7 @@ function FloatingValues({ id, children }: { id: string; children: ReactNode }) {
   return (
     <div
       ref={card}
-      className={styles.place}
+      className={styles.floating}
       style={placed ? { left: placed.x, top: placed.y } : { opacity: 0 }}
     >
       <b>{id}</b>

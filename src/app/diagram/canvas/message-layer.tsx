@@ -36,6 +36,7 @@ interface LiveFlash extends Flash {
 class Painter {
   scene: Scene = { cables: [], bundles: [], tracks: [] };
   boxes: ReadonlyMap<string, Box> = new Map();
+  /** The current layout and its scene, for image export. */
   placed: { picture: Diagram; scene: Scene } | null = null;
   viewport = { x: 0, y: 0, zoom: 1 };
   palette = readPalette();

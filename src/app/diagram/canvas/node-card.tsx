@@ -51,6 +51,7 @@ export type CardNode = Node<
     level: Level;
     members: readonly string[];
     hasDetail: boolean;
+    /** The layout of the whole diagram. */
     picture: Diagram;
   },
   'card'
@@ -102,7 +103,7 @@ export const NodeCard = memo(function NodeCard({
     lessonFault !== '' && summary?.life === 'up' && statusOf(summary, fault)[1] !== 'chosen' ? (
       <FaultTag id={id} words={lessonFault} picture={data.picture} />
     ) : (
-      role && <span className={styles.role}>{ROLES[role].tag}</span>
+      role && <span className={styles.standInTag}>{ROLES[role].tag}</span>
     );
   const tip =
     summary && data.level !== 'team'
@@ -142,11 +143,11 @@ export const NodeCard = memo(function NodeCard({
   }
   return (
     <>
-      {isGroup && <span className={styles.behind} />}
+      {isGroup && <span className={styles.groupStack} />}
       <Tip text={role ? `${ROLES[role].tip} ${tip}` : tip} isPassive>
         <div className={classNames}>
           <Handles />
-          <div className={styles.words} data-level={level}>
+          <div className={styles.content} data-level={level}>
             <header className={styles.head}>
               <span className={styles.name}>
                 <GlyphMark glyph={data.glyph} />
@@ -178,7 +179,7 @@ function FaultTag({ id, words, picture }: { id: string; words: string; picture: 
   const box = useMemo(() => placeTag(picture, id, words), [picture, id, words]);
   return (
     box && (
-      <span className={styles.trouble} style={{ left: box.x, top: box.y, width: box.width }}>
+      <span className={styles.faultTag} style={{ left: box.x, top: box.y, width: box.width }}>
         {words}
       </span>
     )
@@ -202,7 +203,7 @@ function ExpandButton({ id, isOpened }: { id: string; isOpened: boolean }) {
     <button
       type="button"
       tabIndex={-1}
-      className={classes(isOpened ? styles.closes : styles.opens, 'nodrag')}
+      className={classes(isOpened ? styles.collapseButton : styles.expandButton, 'nodrag')}
       aria-label={label}
       title={`${label} (O)`}
       data-opener
@@ -222,9 +223,9 @@ function ExpandButton({ id, isOpened }: { id: string; isOpened: boolean }) {
 /** The CSS classes for a node's health and role. */
 function conditionClasses(summary: SummaryView): string {
   return classes(
-    summary.leads === true && styles.leads,
+    summary.leads === true && styles.leader,
     summary.isBlamed && styles.blamed,
-    stuckRequestCount(summary) > 0 && styles.overdue,
+    stuckRequestCount(summary) > 0 && styles.stuck,
     summary.life === 'down' && styles.down,
     summary.paused && styles.paused,
     summary.isolated && styles.isolated,
@@ -243,8 +244,8 @@ function useHighlightClasses(id: string, members: readonly string[], isCurrentRu
   const isAimed = usePreviewedTarget(({ target }) => isCurrentRun && members.includes(target ?? ''));
   return classes(
     lit === null ? isAimed && styles.aimed : lit ? styles.lit : styles.unlit,
-    next ? styles.next : isStepNode && styles.told,
-    (isPointed || isInLessonStep) && styles.glow,
+    next ? styles.next : isStepNode && styles.currentStep,
+    (isPointed || isInLessonStep) && styles.mentioned,
   );
 }
 
@@ -285,7 +286,7 @@ function Body({ summary, room }: PartProps) {
   const place = placeOfSlots(room, summary);
   return (
     <div className={classes(styles.row, place === 'below' && styles.stacked)}>
-      <p className={classes(styles.headline, needsSmallerFont(room, value, headline.unit) && styles.long)}>
+      <p className={classes(styles.headline, needsSmallerFont(room, value, headline.unit) && styles.longValue)}>
         {value}
         {headline.unit !== '' && <small> {afterNumber(value, headline.unit)}</small>}
       </p>

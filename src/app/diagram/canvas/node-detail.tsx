@@ -8,7 +8,7 @@ export function NodeDetail({ id }: { id: string }) {
   const details = useInspection(id);
   if (!details) return null;
   return (
-    <div className={styles.inside}>
+    <div className={styles.internals}>
       <PlainTree value={details.state} depth={2} />
     </div>
   );

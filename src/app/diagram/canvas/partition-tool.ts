@@ -2,6 +2,7 @@
 import { create } from 'zustand';
 
 interface Tool {
+  /** Whether the tool is active, so that the next drag draws a line. */
   armed: boolean;
   /** The number of diagrams on screen on which a line can be drawn. */
   diagrams: number;

@@ -47,7 +47,7 @@ export function PartitionTool({ boxes }: { boxes: ReadonlyMap<string, Box> }) {
   };
   return (
     <div
-      className={styles.drawing}
+      className={styles.partitionTool}
       onPointerDown={(event) => {
         event.currentTarget.setPointerCapture(event.pointerId);
         const at = local(event);
@@ -64,7 +64,7 @@ export function PartitionTool({ boxes }: { boxes: ReadonlyMap<string, Box> }) {
       <p className={styles.hint}>Draw a line between the two sides. Esc cancels.</p>
       {line && (
         <svg width="100%" height="100%">
-          <line className={styles.partitionReach} {...extended(line.from, line.to)} />
+          <line className={styles.partitionPreview} {...extended(line.from, line.to)} />
           <line
             className={styles.partitionLine}
             x1={line.from.x}
@@ -111,7 +111,7 @@ export function PartitionLines({ boxes, isNamed }: Omit<PartitionLineProps, 'tar
       style={{ position: 'absolute', inset: 0, zIndex: 2, pointerEvents: 'none' }}
     >
       <g transform={`translate(${x} ${y}) scale(${zoom})`}>
-        {planned && <line className={styles.partitionReach} {...planned.line} />}
+        {planned && <line className={styles.partitionPreview} {...planned.line} />}
         {open.map(({ input }) => (
           <PartitionLine key={input.id} target={input.target} boxes={boxes} isNamed={isNamed} />
         ))}

@@ -8,6 +8,7 @@ import type { Scene } from './scene';
 /** The boxes of the cards, the colours, and the functions that draw the rest of the topology. */
 export interface TopologyView {
   readonly boxes: ReadonlyMap<string, Box>;
+  /** The current layout (`picture`) and its scene. */
   readonly placed: { picture: Diagram; scene: Scene } | null;
   readonly palette: Palette;
   cardElements: () => Iterable<Element>;

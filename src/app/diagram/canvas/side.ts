@@ -8,6 +8,7 @@ import type { FrameBus } from '../../state/run/frame-bus';
 import { useLab } from '../../state/run/store';
 import { cardSummary } from './group-summary';
 
+/** `own` is the current run. */
 export type Side = 'own' | 'pinned';
 
 export const SideContext = createContext<Side>('own');

@@ -24,7 +24,7 @@ export function SystemButtons() {
       )}
       <Button
         look="ghost"
-        className={armed ? styles.chosen : undefined}
+        className={armed ? styles.pressed : undefined}
         aria-pressed={armed}
         title={diagrams > 0 ? 'Draw a line between two sides' : 'Choose two sides'}
         onClick={() => {
@@ -36,7 +36,7 @@ export function SystemButtons() {
       </Button>
       <Button
         look="ghost"
-        className={refusal === null ? styles.live : undefined}
+        className={refusal === null ? styles.enabled : undefined}
         refusal={refusal}
         title="Key: H"
         onClick={heal.run}

@@ -4,6 +4,7 @@ import { spread } from './spread';
 import type { Body } from './bodies';
 
 export interface Lane {
+  /** The slots in order. `bodies` has the content of each. */
   slots: readonly Slot[];
   bodies: readonly Body[];
   /** The gaps between neighbouring slots. Like all lengths here, they are measured along the lane. */

@@ -11,10 +11,12 @@ import type { DiagramNode, LayoutSpace } from './types';
 export interface LayoutAttempt {
   /** All nodes of the lab, present or not. */
   nodes: readonly DiagramNode[];
+  /** The available space. */
   room: LayoutSpace;
   groups: Groups;
   lanes: Lanes;
   slots: Slots;
+  /** The card style that this attempt tries. */
   step: LayoutStep;
 }
 
@@ -35,6 +37,7 @@ export interface Arrangement {
 export interface Fit {
   /** By how many pixels the attempt overflows the available space; 0 when it fits. */
   excess: number;
+  /** Computes the positions. */
   place: () => Arrangement;
 }
 

@@ -12,6 +12,7 @@ export type CardBox = Omit<Card, 'bar'>;
 
 /** The cards of a slot, positioned relative to its top left corner. */
 export interface Body {
+  /** The cards. */
   parts: readonly CardBox[];
   width: number;
   height: number;

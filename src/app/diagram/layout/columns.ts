@@ -26,6 +26,7 @@ interface Column {
   widestCard: number;
   /** The height with minimum gaps. */
   minHeight: number;
+  /** The column runs from the y coordinate `low` to `high`. */
   low: number;
   high: number;
 }

@@ -12,6 +12,7 @@ export interface LanePosition {
 }
 
 export interface Lanes {
+  /** The position of each node, by id. */
   spots: ReadonlyMap<string, LanePosition>;
   /** The lanes were derived from the scenario's y coordinates instead of x. */
   isTurned: boolean;
@@ -28,6 +29,7 @@ interface Unit {
 
 interface Proposal {
   lanes: ReadonlyMap<Unit, number>;
+  /** The coordinate that sorts the units within a lane. */
   order: 'x' | 'y';
 }
 

@@ -17,6 +17,7 @@ export interface LayoutOptions {
   opening: Opening | null;
   /** The expanded cards. */
   opened: readonly OpenedCard[];
+  /** Ids of the nodes that are not part of the system now. */
   absent: readonly string[];
   /** The positions to which the user has dragged cards. */
   moved?: Readonly<Partial<Record<string, { x: number; y: number }>>>;

@@ -37,6 +37,7 @@ interface RoutingContext {
 /** A line, and the paths of all links that it represents. */
 interface RoutedLine {
   line: Line;
+  /** The path of each link. */
   ways: { from: string; to: string; curves: readonly Curve[] }[];
 }
 

@@ -26,7 +26,9 @@ const ROOMY_TILE = 92;
 const MIN_SIZE = { width: 220, inChain: 156, height: 38, besideName: 90 };
 /** The minimum and preferred length of links. Those of an expanded card are longer, because they carry items. */
 const LINKS = { opened: [56, 148], chain: [44, 148], other: [32, 64], none: [6, 20] } as const;
+/** The margin for a link that curves around a card, and the diagram width from which it is reserved. */
 const ARC = { width: 40, from: 1000 };
+/** `share`: the total height to divide. `least`, `most`: the height of an expanded card. The rest are gaps. */
 const PHONE = { share: 400, least: 104, most: 220, gap: 30, apart: 48, tiles: 6 };
 /** On a phone, with more expanded cards than `cards`, they are shorter and closer together. */
 const MANY = { cards: 4, height: 68, gap: 14 };

@@ -19,14 +19,14 @@ export interface Ring {
 const TURN = 2 * Math.PI;
 const APART = { x: 20, y: 5 };
 const APART_ON_PHONE = { x: 6, y: 8 };
-/** The minimum separation of two seats along an axis. A radius that separated closer seats would fit no screen. */
+/** The minimum separation of two cards along an axis. A radius that separated closer cards would fit no screen. */
 const MIN_SEPARATION = 0.01;
 /** The maximum vertical radius. A taller ring only looks empty. */
 const MAX_RADIUS_Y = 190;
 /** The preferred horizontal radius: enough for the action bar between the cards of a ring of five. */
 const PREFERRED_RADIUS_X = 245;
 
-/** The angle ("seat") of each member. Seats are evenly spaced, keep the members' order, and move them least. */
+/** The angle of each card. The angles are evenly spaced, keep the members' order, and move them least. */
 function seatsFor(angles: readonly number[], offsets: readonly number[]): number[] {
   const count = angles.length;
   const round = angles.map((angle, member) => ({ angle, member })).sort((a, b) => a.angle - b.angle);
@@ -58,8 +58,8 @@ function highestRadius(seats: readonly number[], cardHeight: number, height: num
 
 /**
  * The radius along one axis at which no two cards touch, given that along the other.
- * @param near whether two seats are too near to one another along the other axis
- * @param along place of a seat along this axis, for a radius of 1
+ * @param near whether two angles are too near to one another along the other axis
+ * @param along the position of an angle along this axis, for a radius of 1
  */
 function radiusApart(
   seats: readonly number[],

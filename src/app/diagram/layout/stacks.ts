@@ -9,6 +9,7 @@ import { straight, transposeCurve, transposeBox } from './curves';
 import type { CardBox } from './bodies';
 import type { Diagram, DiagramLink, DiagramNode, LayoutSpace } from './types';
 
+/** The heights of a heading, a source and a node, and the gaps between columns and between cards in a row. */
 const WIDE = { heading: 34, source: 54, node: 44, between: 24, beside: 14 };
 /** In narrow columns headings and the numbers of clients take a line more. */
 const NARROW = { heading: 44, source: 62, node: 38, between: 10, beside: 8 };

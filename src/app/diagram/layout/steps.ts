@@ -4,6 +4,7 @@ import type { SizeClass } from './sizes';
 import type { DiagramNode } from './types';
 
 export interface LayoutStep {
+  /** The level of detail of the cards. */
   detail: SizeClass;
   /** The detail of traffic sources, which keep both large metrics when other cards are already tiles. */
   sourceDetail: SizeClass;

@@ -7,15 +7,23 @@ export interface DiagramNode {
   group?: string;
   /** The position in the scenario, or from a drag. Only the order of positions counts. */
   at: readonly [x: number, y: number];
+  /** Whether the node generates traffic, as clients do. */
   isSource: boolean;
+  /** Whether the node is in the system now, and shown. */
   present: boolean;
-  /** Set when the card is expanded. `wide` and `high` are its shares of the space; see `OpenedCard` for all fields. */
+  /** Set when the card is expanded. The fields come from `OpenedCard`. */
   opened?: {
+    /** Its share of the width. */
     wide: number;
+    /** Its share of the height of its column. */
     high: number;
+    /** It is collapsed on a phone, and where there is no room. */
     isSpare?: boolean;
+    /** The preferred length of the links to its right. */
     apart?: number;
+    /** The preferred gap to the card below. */
     below?: number;
+    /** The collapsed cards at its left line up with its rows. */
     hasLanes?: boolean;
   };
 }

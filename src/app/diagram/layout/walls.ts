@@ -12,6 +12,8 @@ export type Fault = Pick<Clip, 'input' | 'endsAtUs'>;
 const DISTANCES = [14, 10, 6, 3];
 /** Walls are clamped vertically: the drawing area ends just above the diagram, and buttons are just below it. */
 const EDGE = 2;
+/** The ids of the nodes that run user code: n1, n2 and so on. */
+const PROGRAM_NODE_ID = /^n\d+$/;
 
 /** The isolated node, or the smaller side of a partition. Empty for other faults. */
 export function nodesCutOffBy({ action, target }: Fault['input']): string[] {
@@ -23,7 +25,7 @@ export function nodesCutOffBy({ action, target }: Fault['input']): string[] {
 /** A label suffix such as ` from n2 and n5`. It is needed when some node is on neither side, and so is not cut off. */
 export function otherSideLabel(input: Fault['input'], { cards }: Diagram): string {
   const sided = input.action === 'partition' ? parseSides(input.target)?.flat() : undefined;
-  const own = cards.flatMap(({ nodes }) => nodes).filter((id) => /^n\d+$/.test(id));
+  const own = cards.flatMap(({ nodes }) => nodes).filter((id) => PROGRAM_NODE_ID.test(id));
   if (!sided || own.every((id) => sided.includes(id))) return '';
   const others = sided.filter((id) => !nodesCutOffBy(input).includes(id)).sort();
   return ` from ${others.length > 2 ? `${others.length} nodes` : others.join(' and ')}`;

@@ -79,12 +79,12 @@ export function Overlay({
             <rect key={i} x={x - 2} y={y - 2} width={width + 4} height={height + 4} rx={12} fill="black" />
           ))}
         </mask>
-        <rect className={styles.veil} width="100%" height="100%" mask={`url(#${mask})`} />
+        <rect className={styles.dimmer} width="100%" height="100%" mask={`url(#${mask})`} />
         {shownCaptions.map(({ node }, i) => {
           const [place, anchor] = [places?.[i], boxes.get(node)];
           const from = place && anchor && nearestPointIn(anchor, centreOf(place));
           return (
-            from && <path key={i} className={styles.tie} d={pathOf([from, nearestPointIn(place, from)])} />
+            from && <path key={i} className={styles.leaderLine} d={pathOf([from, nearestPointIn(place, from)])} />
           );
         })}
       </svg>

@@ -27,6 +27,7 @@ import { boxOf, wrapText } from '../widgets/text';
 /** A snapshot of a run, from which a still is drawn. */
 export interface RunSnapshot {
   position: Traffic['position'];
+  /** The description of the run: its nodes, links and metrics. */
   opened: RunDescription;
   summaries: readonly SummaryView[];
   /** The inputs of the run, including those that have ended. */
@@ -140,6 +141,7 @@ export function drawingCost({ marks, lacks = 0 }: Omit<StillPart, 'says'>, heigh
 
 /** A legend entry: a symbol centred on the origin, and its meaning. */
 export interface LegendEntry {
+  /** The symbol. */
   sign: readonly Mark[];
   says: string;
 }

@@ -34,8 +34,10 @@ export function headY({ height }: Size): number {
 
 interface Header {
   id: string;
+  /** The fault, role or setting shown beside the name. */
   state: string;
   stateType: TextStyle;
+  /** The headline metric. */
   said: LabelledValue | null;
   /** If set, the state is a role and is drawn on a chip of this colour. */
   chip?: Ink;

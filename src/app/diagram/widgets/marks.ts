@@ -23,6 +23,7 @@ export type PathSegment =
 
 export interface Shape extends Paint {
   is: 'shape';
+  /** The segments of the path. The first is its start point. */
   legs: readonly PathSegment[];
   isClosed: boolean;
 }
@@ -45,6 +46,7 @@ export interface Text extends Point, TextStyle {
 /** Many discs of one size, as pairs of x and y. */
 export interface Dots {
   is: 'dots';
+  /** The centres: x, y, x, y and so on. */
   places: readonly number[];
   radius: number;
   fill: Ink;

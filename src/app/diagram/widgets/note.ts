@@ -5,7 +5,9 @@ import { box, type Mark, type Text, type TextStyle } from './marks';
 import { fitText, paragraph, STRESS_INK } from './text';
 
 interface Note {
+  /** Alternative wordings, longest first. */
   words: readonly string[];
+  /** The severity, which sets the colour. */
   stress?: Stress;
 }
 

@@ -74,20 +74,20 @@ function MessagePopover({
   return (
     <>
       {tie && (
-        <svg className={styles.floatingTie} aria-hidden="true">
+        <svg className={styles.popoverLeader} aria-hidden="true">
           <line x1={tie[0].x} y1={tie[0].y} x2={tie[1].x} y2={tie[1].y} />
         </svg>
       )}
       <div
         ref={card}
-        className={classes(styles.opened, isTouch && styles.underThumb)}
+        className={classes(styles.popover, isTouch && styles.bottomSheet)}
         style={isTouch ? undefined : placed ? { left: placed.x, top: placed.y } : { opacity: 0 }}
         role="group"
         aria-label={`Message ${letter.title} from ${from} to ${to}`}
         tabIndex={-1}
         data-opened-letter={(isNextMessage && !isTouch) || undefined}
       >
-        <div className={styles.letter}>
+        <div className={styles.messageCard}>
           <MessageFields letter={{ ...letter, from, to }} />
           <div className={styles.foot}>
             <button
@@ -112,7 +112,7 @@ function MessagePopover({
             </button>
           </div>
           {showsAllFields && (
-            <div className={styles.whole} role="group" aria-label="All fields" tabIndex={0}>
+            <div className={styles.allFields} role="group" aria-label="All fields" tabIndex={0}>
               {details.text ? (
                 <PlainText title="JSON" text={details.text} />
               ) : (

@@ -36,12 +36,12 @@ export function OnWire({ letter, ...picture }: DiagramOverlayProps & { letter: M
   return (
     <div ref={layer} className={styles.layer}>
       <svg aria-hidden="true">
-        {placed?.tie && <path className={styles.tie} d={pathOf(placed.tie)} />}
+        {placed?.tie && <path className={styles.leaderLine} d={pathOf(placed.tie)} />}
         <path className={styles.wire} d={`${pathOf(wire)} ${pathOf(arrowhead(wire))}`} />
       </svg>
       <div
         ref={card}
-        className={styles.place}
+        className={styles.anchor}
         style={placed ? { left: placed.x, top: placed.y } : { visibility: 'hidden' }}
       >
         <span className={styles.tag} aria-hidden="true">
@@ -49,7 +49,7 @@ export function OnWire({ letter, ...picture }: DiagramOverlayProps & { letter: M
         </span>
         <button
           type="button"
-          className={styles.letter}
+          className={styles.messageCard}
           data-letter
           onClick={(event) => {
             event.stopPropagation();

@@ -4,7 +4,7 @@ import styles from './letter.module.css';
 
 export type MessageContent = Pick<MessageLabel, 'title' | 'fields' | 'from' | 'to'>;
 
-/** What stands on a letter: its name, its ends and its fields. */
+/** Renders the header and one row for each field. */
 export function MessageFields({ letter: { title, from, to, fields } }: { letter: MessageContent }) {
   return (
     <>

@@ -20,6 +20,7 @@ const AXIS_HEIGHT = 18;
 const TWO_LINES = 42;
 const MIN_ROW_HEIGHT = 16;
 
+/** The horizontal strip that holds a server's heartbeats and lease. `y` is its middle. */
 interface Band {
   xOf: (us: number) => number;
   left: number;

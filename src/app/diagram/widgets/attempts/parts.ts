@@ -26,6 +26,7 @@ interface Scale {
   xOf: (us: number) => number;
   left: number;
   width: number;
+  /** The height of a lane. */
   lane: number;
   nowUs: number;
 }

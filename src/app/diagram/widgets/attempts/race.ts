@@ -32,8 +32,10 @@ const MIN_STEPS = 6;
 interface Frame {
   /** The middle of each lane. */
   ys: readonly [number, number, number];
+  /** The height of a lane. */
   high: number;
   right: number;
+  /** The font size. */
   size: number;
 }
 

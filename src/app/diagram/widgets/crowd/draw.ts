@@ -17,6 +17,7 @@ const INKS: Readonly<Record<Part['state'], Ink>> = {
   harmed: 'bad',
   lacks: 'bad',
 };
+/** The width of the admission gate with and without its labels, and half the height of its gap. */
 const DOOR = { wide: 104, narrow: 14, half: 13 };
 const LINE_HEIGHT = 26;
 /** The width of the U-turn arrows for rejected clients, and the minimum field height at which they are drawn. */

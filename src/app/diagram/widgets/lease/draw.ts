@@ -1,6 +1,6 @@
 /**
  * Draws the `lease` widget: bars over time. The remaining time of a lease is bright, and the time in which a node
- * wrongly believes that it still holds the lease is vermillion.
+ * wrongly believes that it still holds the lease is red.
  */
 import { formatSince } from '../../../../ui/format';
 import type { WidgetRenderer, WidgetData, DrawContext } from '../renderers';
@@ -23,6 +23,7 @@ const NOTE_INKS = { fault: 'you', harm: 'bad', cost: 'warn', news: 'ink' } as co
 interface Scale {
   xOf: (us: number) => number;
   nowUs: number;
+  /** The duration of a lease. */
   lastsUs: number;
   y: number;
   height: number;

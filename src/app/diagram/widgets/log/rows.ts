@@ -20,6 +20,7 @@ interface Grid {
   cell: number;
   /** The width of the first cell. */
   first: number;
+  /** The font size. */
   size: number;
 }
 

@@ -13,6 +13,7 @@ type Screen = WidgetData<'screen'>;
 
 const GAP = 7;
 const PAD = 13;
+/** `least` is the minimum height for a whole phone. `caption` and `line` are the heights of the texts below it. */
 const PHONE = { width: 240, least: 220, caption: 24, line: 15 };
 const VERDICTS = { calm: 'ok', warns: 'warn', hurts: 'bad' } as const;
 

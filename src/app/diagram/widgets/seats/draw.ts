@@ -98,7 +98,7 @@ function drawPool(data: Seats, place: DrawContext<Seats>): Mark[] {
   const y = top + (height - top - grid.height) / (seats.length === 1 && lines > 1 ? 1.25 : 2);
   const drawn = grid.at(middleX - grid.width / 2, y);
   const goneAtUs = seats.length === 1 && lines > 1 ? seats[0]?.goneAtUs : undefined;
-  const left = `its caller left ${formatSince(nowUs - (goneAtUs ?? 0)).replace(' ', NO_BREAK)}${NO_BREAK}ago`;
+  const left = `caller timed out ${formatSince(nowUs - (goneAtUs ?? 0)).replace(' ', NO_BREAK)}${NO_BREAK}ago`;
   const note =
     goneAtUs === undefined
       ? []

@@ -10,6 +10,7 @@ import { fitText } from '../text';
 type Seats = WidgetData<'seats'>;
 type Seat = Seats['seats'][number];
 
+/** The maximum size of a single worker and of one of many, and the sizes from which its time and label fit. */
 const SEAT = { alone: 104, most: 72, gap: 6, withTime: 34, withWords: 54 };
 /** The space that a wall needs for its padding, and for its label above. */
 const WALL = { pad: 5, words: 24 };
@@ -61,7 +62,7 @@ function seatMarks(seat: Seat, size: number, nowUs: number, isExhausted: boolean
   ];
 }
 
-/** Splits the seats into those inside the wall and those outside. The walled block shrinks if the others need more. */
+/** Splits the workers into those inside the bulkhead and those outside. The walled block shrinks if the others need more. */
 function blocksOf({ seats, wall }: Seats): (readonly Seat[])[] {
   if (typeof wall !== 'object' || wall.seats >= seats.length) return [seats];
   const waiting = seats.filter((seat) => seat?.waitsFor === wall.around);
@@ -107,7 +108,7 @@ function wallMarks({ wall, word, seats }: Seats, walled: Box, below: number): Ma
   ];
 }
 
-/** Chooses the number of columns that makes the seats largest, with a preference for full rows. */
+/** Chooses the number of columns that makes the workers largest, with a preference for full rows. */
 export function gridOf(data: Seats, room: Size, nowUs: number): Grid {
   const hasWall = data.wall !== undefined && room.height >= 130;
   const blocks = hasWall ? blocksOf(data) : [data.seats];

@@ -13,6 +13,7 @@ import { describeSlot } from './slot';
 
 type Slots = WidgetData<'slots'>;
 
+/** The height of the caption, and the widget height from which it is shown. */
 const CAPTION = { height: 22, needs: 50 };
 /** From this height on, a load bar is drawn above the columns. */
 const MIN_HEIGHT_FOR_LOAD = 64;

@@ -1,5 +1,5 @@
 /**
- * Draws messages as a row of envelopes. The first slot, above them, is who reads their outsides; the second, below
+ * Draws messages as a row of envelopes. The first slot, above them, names who reads their headers; the second, below
  * them, is a rule.
  */
 import type { Size } from '../../../../ui/use-size';

@@ -114,6 +114,7 @@ function drawTokens(data: Vessel, { width, height }: Size): Mark[] {
   ];
 }
 
+/** The minimum and maximum width of a large bucket, and the size of a miniature one. */
 const BUCKET = { least: 84, most: 210, small: 26 };
 
 /** Draws miniature buckets for the clients that do not get a large one. */
