@@ -62,7 +62,7 @@ function seatMarks(seat: Seat, size: number, nowUs: number, isExhausted: boolean
   ];
 }
 
-/** Splits the workers into those inside the bulkhead and those outside. The walled block shrinks if the others need more. */
+/** Splits the workers into those inside the bulkhead and the rest. The inner block shrinks if the rest need more. */
 function blocksOf({ seats, wall }: Seats): (readonly Seat[])[] {
   if (typeof wall !== 'object' || wall.seats >= seats.length) return [seats];
   const waiting = seats.filter((seat) => seat?.waitsFor === wall.around);
