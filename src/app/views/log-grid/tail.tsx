@@ -8,6 +8,9 @@ import type { NodeLog } from './logs';
 import type { GridSizes } from './measure';
 import { Vote } from './votes';
 
+/** What a Raft server that is outside the cluster's configuration shows instead of a vote. */
+const NON_MEMBER = 'non-member';
+
 interface RowStatusProps {
   log: NodeLog;
   election: ElectionPicture | null;
@@ -24,10 +27,10 @@ export function RowStatus({ log, election, sizes, hasVotes, hasGaps }: RowStatus
   const down = useLab(({ summaries }) => downLabel(summaries[id]));
   const epochLabel = useClusterLabels(id).epoch;
   const voter = election?.voters.find((one) => one.id === id);
-  if (voter && isUp && !hasVotes && voter.instead?.says !== 'not a member') {
+  if (voter && isUp && !hasVotes && voter.instead?.says !== NON_MEMBER) {
     const leads = followers.length > 0;
     return (
-      <p className={styles.words} data-stacked={sizes.lines > 1 || undefined}>
+      <p className={styles.statusText} data-stacked={sizes.lines > 1 || undefined}>
         <b data-tone={hasGaps ? 'bad' : leads ? 'strong' : 'quiet'}>
           {hasGaps
             ? 'skips entries'
@@ -45,7 +48,7 @@ export function RowStatus({ log, election, sizes, hasVotes, hasGaps }: RowStatus
     isAsked: followers.length > 0,
   };
   return (
-    <p className={styles.words} data-stacked={sizes.lines > 1 || undefined}>
+    <p className={styles.statusText} data-stacked={sizes.lines > 1 || undefined}>
       <b data-tone={isUp ? (isAsked ? 'strong' : 'quiet') : 'bad'}>{isUp ? says : down}</b>
       <small>{why}</small>
     </p>

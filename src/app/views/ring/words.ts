@@ -8,6 +8,9 @@ import {
   throughputLabel,
 } from '../../diagram/canvas/client-words';
 
+/** The label of the meter in a client's summary that counts its outstanding requests. */
+const IN_FLIGHT_METER = 'in flight';
+
 /** A label for the fault on a node that is up: paused, isolated or slow. Empty for none. */
 export function faultLabel(summary: SummaryView | undefined): string {
   if (!summary || summary.life === 'down') return '';
@@ -27,7 +30,7 @@ export function describeClients(
 ): { says: string; tone: 'calm' | 'warn' | 'bad' } {
   const sum = (of: (summary: SummaryView) => number | undefined): number =>
     summaries.reduce((all, summary) => all + (of(summary) ?? 0), 0);
-  const open = sum(({ meters }) => Number(meters.find(({ label }) => label === 'in progress')?.text ?? 0));
+  const open = sum(({ meters }) => Number(meters.find(({ label }) => label === IN_FLIGHT_METER)?.text ?? 0));
   const signals = combineSignals(summaries);
   const waiting = hasLeader && !isStepping ? inFlightWhileStuck(signals) : open;
   if (waiting > 0) return { says: `${formatNumber(waiting)} pending`, tone: 'warn' };
