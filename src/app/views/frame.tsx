@@ -28,7 +28,7 @@ export function Aside({ label, title, children }: { label: string; title: string
 /** The legend of a view. The children are its list items. */
 export function KeyList({ children }: { children: ReactNode }) {
   return (
-    <ul className={styles.key} aria-label="Key">
+    <ul className={styles.legend} aria-label="Key">
       {children}
     </ul>
   );

@@ -20,7 +20,9 @@ const COLUMNS_MIN_PX = 560;
 const PADDING_PX = 8;
 
 export interface DiagramContent {
+  /** Ids of the open views. */
   open: readonly string[];
+  /** The lab's default layout while it is shown; null when the user has chosen other views. */
   opening: Opening | null;
   /** Ids of the nodes and groups that the canvas is limited to. */
   cards: readonly string[] | null;
@@ -46,7 +48,7 @@ export function ViewLayout({ open, opening, cards, width, isResizable, className
   const isStacked = reflows && width < (open.length > 1 ? SIDE_BY_SIDE_MIN_PX : COLUMNS_MIN_PX + PADDING_PX);
   return (
     <div
-      className={classes(styles.picture, reflows && styles.reflows, !opening && styles.chosen, className)}
+      className={classes(styles.viewLayout, reflows && styles.reflows, !opening && styles.userLayout, className)}
       style={{ ['--picture' as string]: `${height}px` }}
       data-fit={isStacked ? 'stacked' : 'fills'}
       data-columns={(reflows && width >= COLUMNS_MIN_PX + PADDING_PX && !asRows) || undefined}

@@ -46,7 +46,7 @@ export function ViewArea({ tools, Settings }: ViewAreaProps) {
   const cards = useOpeningCards(opening);
   if (missing) {
     return (
-      <main className={styles.missing}>
+      <main className={styles.loadError}>
         <LoadError {...missing} />
       </main>
     );
@@ -57,10 +57,10 @@ export function ViewArea({ tools, Settings }: ViewAreaProps) {
     <main
       className={classes(
         styles.area,
-        isBarOverlaid && styles.over,
-        open.some((id) => id !== TOPOLOGY) && styles.column,
-        opening?.view && styles.first,
-        awaitsGuide && styles.unseen,
+        isBarOverlaid && styles.barOverlaid,
+        open.some((id) => id !== TOPOLOGY) && styles.pageColumn,
+        opening?.view && styles.defaultLayout,
+        awaitsGuide && styles.awaitingGuide,
       )}
     >
       <ViewLayout
@@ -74,7 +74,7 @@ export function ViewArea({ tools, Settings }: ViewAreaProps) {
           caption: open.includes('twin') ? <RunCaption side="own" /> : undefined,
         }}
       />
-      <div ref={bar} className={classes(styles.bar, Settings && styles.whole)}>
+      <div ref={bar} className={classes(styles.bar, Settings && styles.fullWidthBar)}>
         <SystemButtons />
         <ViewButtons {...views} />
         {tools}
@@ -91,7 +91,7 @@ function BarEnd({ Settings }: Pick<ViewAreaProps, 'Settings'>) {
   const box = useRef<HTMLDivElement>(null);
   const availablePx = useSize(box)?.width ?? 0;
   return (
-    <div ref={box} className={styles.end}>
+    <div ref={box} className={styles.barEnd}>
       <AggregationNotice />
       {Settings && <Settings availablePx={availablePx} />}
     </div>

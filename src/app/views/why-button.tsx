@@ -12,11 +12,13 @@ export function WhyButton({
   tabIndex,
   refusal,
 }: {
+  /** The event, state or request to explain. */
   ask: WhyQuery;
   /** The subject of the question, for screen readers. */
   about: string;
   className?: string;
   tabIndex?: number;
+  /** The reason why the button is disabled; null when it is enabled. */
   refusal?: string | null;
 }) {
   return (

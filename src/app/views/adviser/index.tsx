@@ -25,13 +25,13 @@ export function View() {
   const { ranking, reason, turn } = advice;
   return (
     <section className={styles.view} aria-label="Adviser">
-      <p role="status" className={styles.verdict}>
+      <p role="status" className={styles.winner}>
         <b>First place: {ranking[0]?.name}.</b> {reason}
       </p>
       <div className={styles.scroller} tabIndex={0} role="region" aria-label="Questions and scores">
         <ScoreTable advice={advice} given={answers} />
       </div>
-      <p className={styles.turn}>
+      <p className={styles.flipHint}>
         {turn
           ? `The ${turn.name} database would be first if you answered ${turn.answers.map(({ asks, text }) => `${text} to “${asks}”`).join(' and ')}`
           : 'No other answers would change the first place.'}
@@ -60,7 +60,7 @@ function ScoreTable({ advice: { criteria, ranking }, given }: { advice: Advice; 
       </thead>
       <tbody>
         {criteria.map(({ id, topic, asks, basis, answers, chosen, marks }, question) => (
-          <tr key={id} data-counts={answers[chosen]?.weight !== 0}>
+          <tr key={id} data-weighted={answers[chosen]?.weight !== 0}>
             <th scope="row" title={`${topic}. ${basis}`}>
               {asks}
             </th>

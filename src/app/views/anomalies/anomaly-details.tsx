@@ -30,11 +30,11 @@ export function AnomalyDetails({
     if (to) onAnomaly(to);
   };
   return (
-    <div className={styles.telling} role="region" aria-label="The chosen anomaly">
+    <div className={styles.anomalyDetails} role="region" aria-label="The chosen anomaly">
       <p>
         <span className={styles.time}>{formatMoment(anomaly.atUs)}</span> {anomaly.says}
       </p>
-      <div className={styles.ways}>
+      <div className={styles.actions}>
         <IconButton
           size="small"
           label="Previous anomaly"

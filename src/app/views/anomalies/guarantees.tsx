@@ -27,7 +27,7 @@ export function Guarantees({
             <button
               type="button"
               className={styles.guarantee}
-              data-standing={guaranteeStatus(one)}
+              data-status={guaranteeStatus(one)}
               aria-pressed={one.id === chosen}
               disabled={one.count === 0 && one.id !== chosen}
               title={one.help}

@@ -15,7 +15,9 @@ export interface Row {
 export interface BeliefsTable {
   topic: BeliefsTopic;
   columns: string[];
+  /** The actual state. */
   truth: Row;
+  /** What each node believes the state to be. */
   believers: Row[];
 }
 

@@ -43,14 +43,14 @@ export function Bench({ label, asks, samples, text, onText, children }: BenchPro
           ))}
         </select>
       </div>
-      <div className={styles.sides}>{children}</div>
+      <div className={styles.results}>{children}</div>
     </section>
   );
 }
 
 export function ResultPanel({ title, children }: { title: string; children: ReactNode }) {
   return (
-    <div role="group" aria-label={title} className={styles.side}>
+    <div role="group" aria-label={title} className={styles.resultPanel}>
       <h2>{title}</h2>
       {children}
     </div>

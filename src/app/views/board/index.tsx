@@ -72,10 +72,10 @@ function BoardView({ all, of }: { all: BoardTable; of: string | null }) {
       className={styles.view}
       aria-label="Board"
       data-dense={isDense(table) || undefined}
-      data-words={hasPills || undefined}
+      data-pills={hasPills || undefined}
       data-stepping={isStepping || undefined}
       data-narrow={layout?.isNarrow === true || undefined}
-      style={{ ['--wanted' as string]: `${preferredHeight(all)}px` }}
+      style={{ ['--preferred-height' as string]: `${preferredHeight(all)}px` }}
     >
       <header>
         <h2>{title}</h2>{' '}
@@ -85,7 +85,7 @@ function BoardView({ all, of }: { all: BoardTable; of: string | null }) {
           <b>The network is partitioned{hasPills ? '.' : `: ${sides.replaceAll(',', ', ')}`}</b>
         )}
       </header>
-      <div ref={stage} className={styles.stage}>
+      <div ref={stage} className={styles.gridArea}>
         {layout && hasPills && <Faults table={table} layout={layout} side={side} />}
         {layout && <StepHighlight table={table} layout={layout} of={of} />}
         {layout && <CellCanvas table={table} layout={layout} />}
@@ -128,12 +128,12 @@ function StepHighlight({
       {rows.map(
         (row, i) =>
           row.of === of && (
-            <i key={i} className={styles.followed} style={{ top: top + i * cellH, height: cellH }} />
+            <i key={i} className={styles.followedRow} style={{ top: top + i * cellH, height: cellH }} />
           ),
       )}
       {column >= 0 && (
         <i
-          className={styles.next}
+          className={styles.nextNodeColumn}
           data-next={frame.columns[column]}
           style={{ left: left + column * cellW, width: cellW, height: top + rows.length * cellH }}
         />
@@ -152,7 +152,7 @@ function CellCanvas({ table, layout }: { table: BoardTable; layout: BoardLayout 
   };
   return (
     <ThemedCanvas
-      className={styles.marks}
+      className={styles.cellCanvas}
       paint={(pen, ink) => {
         paintBoard(pen, ink, table, layout);
       }}
@@ -184,7 +184,7 @@ function LegendSwatch({ look }: { look: BoardLook }) {
     SWATCH_BOXES[shape === 'bar' ? 'bar' : shape === 'block' || shape === 'hatch' ? 'area' : 'round'];
   return (
     <ThemedCanvas
-      className={styles.sample}
+      className={styles.legendSwatch}
       paint={(pen, ink) => {
         paintMark(pen, ink, look, 0, box);
       }}

@@ -48,7 +48,7 @@ export function BoardLabels({ table, layout }: { table: BoardTable; layout: Boar
         {frame.valuesAre}
       </p>
       {labelledColumns.map((i) => (
-        <div key={columns[i]} className={styles.head} style={{ left: left + (i + 0.5) * cellW, height: top }}>
+        <div key={columns[i]} className={styles.columnHeader} style={{ left: left + (i + 0.5) * cellW, height: top }}>
           {frame.hasPlainColumns ? (
             columns[i]
           ) : (
@@ -166,7 +166,7 @@ function RowLabels({
       <span className="visually-hidden">{cells.join('; ')}</span>
       {edge && (
         <span
-          className={isDense && (isNarrow || !hasAlertStatus(row)) ? 'visually-hidden' : styles.edge}
+          className={isDense && (isNarrow || !hasAlertStatus(row)) ? 'visually-hidden' : styles.rowStatus}
           style={{ left: left + frame.columns.length * cellW + layout.tallyW }}
         >
           <b data-tone={edge.tone}>{edge.text}</b>

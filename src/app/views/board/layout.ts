@@ -80,6 +80,7 @@ export function describeCell({ looks }: BoardFrame, { marks }: BoardRow, column:
 
 /** Sizes in pixels. `left` and `top` are the corner of the first cell. */
 export interface BoardLayout {
+  /** The width for the row names. */
   nameW: number;
   /** The width for the values, without the gap in which an arrow ends. */
   valueW: number;

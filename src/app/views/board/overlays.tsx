@@ -34,17 +34,17 @@ export function Faults({ table: { frame, rows }, layout, side }: OverlayProps & 
       {rows.map(
         ({ inFull }, i) =>
           broken.includes(inFull?.name) && (
-            <i key={i} className={styles.broken} style={{ top: top + i * cellH, height: cellH }} />
+            <i key={i} className={styles.violatingRow} style={{ top: top + i * cellH, height: cellH }} />
           ),
       )}
       {frame.columns.map(
         (id, i) =>
           down[i] && (
-            <i key={id} className={styles.down} style={{ left: left + i * cellW, width: cellW, height }} />
+            <i key={id} className={styles.downColumn} style={{ left: left + i * cellW, width: cellW, height }} />
           ),
       )}
       {firstSideCount > 0 && firstSideCount < frame.columns.length && (
-        <i className={styles.wall} style={{ left: left + firstSideCount * cellW, height }} />
+        <i className={styles.partitionLine} style={{ left: left + firstSideCount * cellW, height }} />
       )}
     </>
   );
@@ -53,7 +53,7 @@ export function Faults({ table: { frame, rows }, layout, side }: OverlayProps & 
 /** The arrows from the responses in one row to the value that the next row takes from them. */
 export function ValueArrows({ table, layout }: OverlayProps) {
   return (
-    <svg className={styles.feeds} aria-hidden="true">
+    <svg className={styles.valueArrows} aria-hidden="true">
       <Drawing marks={valueArrowMarks(table, layout)} />
     </svg>
   );
@@ -85,7 +85,7 @@ export function StatusLine({ verdict }: Pick<BoardFrame, 'verdict'>) {
     ),
   );
   return (
-    <p className={styles.verdict}>
+    <p className={styles.statusLine}>
       <b data-tone={verdict?.tone}>{verdict?.text}</b>
       {verdict?.tone !== 'bad' && <span data-tone={tone}>Clients: {says}</span>}
     </p>

@@ -20,7 +20,7 @@ export function QuorumProgress({ of, isNarrow }: { of: string | null; isNarrow: 
   const { node, letter: message } = step.next ?? {};
   const all = snapshots.flatMap(({ id, picture }) => (picture ? [{ id, ...picture }] : []));
   const shown = all.find(({ id }) => id === node) ?? all.toSorted((a, b) => b.rank - a.rank).at(0);
-  if (!shown) return <footer className={styles.answers} />;
+  if (!shown) return <footer className={styles.quorumProgress} />;
   const { id, title, noun, from, needs, voters } = shown;
   const isAwaited = message?.to === id && message.title === shown.letter && !from.includes(message.from);
   const seats = [
@@ -29,7 +29,7 @@ export function QuorumProgress({ of, isNarrow }: { of: string | null; isNarrow: 
   ];
   const size = Math.min(36, Math.floor(ROW_WIDTH_PX[isNarrow ? 'narrow' : 'wide'] / (1.26 * voters)));
   return (
-    <footer className={styles.answers}>
+    <footer className={styles.quorumProgress}>
       <p>
         <small>{title}</small>
         <span>

@@ -69,6 +69,7 @@ function rowLabelMarks(
 }
 
 interface DrawContext {
+  /** The state of the run that the image shows. */
   sight: RunSnapshot;
   table: BoardTable;
   /** The first side of a partition. */

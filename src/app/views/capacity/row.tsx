@@ -7,9 +7,11 @@ interface RowProps {
   title: string;
   formula: string;
   value: number;
+  /** The user has overridden the value. */
   isTyped: boolean;
   /** What the run has measured, before it is scaled up. */
   measured: number | null;
+  /** How many times smaller the run is than the estimate. */
   scale: number;
   onType: (value: number) => void;
 }
@@ -46,7 +48,7 @@ export function Row({ title, formula, value, isTyped, measured, scale, onType }:
       />
       {measured !== null && <Measured paper={value} measured={measured} scale={scale} />}
       {problem !== null && (
-        <p id={`${id}-problem`} className={styles.problem} role="alert">
+        <p id={`${id}-problem`} className={styles.errorMessage} role="alert">
           {problem}
         </p>
       )}

@@ -12,6 +12,7 @@ type Better = RunDescription['metrics'][number]['better'];
 
 /** One figure of both runs. */
 export interface ComparisonRow {
+  /** The metric and statistic that the row compares. */
   figure: SweepFigure;
   /** The index among all figures. */
   index: number;
@@ -55,6 +56,7 @@ export function comparisonRows(
 
 /** The change of a figure in words, and whether it is an improvement. */
 export interface Change {
+  /** The formatted change, such as `+12 ms, +8 %`. */
   words: string;
   /** Null when neither direction is better, or when nothing has changed. */
   verdict: 'better' | 'worse' | null;

@@ -15,11 +15,13 @@ import { sweepPlanFor } from './plan';
 export interface ManySeeds {
   /** The run from which the results come. They do not apply to any other run. */
   of: RunDescription | null;
+  /** The inputs of that run, only for comparing by identity. */
   inputs: unknown;
   seeds: number;
   untilUs: number;
-  /** The spread of each figure in the current run, and in the pinned run if there is one. */
+  /** The spread of each figure in the current run. */
   here: readonly SampleStatistics[];
+  /** The same for the pinned baseline run; empty without one. */
   there: readonly SampleStatistics[];
   /** The difference between the pinned run and the current run, computed for each seed. */
   change: readonly SampleStatistics[];

@@ -10,6 +10,7 @@ import styles from './comparison.module.css';
 
 interface TableProps {
   rows: readonly ComparisonRow[];
+  /** A baseline run is pinned. */
   pinned: boolean;
   /** The results of many seeds for these runs. */
   manySeeds: ManySeeds | null;
@@ -109,12 +110,12 @@ function SpreadLines({
   return (
     <>
       <span
-        className={styles.under}
+        className={styles.subtext}
         title={`mean of ${counted(spread.count, 'seed')}, with its 95 % interval`}
       >
         {format(spread.mean)} ±{format(spread.margin)}
       </span>
-      <span className={styles.under} title="range of nine of ten seeds">
+      <span className={styles.subtext} title="range of nine of ten seeds">
         {format(spread.p5)} … {format(spread.p95)}
       </span>
     </>
@@ -134,12 +135,12 @@ function EvidenceLine({ change: { words, verdict, evidence } }: { change: Return
   return (
     <>
       <span
-        className={classes(styles.under, verdict !== null && styles[verdict])}
+        className={classes(styles.subtext, verdict !== null && styles[verdict])}
         title="mean change, seed by seed"
       >
         {words}
       </span>
-      <span className={styles.under}>{evidence}</span>
+      <span className={styles.subtext}>{evidence}</span>
     </>
   );
 }

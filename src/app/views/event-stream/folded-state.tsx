@@ -32,7 +32,7 @@ export function FoldedState({ part, readers }: { part: StreamPicture; readers: r
             <dt>{name}</dt>
             <dd>
               {value}
-              {before !== value && <span className={styles.before}>was {before}</span>}
+              {before !== value && <span className={styles.previousValue}>was {before}</span>}
             </dd>
           </div>
         ))}

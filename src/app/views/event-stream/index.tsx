@@ -50,7 +50,7 @@ export function View() {
         }}
         onAt={setAt}
       />
-      <div className={styles.parts}>
+      <div className={styles.panels}>
         <div className={styles.stream}>
           <Head isDetailed={isDetailed} />
           <EventList

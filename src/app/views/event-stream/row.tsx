@@ -61,10 +61,10 @@ export const Row = memo(function Row({
       {isDetailed ? (
         <>
           <span className={styles.time}>{formatEventTime(atUs)}</span>
-          <span className={styles.what} title={`${type} ${text}`}>
+          <span className={styles.eventText} title={`${type} ${text}`}>
             <strong data-type={type}>{type}</strong> {text}
           </span>
-          <span className={styles.marks}>
+          <span className={styles.badges}>
             {isSnapshot && <span className={styles.snapshot}>snapshot</span>}
             {(readerIds.length > MAX_READER_NAMES ? [counted(readerIds.length, 'node')] : readerIds).map(
               (id) => (
@@ -78,7 +78,7 @@ export const Row = memo(function Row({
         </>
       ) : (
         <>
-          <span className={styles.what}>
+          <span className={styles.eventText}>
             <strong>{type}</strong>
           </span>
           <span className={styles.change}>{change || text}</span>

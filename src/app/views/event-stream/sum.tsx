@@ -12,7 +12,7 @@ export function Sum({
   readers: readonly Reader[];
 }) {
   return (
-    <section className={styles.sum} aria-label="State at this version">
+    <section className={styles.balancePanel} aria-label="State at this version">
       <p>
         Balance = sum of {state.version === lastVersion ? 'all' : 'the first'} {state.version} events
         <strong>

@@ -18,6 +18,7 @@ export function Toolbar({
   onAt,
 }: {
   part: StreamPicture;
+  /** The selected version or time. */
   at: StreamPosition;
   isDetailed: boolean;
   onDetailed: (isOn: boolean) => void;
@@ -45,7 +46,7 @@ export function Toolbar({
         </select>
       </label>
       {(isDetailed || at !== null) && (
-        <span className={styles.steps}>
+        <span className={styles.versionButtons}>
           <IconButton
             label="Previous version"
             size="small"

@@ -45,7 +45,7 @@ export function Editor({
         </select>
       </label>
       <textarea
-        className={styles.wire}
+        className={styles.rawMessage}
         aria-label="Your request"
         rows={4}
         maxLength={5 * MAX_REQUEST_LENGTH}

@@ -53,7 +53,7 @@ function ClientPanel({
   };
   return (
     <section className={styles.exchange} aria-label="Exchange" tabIndex={0}>
-      <div className={styles.side}>
+      <div className={styles.panel}>
         <h2>Send a request{ids.length === 1 && ` as ${id}`}</h2>
         {ids.length > 1 && (
           <label className={styles.field}>
@@ -72,7 +72,7 @@ function ClientPanel({
         )}
         <Editor picture={picture} onSend={send} />
       </div>
-      <div className={styles.side}>
+      <div className={styles.panel}>
         <h2 ref={heading}>Response</h2>
         {shown ? (
           <Messages exchange={shown} isTyped={selected === null} />

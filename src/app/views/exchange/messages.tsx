@@ -21,7 +21,7 @@ export function Messages({ exchange, isTyped }: { exchange: ExchangeView; isType
         {typeof status === 'string' ? (
           <p data-tone={toneOf(exchange)}>{NO_RESPONSE_TEXT[status]}</p>
         ) : (
-          <pre className={styles.wire}>
+          <pre className={styles.rawMessage}>
             <b data-tone={toneOf(exchange)}>{first}</b>
             {`\n${rest.join('\n')}`}
           </pre>
@@ -30,7 +30,7 @@ export function Messages({ exchange, isTyped }: { exchange: ExchangeView; isType
       <h3>
         {isTyped ? 'Your request' : 'The request'}, sent at {formatMoment(atUs)}
       </h3>
-      <pre className={styles.wire}>{request}</pre>
+      <pre className={styles.rawMessage}>{request}</pre>
       {token && (
         <p>
           Its token says <code>{token.claims}</code>

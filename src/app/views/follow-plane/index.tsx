@@ -36,7 +36,7 @@ export function View() {
           <i className={styles.pulled} /> a follow that is pulled
         </li>
         <li>
-          <i className={styles.rule} /> both cost the same
+          <i className={styles.breakEvenLine} /> both cost the same
         </li>
       </KeyList>
     </section>
@@ -99,7 +99,7 @@ function ScatterPlot({ picture: { follows, pullCost }, size }: { picture: Follow
         d={`M${[MARGIN.left, MARGIN.top, MARGIN.left, bottom, right, bottom].join(' ')}`}
       />
       <line
-        className={styles.rule}
+        className={styles.breakEvenLine}
         x1={MARGIN.left}
         y1={y.at(breakEven[0])}
         x2={right}
@@ -114,10 +114,10 @@ function ScatterPlot({ picture: { follows, pullCost }, size }: { picture: Follow
           r={3}
         />
       ))}
-      <text className={styles.side} x={MARGIN.left + 10} y={MARGIN.top + 10}>
+      <text className={styles.regionLabel} x={MARGIN.left + 10} y={MARGIN.top + 10}>
         push costs less
       </text>
-      <text className={styles.side} x={right} y={bottom - 10} textAnchor="end">
+      <text className={styles.regionLabel} x={right} y={bottom - 10} textAnchor="end">
         pull costs less
       </text>
     </svg>

@@ -66,15 +66,15 @@ function RingDetails({ picture, looks }: { picture: RingPicture; looks: NodeStyl
   );
   return (
     <section className={styles.view} aria-label="Hash ring">
-      <p className={styles.says}>
+      <p className={styles.summary}>
         <strong>{describeKeyMovement(picture)}</strong> {describeModuloMovement(picture)}
       </p>
-      <div className={styles.parts}>
-        <div className={styles.stage}>
+      <div className={styles.panels}>
+        <div className={styles.ringArea}>
           <Ring picture={picture} looks={looks} chosen={chosen} step={steps[at] ?? null} onChoose={choose} />
           <Legend />
         </div>
-        <div className={styles.side} tabIndex={0} role="region" aria-label="Shares and lookup">
+        <div className={styles.sidePanel} tabIndex={0} role="region" aria-label="Shares and lookup">
           <Shares picture={picture} looks={looks} />
           <p className={styles.spread}>{describeKeySpread(picture)}</p>
           <Lookup

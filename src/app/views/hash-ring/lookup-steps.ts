@@ -7,6 +7,7 @@ import { counted } from '../../../scenario/wording';
 import { hashTitle, hex, ownerOf } from './model';
 
 export interface LookupStep {
+  /** The sentence that explains the step. */
   words: string;
   /** The index of the point that the step reads; −1 for none. */
   point: number;

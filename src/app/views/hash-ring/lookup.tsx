@@ -25,7 +25,7 @@ export function Lookup({
   const open = chosen >= 0;
   return (
     <section className={styles.lookup} aria-label="Lookup">
-      <div className={styles.asks}>
+      <div className={styles.lookupControls}>
         <label>
           Look up key
           <input

@@ -31,7 +31,7 @@ export function Ring({
   return (
     <svg className={styles.ring} viewBox="-238 -238 476 476" role="img" aria-label={describeRing(picture)}>
       <circle
-        className={styles.ground}
+        className={styles.ringTrack}
         r={(INNER_RADIUS + OUTER_RADIUS) / 2}
         strokeWidth={OUTER_RADIUS - INNER_RADIUS}
       />
@@ -41,12 +41,12 @@ export function Ring({
       <text className={styles.title} y={-14}>
         {title}
       </text>
-      <text className={styles.middle} y={12}>
+      <text className={styles.centreText} y={12}>
         {ids.length === members.length
           ? counted(ids.length, 'node')
           : `${ids.length} of ${counted(members.length, 'node')}`}
       </text>
-      <text className={styles.middle} y={36}>
+      <text className={styles.centreText} y={36}>
         {picture.points === null
           ? hashTitle(hash)
           : `${counted(picture.points.length, 'point')}, ${hashTitle(hash)}`}
@@ -157,13 +157,16 @@ function KeyDots({
 }
 
 const Dot = memo(function Dot(props: {
+  /** The number of the key. */
   name: number;
   x: number;
   y: number;
   colour: string;
   square: boolean;
+  /** The key has not been read from its current owner yet. */
   cold: boolean;
   owner: string;
+  /** The previous owner, if the last change moved the key; otherwise empty. */
   from: string;
   chosen: boolean;
   onChoose: (key: number) => void;
@@ -178,7 +181,7 @@ const Dot = memo(function Dot(props: {
         onChoose(name);
       }}
     >
-      <circle r={HIT_RADIUS} className={styles.reach} />
+      <circle r={HIT_RADIUS} className={styles.hitArea} />
       <g className={styles.dot} data-moved={from !== '' || undefined} data-chosen={chosen || undefined}>
         {from !== '' && <circle r={size + 2.2} className={styles.halo} />}
         {square ? (

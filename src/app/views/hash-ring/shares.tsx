@@ -30,7 +30,7 @@ export function Shares({ picture, looks }: { picture: RingPicture; looks: NodeSt
           const count = place < 0 ? 0 : (shares.counts[place] ?? 0);
           const look = looks.get(id);
           return (
-            <tr key={id} data-out={place < 0 || undefined} data-selected={id === selected || undefined}>
+            <tr key={id} data-ejected={place < 0 || undefined} data-selected={id === selected || undefined}>
               <th scope="row">
                 <button
                   type="button"

@@ -5,6 +5,7 @@ import type { EntryView, VoteCount } from '../../../nodes/serving/view';
 import type { NodeLogConflict } from '../cluster/use-log-conflicts';
 import { entriesDiffer, entryOf, type NodeLog } from './logs';
 
+/** A leader's or candidate's progress towards a quorum: the servers that stored its entry, or that voted for it. */
 export type Tally = VoteCount & { epoch: number };
 
 /**

@@ -199,7 +199,7 @@ function LogCard({
         title={election ? (hasVotes ? election.title : '') : 'Committed'}
       >
         {window.last === 0 ? (
-          <p className={styles.key}>All logs are empty.</p>
+          <p className={styles.legend}>All logs are empty.</p>
         ) : (
           <LogLegend
             entries={rows.flatMap(({ log }) => log.entries)}

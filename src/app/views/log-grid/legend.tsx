@@ -27,7 +27,7 @@ export function LogLegend({ entries, word, hasPins, isLarge }: LogLegendProps) {
   );
   const zxid = /^(\d+)\.(\d+)$/.exec(entries.at(0)?.text ?? '');
   return (
-    <ul className={styles.key} aria-label="Key">
+    <ul className={styles.legend} aria-label="Key">
       {terms.length > 0 && !zxid && (
         <li className={styles.terms} data-many={terms.length > TERMS_IN_FULL || undefined}>
           {terms.map((term, i) => (

@@ -133,6 +133,9 @@ export interface ReferencedEntry {
   lines: readonly string[];
 }
 
+/** The fields of Zab messages that hold a zxid. `keep up to` is where a follower truncates its log. */
+const ZXID_FIELDS = ['zxid', 'keep up to'];
+
 /** Finds the entry that a message refers to: by index and term, as in `prevIndex` and `prevTerm`, or by zxid. */
 export function findReferencedEntry(
   { from, to, fields }: MessageLabel,
@@ -145,7 +148,7 @@ export function findReferencedEntry(
     const lines = fields.filter(([name]) => name === index[0] || name === index[0].replace('Index', 'Term'));
     return Number(index[1]) > 0 ? { id: from, at: Number(index[1]), lines: lines.map(lineOf) } : null;
   }
-  for (const field of fields.filter(([name]) => name === 'zxid' || name === 'keep up to')) {
+  for (const field of fields.filter(([name]) => ZXID_FIELDS.includes(name))) {
     for (const { id, entries } of ends) {
       const entry = entries.find(({ short }) => short === field[1]);
       if (entry) return { id, at: entry.index, lines: [lineOf(field)] };

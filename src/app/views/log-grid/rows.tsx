@@ -54,7 +54,7 @@ export function Logs({ label, epochLabel, rows, columns, sizes, lit, onUnfold }:
   const marked = rows.find(({ mark }) => mark)?.mark?.at;
   return (
     <div className={styles.logs} style={style}>
-      <div className={styles.numbers} aria-hidden="true">
+      <div className={styles.indices} aria-hidden="true">
         {columns.map((column) => (
           <span key={column.from} data-lit={[pointed, marked].includes(column.from) || undefined}>
             {!isFold(column) && column.from}
@@ -83,7 +83,7 @@ export function Logs({ label, epochLabel, rows, columns, sizes, lit, onUnfold }:
             {columns.map((column) => (
               <span
                 key={column.from}
-                className={styles.place}
+                className={styles.cell}
                 data-lit={(!isFold(column) && column.from === pointed) || undefined}
                 onPointerEnter={() => {
                   setHovered(column.from);
@@ -103,7 +103,7 @@ export function Logs({ label, epochLabel, rows, columns, sizes, lit, onUnfold }:
             ))}
             <RowAnnotations row={row} columns={columns} sizes={sizes} />
           </div>
-          <div className={styles.tail}>{row.tail}</div>
+          <div className={styles.status}>{row.tail}</div>
         </div>
       ))}
       <ScreenReaderTable label={label} rows={rows} columns={columns} />
@@ -202,7 +202,7 @@ function RowAnnotations({ row, columns, sizes }: { row: LogRow } & Pick<LogsProp
   return (
     <>
       {mark && place >= 0 && isBeside && (
-        <span className={styles.lines} style={{ left: right + 6 }}>
+        <span className={styles.markText} style={{ left: right + 6 }}>
           {mark.lines.join('\n')}
         </span>
       )}

@@ -11,6 +11,7 @@ export interface LogsView {
   window: LogWindow;
   /** The entry that the next message refers to. */
   referenced: ReferencedEntry | null;
+  /** The servers whose logs have diverged. */
   clashes: readonly NodeLogConflict[];
 }
 

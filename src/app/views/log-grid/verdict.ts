@@ -4,6 +4,9 @@ import type { ElectionPicture } from '../../../nodes/serving/view';
 import type { NodeLogConflict } from '../cluster/use-log-conflicts';
 import { entryOf, leaderOf, findConflictingLog, type NodeLog } from './logs';
 
+/** How the status of a crashed server begins if it was the leader, as in `led term 3`. */
+const FORMER_LEADER_PREFIX = 'led ';
+
 export interface LogVerdict {
   text: string;
   tone: 'good' | 'warn' | 'bad';
@@ -57,7 +60,7 @@ export function logVerdict(
     return { text: `${few}, and ${needs} are needed. No new entry can be committed.`, tone: 'warn' };
   }
   const leader = leaderOf(logs);
-  const former = election.voters.find(({ instead }) => instead?.why.startsWith('led '));
+  const former = election.voters.find(({ instead }) => instead?.why.startsWith(FORMER_LEADER_PREFIX));
   if (leader?.epoch !== election.epoch || !former || leader.commitIndex === 0) return null;
   return { text: `${leader.id} has taken over from ${former.id}, and the log goes on.`, tone: 'good' };
 }

@@ -2,7 +2,9 @@
 import type { ElectionPicture, VoteAnswer, VoteCount } from '../../../nodes/serving/view';
 
 export interface VoteLine {
+  /** The granted and the rejected votes, each with the names of the candidates. */
   marks: { isYes: boolean; text: string }[];
+  /** The reason that the voter gave. */
   why: string;
 }
 

@@ -24,7 +24,7 @@ export function Vote({ voter: { id, answers }, election, sizes }: VoteProps) {
   return (
     <div role="img" aria-label={says} title={says}>
       {lines.map(({ marks, why }) => (
-        <p key={why} className={styles.words} data-stacked={isStacked || undefined}>
+        <p key={why} className={styles.statusText} data-stacked={isStacked || undefined}>
           <b>
             {marks.map(({ isYes, text }) => (
               <span key={String(isYes)} style={{ color: isYes ? epochColour(election.epoch) : undefined }}>

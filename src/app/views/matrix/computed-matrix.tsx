@@ -32,7 +32,7 @@ export function ComputedMatrix({ lab, matrix }: { lab: Lab; matrix: LabMatrix })
           title: matrix.own.title,
           cells: [
             ...matrix.rows.map((row) => <CurrentRunCell key={row.does} row={row} words={matrix.own} />),
-            <small key="" className={styles.more}>
+            <small key="" className={styles.scrollHint}>
               scroll for more columns
             </small>,
           ],
@@ -96,7 +96,7 @@ function CurrentRunCell({ row, words }: { row: LabMatrix['rows'][number]; words:
   return (
     <button
       type="button"
-      className={styles.act}
+      className={styles.applyButton}
       data-tone={bad > 0 ? 'bad' : good > 0 ? 'good' : undefined}
       aria-label={`${words.button}: ${row.title}${outcome === null ? '' : `, ${outcome}`}`}
       title={outcome === null ? undefined : `${words.button} again`}

@@ -24,7 +24,7 @@ export function Table({ picture: { title, columns, rows, note }, controls, last 
         aria-label={title}
         style={{ ['--rows' as string]: rows.length, ['--columns' as string]: columns.length }}
       >
-        <table className={classes(styles.table, last && styles.operated)}>
+        <table className={classes(styles.table, last && styles.withLiveColumn)}>
           <thead>
             <tr>
               <td>{title}</td>
@@ -62,7 +62,7 @@ export function Table({ picture: { title, columns, rows, note }, controls, last 
 }
 
 function Cell({ cell }: { cell: MatrixCell | null }) {
-  if (!cell) return <span className={styles.none} role="img" aria-label="none" />;
+  if (!cell) return <span className={styles.emptyCell} role="img" aria-label="none" />;
   const { text, tone, detail, ratio } = cell;
   return (
     <div className={styles.cell} data-tone={tone} data-bar={ratio !== undefined || undefined}>

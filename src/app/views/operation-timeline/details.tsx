@@ -18,7 +18,7 @@ export function Details({ one }: { one: OperationView }) {
         {place !== null && ` Position ${place} in the order of its key.`}
         {misfit ? ' It fits in no order.' : failing ? ' It belongs to the non-linearizable part.' : ''}
       </p>
-      <div className={styles.ways}>
+      <div className={styles.actions}>
         <Button size="small" onClick={() => void controller.seek(invokedUs)}>
           To its invocation, {formatMoment(invokedUs)}
         </Button>

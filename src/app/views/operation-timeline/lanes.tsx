@@ -17,6 +17,7 @@ const LANE_H = 30;
 const TICK_EVERY_PX = 90;
 
 export interface LaneHead {
+  /** The id of the client session. */
   id: string;
   node: string;
 }
@@ -38,6 +39,7 @@ export function Lanes({
   lanes: readonly LaneHead[];
   operations: readonly OperationView[];
   window: TimeWindow;
+  /** The selected operation. */
   chosen: OperationView | null;
   onChoose: (one: OperationView, shouldSeek: boolean) => void;
   /** Only one key is shown, and a line shows the order of its operations. */
@@ -180,7 +182,7 @@ function OrderLine({
     .sort((a, b) => a.place - b.place);
   const text = points.map(({ x, y }) => `${x.toFixed(1)},${y.toFixed(1)}`).join(' ');
   return (
-    <svg className={styles.order} width={width} height={lanes.length * LANE_H} aria-hidden="true">
+    <svg className={styles.orderLine} width={width} height={lanes.length * LANE_H} aria-hidden="true">
       <polyline points={text} />
     </svg>
   );

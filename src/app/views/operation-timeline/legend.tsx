@@ -15,18 +15,18 @@ export function TimelineLegend() {
     <KeyList>
       {MARKS.map(({ outcome, kind, text }) => (
         <li key={text}>
-          <span className={styles.sample} data-outcome={outcome} data-kind={kind} />
+          <span className={styles.legendSwatch} data-outcome={outcome} data-kind={kind} />
           {text}
         </li>
       ))}
       <li>
-        <span className={styles.sample} data-outcome="ok" data-kind="read">
+        <span className={styles.legendSwatch} data-outcome="ok" data-kind="read">
           <i style={{ left: 10 }} />
         </span>
         linearization point, in the order found
       </li>
       <li>
-        <span className={styles.sample} data-outcome="ok" data-kind="read" data-failing />
+        <span className={styles.legendSwatch} data-outcome="ok" data-kind="read" data-failing />
         smallest non-linearizable part
       </li>
     </KeyList>

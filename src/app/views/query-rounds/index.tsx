@@ -64,7 +64,7 @@ function QueryResult({ log }: { log: QueryLog }) {
         {rounds.length > 0 && <Rounds log={log} />}
       </div>
       {answer.length > 0 && (
-        <div className={styles.answer}>
+        <div className={styles.response}>
           <h2 className={isWrong ? styles.error : undefined}>
             {isWrong ? 'Wrong response' : 'Response'} for the user {viewer}
           </h2>

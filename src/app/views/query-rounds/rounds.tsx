@@ -30,11 +30,11 @@ export function Rounds({ log }: { log: QueryLog }) {
           <i className={styles.sent} /> one SQL query
         </li>
         <li>
-          <i className={styles.waits} /> waiting for a connection
+          <i className={styles.poolWait} /> waiting for a connection
         </li>
         {hasFailed && (
           <li>
-            <i className={styles.lost} /> no response
+            <i className={styles.unanswered} /> no response
           </li>
         )}
       </KeyList>
@@ -53,12 +53,12 @@ function Track({ round, endUs, hasFailed }: { round: RoundLog; endUs: number; ha
   return (
     <div className={styles.track} style={{ ['--lanes' as string]: lanes }} aria-hidden="true">
       {waitedUntilUs > round.fromUs && (
-        <i className={styles.waits} style={span(round.fromUs, waitedUntilUs)} />
+        <i className={styles.poolWait} style={span(round.fromUs, waitedUntilUs)} />
       )}
       {bars.map(({ fromUs, toUs, lane, isAnswered }, place) => (
         <i
           key={place}
-          className={!isAnswered && hasFailed ? styles.lost : styles.sent}
+          className={!isAnswered && hasFailed ? styles.unanswered : styles.sent}
           style={{ ...span(fromUs, toUs), ['--lane' as string]: lane }}
         />
       ))}

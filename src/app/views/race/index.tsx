@@ -41,7 +41,7 @@ export function View() {
           {choice('This run', false)}
           {choice('A list of keys', true)}
         </div>
-        {!usesKeyList && live && <p className={styles.says}>{describeLatestRead(live.race)}</p>}
+        {!usesKeyList && live && <p className={styles.summary}>{describeLatestRead(live.race)}</p>}
       </div>
       {usesKeyList && <KeyListRace places={live?.race.places ?? 0} />}
       {!usesKeyList &&
@@ -51,5 +51,5 @@ export function View() {
 }
 
 function EmptyView() {
-  return <p className={styles.says}>This run has no race yet.</p>;
+  return <p className={styles.summary}>This run has no race yet.</p>;
 }

@@ -23,6 +23,7 @@ export type KeySource = string | SentFile | DrawnStream;
 export interface FinishedRace {
   /** The source of the race, in words. */
   title: string;
+  /** What the worker found in the list: the numbers of reads and keys, and the cache capacity. */
   opened: OpenedRace;
   rows: RaceResult['rows'];
 }
@@ -34,6 +35,7 @@ export interface FinishedRace {
 export interface TabularList {
   title: string;
   from: KeySource;
+  /** The requested cache capacity and TTL. */
   rules: RaceWish;
   columns: KeyColumns;
 }

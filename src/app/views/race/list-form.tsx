@@ -38,7 +38,7 @@ export function ListForm({ places }: { places: number }) {
   };
   return (
     <form
-      className={classes(styles.form, over && styles.over)}
+      className={classes(styles.form, over && styles.dragOver)}
       data-takes-files
       onDragOver={(event) => {
         event.preventDefault();

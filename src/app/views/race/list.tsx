@@ -56,7 +56,7 @@ function Result({ raced }: { raced: FinishedRace }) {
   return (
     <>
       <div className={styles.tools}>
-        <p className={styles.says}>
+        <p className={styles.summary}>
           {`On ${title}: ${formatNumber(reads)} reads of ${formatNumber(keys)} keys, ${formatNumber(capacity)} ${capacity === 1 ? 'slot' : 'slots'}.`}
         </p>
         <div className={styles.choice}>
@@ -118,6 +118,7 @@ function roleOf(id: string): RaceRow['role'] {
   return id === 'optimum' ? 'bound' : '';
 }
 
+/** What the race view calls an input item, its key, a success and a failure. */
 const WORDS: RacePicture['words'] = {
   item: 'Read',
   of: 'key',

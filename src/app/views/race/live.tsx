@@ -30,16 +30,16 @@ export function RaceLegend() {
   return (
     <KeyList>
       <li>
-        <span className={styles.sample} data-state="hit" /> hit
+        <span className={styles.legendSwatch} data-state="hit" /> hit
       </li>
       <li>
-        <span className={styles.sample} data-state="new" /> new key
+        <span className={styles.legendSwatch} data-state="new" /> new key
       </li>
       <li>
         <del className={styles.victim}>7</del> was evicted for it
       </li>
       <li>
-        <span className={styles.sample} data-state="most" /> the highest possible value
+        <span className={styles.legendSwatch} data-state="most" /> the highest possible value
       </li>
     </KeyList>
   );

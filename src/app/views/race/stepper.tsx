@@ -77,7 +77,7 @@ export function Stepper({ raced }: { raced: FinishedRace }) {
         />
       </div>
       <NearbyReads view={view} />
-      <p className={styles.says} role="status">
+      <p className={styles.summary} role="status">
         {describeLatestRead(view)}
       </p>
       <Table race={view} />
@@ -88,7 +88,7 @@ export function Stepper({ raced }: { raced: FinishedRace }) {
 /** The reads around the current one. */
 function NearbyReads({ view: { latest, coming = [] } }: { view: RacePicture }) {
   return (
-    <ol className={styles.tape} aria-label="Reads around this one">
+    <ol className={styles.nearbyReads} aria-label="Reads around this one">
       {latest.map((key, i) => (
         <li key={i - latest.length} data-now={i === latest.length - 1 || undefined}>
           {key}

@@ -41,9 +41,9 @@ export function Table({ race, coloured = false, lit = '', onPoint }: TableProps)
             <th scope="row" title={`${row.title} evicts ${row.help}.`}>
               {coloured && <Swatch place={index} role={row.role} />}
               {row.title}
-              {row.role === 'used' && <span className={styles.used}>in use</span>}
+              {row.role === 'used' && <span className={styles.inUseBadge}>in use</span>}
             </th>
-            <td className={styles.share}>
+            <td className={styles.hitRatio}>
               <span className={styles.number}>
                 {count === 0 ? '–' : percent(row.good / count, count)}
                 <small> %</small>
@@ -54,12 +54,12 @@ export function Table({ race, coloured = false, lit = '', onPoint }: TableProps)
                   style={{ width: `${((100 * row.good) / Math.max(1, count)).toFixed(1)}%` }}
                 />
                 {bound && (
-                  <span className={styles.most} style={{ left: `${(100 * bestPossible).toFixed(1)}%` }} />
+                  <span className={styles.optimumMarker} style={{ left: `${(100 * bestPossible).toFixed(1)}%` }} />
                 )}
               </span>
             </td>
             {row.slots && (
-              <td className={styles.holds}>
+              <td className={styles.cacheContent}>
                 <Slots row={row} slots={row.slots} />
               </td>
             )}

@@ -84,6 +84,10 @@ export function spreadLabels(wanted: readonly number[], gap: number, low: number
   return placed;
 }
 
+/** Stand-ins for a column index: each whole line is a key, or each cell is. */
+const WHOLE_LINES = -1;
+const ALL_CELLS = -2;
+
 /** The possible sources of keys in a list, in words: each column with some of its values, and the complete lines. */
 export function columnChoices({ all }: KeyColumns): { place: number; words: string }[] {
   const columns = all.map(({ title, values }, place) => {
@@ -94,8 +98,8 @@ export function columnChoices({ all }: KeyColumns): { place: number; words: stri
   });
   return [
     ...columns,
-    { place: -1, words: 'each line as it is' },
-    { place: -2, words: 'every cell, row after row' },
+    { place: WHOLE_LINES, words: 'each line as it is' },
+    { place: ALL_CELLS, words: 'every cell, row after row' },
   ];
 }
 

@@ -99,7 +99,7 @@ function Figures({
   if (droppedWrites !== null && loss?.isBack === false)
     counts.push([`Writes only in ${loss.region}`, loss.lostWrites]);
   return (
-    <dl className={styles.figures}>
+    <dl className={styles.stats}>
       <div>
         <dt>Recovery time{loss?.isOver === false && ' so far'}</dt>
         <dd data-tone={loss?.isOver === false ? 'warn' : undefined}>

@@ -23,7 +23,7 @@ export function VoteBadges({ answers }: { answers: readonly PlacedVote[] }) {
   return answers.map(({ candidate, voter, isYes, epoch, hasWord, box: { x, y, width, height } }) => (
     <span
       key={`${candidate} ${voter}`}
-      className={styles.answer}
+      className={styles.voteBadge}
       style={{ left: x, top: y, width, height, color: isYes ? epochColour(epoch) : undefined }}
       data-answer={`${voter} ${candidate}`}
       aria-hidden="true"

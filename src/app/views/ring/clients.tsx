@@ -47,7 +47,7 @@ export const Clients = memo(function Clients({ ids, box, hasLeader, apart }: Cli
         </b>{' '}
         <small data-tone={tone}>{says}</small>
       </button>
-      <div className={styles.each} data-apart={apart ? true : undefined}>
+      <div className={styles.clientButtons} data-apart={apart ? true : undefined}>
         {ids.map((id) => {
           const own = apart?.get(id);
           const style = own && {

@@ -110,7 +110,7 @@ function Ring({ glances: snapshots }: { glances: readonly NodeSnapshot<Membershi
   };
   return (
     <section className={styles.view} style={style} aria-label="Ring">
-      <div ref={stage} className={styles.stage} {...pointerHandlers}>
+      <div ref={stage} className={styles.ringArea} {...pointerHandlers}>
         {layout && (
           <>
             <RingCanvas picture={picture} />

@@ -16,6 +16,7 @@ export interface PaintedNode {
   centre: Point;
   /** The CSS variable of the colour of its term. */
   token: string;
+  /** The node is a leader. */
   leads: boolean;
 }
 

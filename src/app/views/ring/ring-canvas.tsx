@@ -46,5 +46,5 @@ export function RingCanvas({ picture }: { picture: RingDrawing }) {
     painter.current.picture = picture;
     painter.current.repaint();
   }, [picture]);
-  return <canvas ref={canvas} className={styles.moving} aria-hidden="true" />;
+  return <canvas ref={canvas} className={styles.animationCanvas} aria-hidden="true" />;
 }

@@ -12,8 +12,9 @@ export interface Stage {
   sockets: ReadonlyMap<string, Point>;
   /** The bounding boxes of the servers with their timers, and of the clients, each a slice of their shared card. */
   boxes: ReadonlyMap<string, Box>;
-  /** The card of the clients in the upper left corner, and the note on the arcs in the upper right one. */
+  /** The card of the clients, in the upper left corner. */
   card: Box;
+  /** The note on the timer arcs, in the upper right corner. */
   note: Box;
   /** While the clients are on different sides of a partition: a separate card for each, on its own side. */
   apart: ReadonlyMap<string, Box> | null;

@@ -29,7 +29,7 @@ export function Elections({ elections }: { elections: readonly Election[] }) {
                 title="Go to this moment"
                 onClick={() => void controller.seek(election.atUs, election.event)}
               >
-                <span className={styles.moment}>{formatMoment(election.atUs)}</span>
+                <span className={styles.time}>{formatMoment(election.atUs)}</span>
                 <span>{describeElection(election)}</span>
               </button>
             </li>

@@ -19,15 +19,18 @@ export interface Election {
   outcome: 'won' | 'split' | 'failed' | 'open';
 }
 
+/** The machine id in a transition of the node's own state, as opposed to one of its other machines. */
+const OWN_MACHINE = '';
+
 /** All elections with a candidate, by term. */
 export function electionsOf(marks: readonly Mark[]): Election[] {
   const found = new Map<number, { atUs: number; event: number; candidates: string[]; winner: string }>();
   const states = new Map<string, string>();
   for (const { node, moved, kind, epoch, atUs, event } of marks) {
-    if (moved?.machine === '') states.set(node, moved.change.to);
+    if (moved?.machine === OWN_MACHINE) states.set(node, moved.change.to);
     if (epoch === undefined) continue;
     const state = states.get(node);
-    const isCandidacy = (moved?.machine === '' || kind === 'epoch') && state === 'candidate';
+    const isCandidacy = (moved?.machine === OWN_MACHINE || kind === 'epoch') && state === 'candidate';
     if (isCandidacy) {
       const known = found.get(epoch);
       if (!known) found.set(epoch, { atUs, event, candidates: [node], winner: '' });

@@ -39,7 +39,7 @@ export function RoleLegend({ lanes }: { lanes: readonly Lane[] }) {
 function Sample({ look, words, paused = false }: { look: string; words: string; paused?: boolean }) {
   return (
     <li>
-      <span className={styles.sample}>
+      <span className={styles.legendSwatch}>
         <span className={styles.span} data-mode={look} data-paused={paused || undefined} />
       </span>
       {words}
@@ -49,7 +49,7 @@ function Sample({ look, words, paused = false }: { look: string; words: string; 
 
 function ElectionMark({ outcome }: { outcome: 'won' | 'split' }) {
   return (
-    <span className={`${styles.election} ${styles.inKey}`} data-outcome={outcome}>
+    <span className={`${styles.election} ${styles.inLegend}`} data-outcome={outcome}>
       <svg width="14" height="14" viewBox="-7 -7 14 14" aria-hidden="true">
         <path d={electionPath(outcome)} />
       </svg>

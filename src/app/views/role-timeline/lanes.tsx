@@ -33,6 +33,7 @@ export function Lanes({
 }: {
   lanes: readonly Lane[];
   elections: readonly Election[];
+  /** The time range that the user has chosen. */
   chosen: ChosenRange;
   onChoose: (chosen: ChosenRange) => void;
 }) {

@@ -6,7 +6,7 @@ import styles from './rows.module.css';
 export function ElapsedTime({ sinceUs, children }: { sinceUs: number; children: string }) {
   const tenths = useLab(({ position }) => Math.max(0, Math.round((position.us - sinceUs) / 100_000)));
   return (
-    <span className={styles.waited}>
+    <span className={styles.elapsedTime}>
       <strong>{(tenths / 10).toFixed(tenths < 100 ? 1 : 0)}</strong> s <span>{children}</span>
     </span>
   );

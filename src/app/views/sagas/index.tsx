@@ -54,7 +54,7 @@ function SagaTable({ sagas: { plan, rows } }: { sagas: Sagas }) {
   return (
     <section className={styles.view} style={style} aria-label="Sagas">
       <div className={styles.head}>
-        <span className={styles.what}>service</span>
+        <span className={styles.cornerLabel}>service</span>
         {plan.map(({ id, at }) => (
           <div key={id} className={styles.step}>
             <strong>
@@ -138,7 +138,7 @@ function Orders({
         )}
       </p>
       {shown.length === 0 ? (
-        <p className={styles.none}>None.</p>
+        <p className={styles.emptyNote}>None.</p>
       ) : (
         <Grid
           label={title}

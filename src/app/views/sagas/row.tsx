@@ -32,7 +32,7 @@ export const Row = memo(
       role: 'gridcell',
       tabIndex: one === column ? 0 : -1,
       'data-column': one,
-      'data-nowhere': seekTimeOf(row, one) < 0 || undefined,
+      'data-no-seek': seekTimeOf(row, one) < 0 || undefined,
     });
     const name = `order ${row.id}`;
     const nextStep = followed?.nextNode ? nextColumn(row, plan, followed.nextNode) : -1;
@@ -82,7 +82,7 @@ export const Row = memo(
           {row.still ? (
             <>
               <ElapsedTime sinceUs={row.still.sinceUs}>stuck</ElapsedTime>
-              <span className={styles.holds}>{row.still.holds}</span>
+              <span className={styles.heldResources}>{row.still.holds}</span>
             </>
           ) : (
             describeRow(row)

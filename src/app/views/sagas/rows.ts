@@ -9,7 +9,9 @@ import type {
 } from '../../../nodes/saga/view';
 import type { NodeSnapshot } from '../../../protocol/messages';
 
+/** The state of one step. `still`: the saga has stalled before this step ended. */
 export type CellState = SagaView['steps'][number] | 'still';
+/** The state of a saga. `person`: it needs manual intervention. */
 export type RowState = 'running' | 'compensating' | 'done' | 'compensated' | 'person';
 
 /** One step of a saga, and the time at which it reached its state; −1 when unknown. */
@@ -40,6 +42,7 @@ const ROW_STATES: Readonly<Partial<Record<SagaView['mode'], RowState>>> = {
 };
 
 export interface Sagas {
+  /** The steps that every saga goes through, in order. */
   plan: readonly StepView[];
   /** Stuck sagas, oldest first; then the others, newest first. */
   rows: readonly SagaRow[];
@@ -180,6 +183,7 @@ function stateOf(first: HoldingView, cells: readonly Cell[]): RowState {
     : 'running';
 }
 
+/** Which sagas to list. `open`: in progress. `back`: compensating or compensated. `person`: manual intervention. */
 export type Filter = 'all' | 'open' | 'back' | 'person';
 
 const FILTERS: Readonly<Record<Filter, (state: RowState) => boolean>> = {

@@ -32,12 +32,12 @@ export function View() {
           {leaderSpans(board).map(({ leader, length }, index) => (
             <span
               key={index}
-              className={styles.lead}
+              className={styles.leaderSpan}
               data-nobody={leader === '' || undefined}
               style={{ gridColumn: `span ${length}` }}
             >
               {leader === '' ? length > 2 && 'no leader' : leader}
-              {leader !== '' && length > 2 && <span className={styles.word}> launches the jobs</span>}
+              {leader !== '' && length > 2 && <span className={styles.wideText}> launches the jobs</span>}
             </span>
           ))}
         </div>
@@ -46,20 +46,20 @@ export function View() {
           .map((row) => (
             <Row key={row.job} row={row} minutes={minutes} now={now} />
           ))}
-        <div className={`${styles.row} ${styles.below}`}>
+        <div className={`${styles.row} ${styles.bracketRow}`}>
           {bracketsOf(board).map((bracket) => (
             <span
               key={bracket.from}
               className={styles.bracket}
-              data-harm={bracket.isFailure || undefined}
+              data-failure={bracket.isFailure || undefined}
               style={{ gridColumn: `${bracket.from + 2} / ${bracket.to + 3}` }}
             >
               {bracket.says}
-              <span className={styles.word}>{bracket.more}</span>
+              <span className={styles.wideText}>{bracket.more}</span>
             </span>
           ))}
         </div>
-        <p className={styles.rule} data-off={catchUp === 'none' || undefined}>
+        <p className={styles.catchUpRule} data-off={catchUp === 'none' || undefined}>
           <b>{CATCH_UP_LABELS[catchUp][0]}:</b> {CATCH_UP_LABELS[catchUp][1]}
         </p>
       </div>
@@ -102,9 +102,9 @@ function Mark({ fate, lateMin, wasRefused }: NonNullable<ScheduleRow['cells'][nu
   const isLate = fate === 'late' && lateMin > 0;
   return (
     <i className={styles.mark} data-fate={fate} aria-hidden>
-      {isLate && <span className={styles.word}>{lateMin} min</span>}
-      <span className={styles.word}>{wasRefused ? 'fenced' : word}</span>
-      <span className={styles.sign}>{wasRefused ? '!' : isLate ? lateMin : sign}</span>
+      {isLate && <span className={styles.wideText}>{lateMin} min</span>}
+      <span className={styles.wideText}>{wasRefused ? 'fenced' : word}</span>
+      <span className={styles.narrowText}>{wasRefused ? '!' : isLate ? lateMin : sign}</span>
     </i>
   );
 }

@@ -57,7 +57,7 @@ function Table({ stores }: { stores: readonly StoreScore[] }) {
       <colgroup>
         <col />
         {stores.map(({ store }) => (
-          <col key={store} className={lessonNodes.includes(store) ? styles.about : undefined} />
+          <col key={store} className={lessonNodes.includes(store) ? styles.lessonColumn : undefined} />
         ))}
       </colgroup>
       <thead>

@@ -60,9 +60,11 @@ export function recentRequestsOf(
 
 export interface ShardRow {
   id: string;
+  /** Which keys the shard owns, as text; empty for none. */
   part: string;
   /** The number of rows; null while the shard is down. */
   rows: number | null;
+  /** Its throughput in req/s. */
   perSec: number;
   /** The load as a multiple of the mean over all running shards with keys. */
   relativeLoad: number;

@@ -21,7 +21,7 @@ export function MigrationProgress({
     </strong>
   );
   return (
-    <div className={styles.move} role="group" aria-label={`Keys move from ${move.from} to ${move.to}`}>
+    <div className={styles.migration} role="group" aria-label={`Keys move from ${move.from} to ${move.to}`}>
       <p>
         {swatch(move.from)} → {swatch(move.to)}
       </p>
@@ -29,7 +29,7 @@ export function MigrationProgress({
         {phasesOf(move).map(({ title, says, state }, i) => (
           <li key={title} data-state={state} data-closed={(i === 2 && state === 'now') || undefined}>
             <span
-              className={styles.done}
+              className={styles.progressFill}
               style={{
                 width:
                   state === 'done'

@@ -32,7 +32,7 @@ export function ShardTable({
       </thead>
       <tbody>
         {rows.map(({ id, part, rows: held, perSec, relativeLoad: byMean }) => (
-          <tr key={id} data-out={out.includes(id) || undefined} data-selected={id === selected || undefined}>
+          <tr key={id} data-unreachable={out.includes(id) || undefined} data-selected={id === selected || undefined}>
             <th scope="row">
               <button
                 type="button"
@@ -44,7 +44,7 @@ export function ShardTable({
                 {id}
               </button>
             </th>
-            <td className={styles.part}>{part === '' ? 'nothing yet' : part}</td>
+            <td className={styles.keysLabel}>{part === '' ? 'nothing yet' : part}</td>
             <td className={styles.number}>{held === null ? '' : formatNumber(held)}</td>
             {out.includes(id) ? (
               <td className={styles.load}>unreachable</td>

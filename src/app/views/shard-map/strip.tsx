@@ -45,9 +45,9 @@ export function Strip({
         {stretches.map(({ from, to, owner, epoch, isMoving }) => (
           <div
             key={from}
-            className={styles.stretch}
+            className={styles.keyRange}
             data-moving={isMoving || undefined}
-            data-out={out.includes(owner) || undefined}
+            data-unreachable={out.includes(owner) || undefined}
             data-wide={to - from >= MIN_LABELLED_SHARE || undefined}
             // Each part is drawn slightly wider, so that there is no gap between neighbours.
             style={{

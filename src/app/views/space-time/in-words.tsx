@@ -31,14 +31,14 @@ export function EventList() {
   }, [data, topStep, types, hidden, collapsed, nodes, now.us]);
   const omittedCount = Math.max(0, events.length - MAX_SENTENCES);
   return (
-    <ol className={styles.words} aria-label="Visible events in the order of time">
-      {omittedCount > 0 && <li className={styles.left}>{omittedCount} earlier visible events</li>}
+    <ol className={styles.eventList} aria-label="Visible events in the order of time">
+      {omittedCount > 0 && <li className={styles.listNote}>{omittedCount} earlier visible events</li>}
       {events.slice(omittedCount).map((item, i) => (
         <li key={`${item.event} ${item.row} ${i}`}>
           <button
             type="button"
             className={classes(
-              styles.wordRow,
+              styles.eventRow,
               styles[item.tone],
               item.event === now.events && styles.current,
             )}
@@ -47,12 +47,12 @@ export function EventList() {
               seekToEvent(item);
             }}
           >
-            <span className={styles.wordTime}>{formatMoment(item.atUs)}</span>
+            <span className={styles.eventTime}>{formatMoment(item.atUs)}</span>
             {item.text}
           </button>
         </li>
       ))}
-      {events.length === 0 && <li className={styles.left}>There are no events in the visible range.</li>}
+      {events.length === 0 && <li className={styles.listNote}>There are no events in the visible range.</li>}
     </ol>
   );
 }

@@ -14,7 +14,7 @@ export function View() {
   return (
     <section className={styles.view} aria-label="Sequence diagram">
       <Tools words={showsText} onWords={setShowsText} />
-      <div className={styles.stage}>
+      <div className={styles.diagramArea}>
         <Diagram />
         {showsText && <EventList />}
       </div>

@@ -40,10 +40,13 @@ interface SpaceTimeState {
   /** The hidden message types and nodes. */
   types: ReadonlySet<string>;
   nodes: ReadonlySet<number>;
+  /** Consecutive local events on one lifeline are drawn as one. */
   collapsed: boolean;
   hover: LifelineEvent | null;
+  /** The selected event. */
   chosen: LifelineEvent | null;
   data: SpaceTimeData | null;
+  /** The longest time that a message in `data` was in flight. */
   longestUs: number;
   /** The worker is computing an older part of the trace again, because it was no longer stored. */
   rebuilding: boolean;

@@ -2,6 +2,7 @@
 import type { Results } from './search';
 import type { EngineMessage } from './sqlite';
 
+/** `tooLong`: the search timed out. `forbidden` and `missing` are as in `EngineMessage`. */
 export type SearchOutcome = { text: string; results: Results | 'tooLong' } | 'forbidden' | 'missing';
 
 /** A recursive query can run for ever, so searches time out. Slow devices need over a second for a plain query. */

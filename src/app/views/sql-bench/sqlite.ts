@@ -3,6 +3,7 @@ import init from 'sql.js';
 import wasm from 'sql.js/dist/sql-wasm-browser.wasm?url';
 import { search, type Results } from './search';
 
+/** `forbidden`: the page may not run WebAssembly. `missing`: SQLite could not be loaded. */
 export type EngineMessage = 'ready' | 'forbidden' | 'missing' | Results;
 
 /** The smallest valid WebAssembly module, only a header. Compiling it tests whether WebAssembly is allowed. */

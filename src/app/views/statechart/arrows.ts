@@ -18,6 +18,7 @@ export interface ChartArrows {
   main: readonly string[];
   /** States that are reached only by arrows from anywhere, usually by an action of the user. */
   apart: readonly string[];
+  /** The arrows to draw. */
   parts: readonly ChartArrow[];
 }
 

@@ -51,6 +51,7 @@ const COST = {
   wrongSide: 8,
 } as const;
 
+/** How far to bend a curve, in pixels: with an arrow in the opposite direction, and without one. */
 const PAIRED_BOWS = [10, 0, 24, 44, 72, 108] as const;
 const SINGLE_BOWS = [0, 20, -20, 46, -46, 84, -84] as const;
 const SHIFT_PX = 8;

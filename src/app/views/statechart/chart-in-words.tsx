@@ -57,7 +57,7 @@ function OutgoingEdges({
   );
   if (!visible) return <div className="visually-hidden">{list}</div>;
   return (
-    <details className={styles.exits}>
+    <details className={styles.outgoingEdges}>
       <summary>{title}</summary>
       {list}
     </details>

@@ -113,7 +113,7 @@ function Arrow({ part, chart, lit }: { part: DrawnArrow; chart: StateChart; lit:
   return (
     <g className={classes(styles.arrow, tone && styles[tone])}>
       <title>{tooltipOf(part, chart)}</title>
-      <path d={route.d} className={styles.reach} />
+      <path d={route.d} className={styles.hitArea} />
       <path d={route.d} className={styles.line} />
       {kind === 'anywhere' && from && <circle cx={from.x} cy={from.y} r="3" className={styles.source} />}
       <Arrowhead route={route} />
@@ -127,7 +127,7 @@ function Arrowhead({ route: { tip, angle } }: { route: Route }) {
   return (
     <path
       d={ARROWHEAD_PATH}
-      className={styles.head}
+      className={styles.arrowhead}
       transform={`translate(${tip.x.toFixed(1)} ${tip.y.toFixed(1)}) rotate(${angle.toFixed(1)})`}
     />
   );
@@ -137,7 +137,7 @@ function Arrowhead({ route: { tip, angle } }: { route: Route }) {
 function ActualSourceRoute({ part, lit }: { part: DrawnArrow; lit: EdgeHighlights }) {
   const isTaken = toneOf(part, lit) === 'taken';
   const way = isTaken ? part.sourceRoutes.find(({ from }) => from === lit.taken?.from) : undefined;
-  return way ? <path d={way.route.d} className={styles.way} /> : null;
+  return way ? <path d={way.route.d} className={styles.sourceRoute} /> : null;
 }
 
 function tooltipOf(part: DrawnArrow, chart: StateChart): string {
@@ -178,7 +178,7 @@ function Row({ row, x, y, lit }: { row: LabelRow; x: number; y: number; lit: Edg
       </text>
       {marked && (
         <path
-          className={styles.no}
+          className={styles.rejectedIcon}
           transform={`translate(${x + markPx + 5} ${y + 7.5})`}
           d={REJECTED_ICON_PATH}
         />

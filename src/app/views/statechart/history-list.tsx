@@ -44,25 +44,25 @@ export const TransitionHistory = memo(function TransitionHistory({
       {later > 0 && <p className={styles.note}>{later} later</p>}
       <ol>
         {rows.map(({ change: { event, change }, place }) => (
-          <li key={event} className={styles.past}>
+          <li key={event} className={styles.historyItem}>
             <button
               type="button"
               className={classes(
                 styles.row,
-                place === standing && styles.standing,
+                place === standing && styles.currentRow,
                 place > standing && styles.later,
               )}
               aria-current={place === standing || undefined}
               title="Go to this moment"
               onClick={() => void controller.seek(change.atUs, event)}
             >
-              <span className={styles.moment}>{formatMoment(change.atUs)}</span>
+              <span className={styles.time}>{formatMoment(change.atUs)}</span>
               <span>
                 {stateLabel(chart, change.from)} → {stateLabel(chart, change.to)}
               </span>
             </button>
             <WhyButton
-              className={styles.whyPast}
+              className={styles.whyButton}
               ask={{ about: 'event', event, node }}
               about={`${stateLabel(chart, change.from)} to ${stateLabel(chart, change.to)}`}
             />

@@ -16,10 +16,10 @@ export function LastChange({
 }) {
   const rejections = describeRejections(shown, last);
   return (
-    <section className={styles.last} aria-label="Last event">
+    <section className={styles.lastEvent} aria-label="Last event">
       <p>{describeChange(chart, last)}</p>
       {/* Reserve height for the most rejections possible, so that the content below does not move. */}
-      <ul className={styles.refusals} style={{ minHeight: `${1.5 * maxRejections(shown)}em` }}>
+      <ul className={styles.rejections} style={{ minHeight: `${1.5 * maxRejections(shown)}em` }}>
         {rejections.map((text) => (
           <li key={text}>
             <Ban size={12} aria-hidden="true" />

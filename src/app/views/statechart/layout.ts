@@ -26,6 +26,7 @@ export interface ChartLayout {
   cards: readonly { id: string; box: Box }[];
   /** The position of the mark of the initial state. */
   start: Box | null;
+  /** The arrows, each with its route and label. */
   parts: readonly DrawnArrow[];
   /** Tells whether guards were left out of a label. */
   shortened: boolean;

@@ -70,7 +70,7 @@ export function MachineBody({
           />
         </div>
       )}
-      <div className={styles.words}>
+      <div className={styles.textPanel}>
         {live || !details ? (
           <LastChange chart={fullChart} shown={chart} last={last} />
         ) : (

@@ -69,7 +69,7 @@ export function SweepForm() {
         <Progress />
       </div>
       {problem !== null && axes.length === fields.length && (
-        <p className={styles.problem} role="alert">
+        <p className={styles.errorMessage} role="alert">
           {problem}
         </p>
       )}
@@ -172,7 +172,7 @@ function ValuesInput({ field, label, problem, onChange }: Omit<KnobFieldProps, '
           </label>
         ))}
         {chosen.length === 0 && (
-          <p className={styles.problem} role="alert">
+          <p className={styles.errorMessage} role="alert">
             Tick at least one.
           </p>
         )}
@@ -196,7 +196,7 @@ function ValuesInput({ field, label, problem, onChange }: Omit<KnobFieldProps, '
       </label>
       <p
         id={id}
-        className={problem === null ? styles.note : styles.problem}
+        className={problem === null ? styles.note : styles.errorMessage}
         role={problem === null ? undefined : 'alert'}
       >
         {problem ?? 'A list, or ranges such as 2..6:2.'}

@@ -29,9 +29,11 @@ export interface Sweep {
   labId: string;
   spec: RunSpec;
   plan: SweepPlan;
+  /** The metrics that are measured in each run. */
   figures: readonly SweepFigure[];
   /** The figures of each run, in the order of the plan; null for runs that are not finished. */
   results: readonly (readonly number[] | null)[];
+  /** The number of finished runs. */
   done: number;
 }
 

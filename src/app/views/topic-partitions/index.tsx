@@ -46,7 +46,7 @@ export function View() {
   const down = new Set(snapshots.flatMap(({ id, up }) => (up ? [] : [id])));
   return (
     <section className={styles.view} aria-label="Topic partitions" data-detailed={isDetailed || undefined}>
-      <p className={styles.says}>
+      <p className={styles.summary}>
         {isDetailed
           ? describeGroup(members, strips)
           : 'Each row is a partition, each box a record. New records come in at the right.'}{' '}
@@ -120,7 +120,7 @@ function PartitionLegend({ isDetailed }: { isDetailed: boolean }) {
       </li>
       {isDetailed && (
         <li>
-          <span className={styles.copyKey} aria-hidden="true">
+          <span className={styles.replicaLegend} aria-hidden="true">
             b2
           </span>
           has the log up to here

@@ -21,6 +21,7 @@ export function Strip({
   isDetailed,
 }: {
   strip: StripData;
+  /** The number of offsets that the strip shows. */
   span: number;
   colours: ReadonlyMap<string, string>;
   isDetailed: boolean;
@@ -39,15 +40,15 @@ export function Strip({
       className={styles.row}
       aria-label={describePartition(strip)}
       data-late={isUnread || lag > span / 2 || undefined}
-      style={{ ['--who' as string]: colours.get(readers[0]?.id ?? '') }}
+      style={{ ['--consumer-colour' as string]: colours.get(readers[0]?.id ?? '') }}
     >
-      <div className={styles.who}>
+      <div className={styles.partitionLabel}>
         <strong>{name}</strong>
         {leader === '' ? (
-          <span className={styles.none}>no leader</span>
+          <span className={styles.noLeader}>no leader</span>
         ) : (
           <span>
-            <span className={styles.on}>on broker </span>
+            <span className={styles.brokerPrefix}>on broker </span>
             <NodeName id={leader} />
           </span>
         )}
@@ -68,7 +69,7 @@ export function Strip({
         {segments.map(({ fate, left, width }, i) => (
           <span
             key={i}
-            className={styles.stretch}
+            className={styles.segment}
             data-fate={fate}
             style={{ left: cssPercent(left), width: cssPercent(width) }}
           >
@@ -81,7 +82,7 @@ export function Strip({
         {isUnread && <span className={styles.unread}>no consumer {name}</span>}
         {marked && !isUnread && (
           <span
-            className={marked.fate === 'again' ? styles.again : styles.unread}
+            className={marked.fate === 'again' ? styles.duplicateLabel : styles.unread}
             style={{ right: cssPercent(1 - marked.left - marked.width) }}
           >
             {marked.fate === 'again' ? 'read twice' : 'skipped'}
@@ -92,7 +93,7 @@ export function Strip({
           <>
             <OffsetMarker kind="water" at={positionOnStrip(mark, strip, span)} />
             <LaggingReplicas strip={strip} span={span} down={down} />
-            <span className={styles.first}>
+            <span className={styles.offsetRange}>
               offsets {formatNumber(Math.max(start, end - span))} to {formatNumber(end)}
             </span>
           </>
@@ -119,20 +120,22 @@ function ConsumerPin({
   /** The reader is beyond the end of the log, because the log was truncated. */
   isBeyond: boolean;
   colour: string | undefined;
+  /** The consumer owns the partition. Otherwise it is a zombie. */
   isMember: boolean;
   works: boolean;
   text: string;
+  /** The number of earlier labels that this one would overlap. */
   crowd: number;
 }) {
   return (
     <span
       className={styles.pin}
-      data-works={works || undefined}
+      data-processing={works || undefined}
       data-zombie={!isMember || undefined}
       style={{
         left: cssPercent(at ?? (isBeyond ? 1 : 0)),
-        ['--who' as string]: colour,
-        ['--aside' as string]: `${28 * crowd}px`,
+        ['--consumer-colour' as string]: colour,
+        ['--label-shift' as string]: `${28 * crowd}px`,
       }}
     >
       {at !== null ? text : isBeyond ? `${text} ›` : `‹ ${text}`}
@@ -142,7 +145,7 @@ function ConsumerPin({
 
 function OffsetMarker({ kind, at }: { kind: 'committed' | 'water'; at: number | null }) {
   return at === null ? null : (
-    <span className={styles.mark} data-kind={kind} style={{ left: cssPercent(at) }} />
+    <span className={styles.offsetMarker} data-kind={kind} style={{ left: cssPercent(at) }} />
   );
 }
 
@@ -167,7 +170,7 @@ function LaggingReplicas({
   return [...places].map(([left, copies]) => (
     <span
       key={left}
-      className={styles.copy}
+      className={styles.replica}
       data-out={copies.some(({ inSync }) => !inSync) || undefined}
       style={{ left }}
     >

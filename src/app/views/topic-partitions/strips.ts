@@ -17,9 +17,10 @@ export interface Strip {
   partition: number;
   /** The leader; empty when there is none. */
   leader: string;
-  /** The start and end offsets of the leader's log. `mark` is the high watermark, up to which consumers may read. */
+  /** The start and end offsets of the leader's log. */
   start: number;
   end: number;
+  /** The high watermark, up to which consumers may read. */
   mark: number;
   followers: readonly Follower[];
   /** The owner of the partition in the group, and the group's committed offset. */
@@ -119,6 +120,7 @@ export function lagOf({ end, committed, reached = committed, start }: Strip): nu
   return Math.max(0, end - Math.max(start, reached));
 }
 
+/** The numbers of offsets that a strip can show. */
 const SPANS = [36, 50, 100, 200, 500, 1000, 2000, 5000];
 /** Up to this number, each offset has its own cell. */
 export const MAX_CELLS = 50;
@@ -150,6 +152,7 @@ export type RecordState =
 
 /** Consecutive records in the same state. `left` and `width` are fractions of the strip's width. */
 export interface Segment {
+  /** The state that these records share. */
   fate: RecordState;
   left: number;
   width: number;

@@ -18,12 +18,14 @@ import type { NodeSnapshot } from '../../../protocol/messages';
 export type CellStatus = 'none' | 'calm' | 'waits' | 'doubt' | 'blocked' | 'committed' | 'aborted';
 
 export interface Cell {
+  /** The status of the transaction at this node. */
   standing: CellStatus;
   says: string;
 }
 
 export interface TransactionRow {
   id: number;
+  /** The database row that the transaction books. */
   row: number;
   /** The time at which it ended or began; −1 when unknown. */
   atUs: number;

@@ -86,7 +86,7 @@ function TransactionBoard({ board, followed }: { board: Board; followed: Followe
           <span
             key={id}
             className={styles.pill}
-            data-standing={trip?.cells[i]?.standing}
+            data-status={trip?.cells[i]?.standing}
             data-next={id === followed.nextNode || undefined}
           >
             <span className="visually-hidden">{id}: </span>
@@ -134,7 +134,7 @@ function LockHolder({ claimants, followed }: { claimants: readonly Claimant[]; f
   return (
     <span
       className={styles.pill}
-      data-standing={holder.standing}
+      data-status={holder.standing}
       data-followed={holder.name === `trip ${String(followed)}` || undefined}
       title={claimants.map(({ name }) => name).join(', then ')}
     >

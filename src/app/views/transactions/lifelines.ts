@@ -40,6 +40,7 @@ export function arrowOf({ from, to, says, fate }: Hop, hasPreCommit: boolean): A
 interface Item {
   round: Round;
   hop?: Hop;
+  /** The column of the node that crashes here. */
   crashed?: number;
   at: number;
 }
@@ -54,6 +55,7 @@ interface DiagramLayout extends Size {
   /** `side` is the width of the column of round names, and `gap` the distance between lifelines. */
   side: number;
   gap: number;
+  /** The height of a row. */
   pitch: number;
 }
 

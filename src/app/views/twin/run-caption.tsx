@@ -37,7 +37,7 @@ function FirstViolation({ own }: { own: boolean }) {
   if (!first) return null;
   const title = titles?.find(({ id }) => id === first.id)?.title ?? first.id;
   return (
-    <span className={styles.broken}>
+    <span className={styles.violation}>
       {title}: violated at {formatSince(first.brokenAtUs)}
     </span>
   );

@@ -16,6 +16,7 @@ export function CallDetails({
 }: {
   hop: Hop;
   journey: Journey;
+  /** Keeps this request in the view, so that seeking does not replace it. */
   onPin: (request: number) => void;
 }) {
   const { to, sentUs, arrivedUs, answeredUs, endedUs, message } = hop;
@@ -32,7 +33,7 @@ export function CallDetails({
   return (
     <div className={styles.details} role="region" aria-label="The chosen call">
       <p>{describeHop(hop, journey)}.</p>
-      <div className={styles.ways}>
+      <div className={styles.actions}>
         {moments.map(
           ([title, us]) =>
             us !== null && (

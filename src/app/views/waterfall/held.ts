@@ -5,6 +5,7 @@ export interface HeldJourney {
   journey: Journey | null;
   /** The serialised query that selected the journey. A new query or input log replaces the journey at once. */
   choice: string;
+  /** The input log of the run, only for comparing by identity. */
   log: unknown;
   /** The worker's last processed response. `responseCount` counts the responses since the journey was first shown. */
   response: JourneysView | null;

@@ -39,7 +39,7 @@ function Journeys() {
       <Tools of={of} onChoose={setQuery} inWords={inWords} onWords={setInWords} />
       <RecentRequests requests={response.recent} shown={journey?.request ?? 0} onChoose={pin} />
       {journey === null ? (
-        <p className={styles.says}>The trace no longer contains this request.</p>
+        <p className={styles.summary}>The trace no longer contains this request.</p>
       ) : (
         <JourneyPanel key={journey.request} journey={journey} inWords={inWords} onPin={pin} />
       )}
@@ -130,7 +130,7 @@ function Tools({
         ))}
       <Button
         size="small"
-        className={styles.words}
+        className={styles.textToggle}
         aria-pressed={inWords}
         look={inWords ? 'chosen' : 'plain'}
         onClick={() => {
@@ -156,7 +156,7 @@ function JourneyPanel({
   const chosen = journey.hops.find((hop) => hopKeyOf(hop) === selectedKey) ?? null;
   return (
     <div className={styles.body} role="region" tabIndex={0} aria-label="The trace of a request">
-      <p className={styles.says}>{describeJourney(journey)}</p>
+      <p className={styles.summary}>{describeJourney(journey)}</p>
       {inWords ? (
         <CallList journey={journey} onPin={onPin} />
       ) : (

@@ -5,17 +5,17 @@ import styles from './waterfall.module.css';
 /** Only a collected trace has the item "waits for a call", because a span records the calls that it makes. */
 export function WaterfallLegend({ isOfTrace = false }: { isOfTrace?: boolean }) {
   const marks = [
-    { mark: styles.way, text: 'in flight' },
+    { mark: styles.inFlight, text: 'in flight' },
     { mark: styles.span, name: 'waiting', text: 'queued' },
     { mark: styles.span, name: 'serving', text: 'processing' },
-    isOfTrace && { mark: styles.inside, text: 'waits for a call' },
+    isOfTrace && { mark: styles.atCallee, text: 'waits for a call' },
     { mark: styles.critical, text: isOfTrace ? 'look here first' : 'critical path' },
   ].filter((one) => one !== false);
   return (
     <KeyList>
       {marks.map(({ mark, name, text }) => (
         <li key={text}>
-          <span className={styles.sample}>
+          <span className={styles.legendSwatch}>
             <i className={mark} data-name={name} style={{ left: 0, width: '100%' }} />
           </span>
           {text}

@@ -55,6 +55,7 @@ export function WaterfallChart({
   slowest: Hop | null;
   chosen: Hop | null;
   onChoose: (hop: Hop) => void;
+  /** Keeps this request in the view, so that seeking does not replace it. */
   onPin: (request: number) => void;
 }) {
   const whole = timeRangeOf(journey);
@@ -86,7 +87,7 @@ export function WaterfallChart({
         ))}
         <Playhead whole={whole} />
       </div>
-      {left > 0 && <p className={styles.left}>{left} more calls were faster.</p>}
+      {left > 0 && <p className={styles.omittedNote}>{left} more calls were faster.</p>}
     </div>
   );
 }
@@ -119,7 +120,7 @@ function Row({
   return (
     <button
       type="button"
-      className={classes(styles.row, criticalPathUs(hop) > 0 && styles.decisive)}
+      className={classes(styles.row, criticalPathUs(hop) > 0 && styles.onCriticalPath)}
       aria-pressed={chosen}
       aria-label={says}
       title={says}
@@ -136,10 +137,10 @@ function Row({
         {attempt !== '' && <small>{attempt}</small>}
       </span>
       <span className={styles.track}>
-        <i className={styles.way} style={barStyleOf({ fromUs: sentUs, toUs: until }, whole)} />
+        <i className={styles.inFlight} style={barStyleOf({ fromUs: sentUs, toUs: until }, whole)} />
         {arrivedUs !== null && (
           <i
-            className={styles.inside}
+            className={styles.atCallee}
             style={barStyleOf({ fromUs: arrivedUs, toUs: answeredUs ?? until }, whole)}
           />
         )}
@@ -156,7 +157,7 @@ function Row({
           <i key={interval.fromUs} className={styles.critical} style={barStyleOf(interval, whole)} />
         ))}
       </span>
-      <span className={styles.took}>{formatLatency(tookUs)}</span>
+      <span className={styles.duration}>{formatLatency(tookUs)}</span>
     </button>
   );
 }

@@ -58,7 +58,7 @@ export function Traces({ collector }: { collector: string }) {
       {trace ? (
         <TracePanel key={trace.id} trace={trace} onPin={setChoice} />
       ) : (
-        <p className={styles.says}>
+        <p className={styles.summary}>
           {listed.up
             ? `${collector} has no ${wish === FAILED ? 'recent trace with an error' : 'such trace'}.`
             : `${collector} is down, so there are no traces.`}
@@ -142,7 +142,7 @@ function TracePanel({ trace, onPin }: { trace: Trace['picture']; onPin: (number:
   const row = trace.rows[selectedIndex];
   return (
     <div className={styles.body} role="region" tabIndex={0} aria-label="A trace">
-      <p className={styles.says}>{describeTrace(trace)}</p>
+      <p className={styles.summary}>{describeTrace(trace)}</p>
       <WaterfallChart
         journey={journey}
         slowest={journey.hops[culpritOf(trace.rows)] ?? null}
