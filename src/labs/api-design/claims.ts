@@ -42,7 +42,7 @@ export const claims: Claims = {
     const [own, others] = [run, other].map(walksOf);
     return {
       held: own.twice > 0 && own.missed > 0 && others.walks > 0 && other.held('pages-complete'),
-      says: `In ${own.walks} lists ${own.twice} products came twice and ${own.missed} were missed. By cursor there were ${others.twice} and ${others.missed}.`,
+      says: `In ${own.walks} lists ${own.twice} products were duplicated and ${own.missed} were missed. By cursor there were ${others.twice} and ${others.missed}.`,
     };
   },
   'moving-key': (run, other) => {
@@ -81,7 +81,7 @@ export const claims: Claims = {
     );
     return {
       held: own > 0 && own === run.count('supplier.retries') && others === 0,
-      says: `${run.count('supplier.retries')} retries created ${own} products too many, and ${others} with a key.`,
+      says: `${run.count('supplier.retries')} retries created ${own} duplicate products, and ${others} with a key.`,
     };
   },
   'old-version': refusedFromThenOn('With version 2,'),

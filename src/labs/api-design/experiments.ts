@@ -5,7 +5,7 @@ export const experiments: readonly Experiment[] = [
     id: 'always-200',
     title: '200 OK, success: false',
     expect:
-      'While db is down, no error is counted, no client retries, the breaker stays closed, and the cache stores the failures. With 503 each of them does its work.',
+      'While db is down, no error is counted, no client retries, the breaker stays closed, and the cache stores the failures. With 503 each of them works as intended.',
     inputs: ['3s..9s crash db'],
     beside: { title: 'problem details', knobs: { 'api.errors': 'problem' } },
     untilSec: 15,

@@ -19,7 +19,7 @@ export const guide: Guide = {
     {
       atSec: 10.2,
       caption: 'db is down, so api can serve no product.',
-      text: 'It reports each failure with the status 200 OK, and “success: false” in the body.',
+      text: 'It reports each failure with status 200 OK, and “success: false” in the body.',
       pace: 2,
       question: {
         asks: 'How many requests will the clients count as failed?',

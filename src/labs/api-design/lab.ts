@@ -88,7 +88,7 @@ export const lab: Lab = {
       id: 'errors',
       title: 'Hidden failures',
       unit: '/s',
-      help: 'Failures that were sent as 200 OK. The error rate counts status codes, and so it misses them.',
+      help: 'Failures that were sent as 200 OK. The error rate counts status codes, so it misses them.',
       series: [{ label: 'as 200 OK', metric: ofAll('hiddenFailures'), stat: 'rate', colour: 'bad' }],
     },
     {

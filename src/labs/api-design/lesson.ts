@@ -10,7 +10,7 @@ export const lesson: FixLesson = {
     'shoppers.revalidates': false,
   },
   invitation: {
-    is: 'api always returns 200 OK, also when it fails. The monitor reads only that status.',
+    is: 'api always returns 200 OK, even when it fails. The monitor reads only that status.',
     try: 'Crash db.',
   },
   chart: {

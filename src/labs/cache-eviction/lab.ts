@@ -117,7 +117,7 @@ export const lab: Lab = {
     {
       id: 'large',
       title: 'A large cache',
-      help: 'Room for 200 of 2,000 keys, and 400 reads per second. There are too many slots to draw, so the race shows lines.',
+      help: 'Room for 200 of 2,000 keys, and 400 reads per second. There are too many slots to draw, so the Race view shows a line chart.',
       knobs: {
         'cache.capacity': 200,
         'readers.keys': 2000,

@@ -11,7 +11,7 @@ export const lesson: FixLesson = {
     'links.latencyMs': 15,
   },
   invitation: {
-    is: 'Readers want six popular pages, and the cache has eight slots.',
+    is: 'Readers request six popular pages, and the cache has eight slots.',
     try: 'Start scans, which read other pages only once.',
   },
   chart: { opposite: { says: 'hits', metric: 'cache.hits' } },
@@ -20,7 +20,7 @@ export const lesson: FixLesson = {
     inputs: ['0s set readers.keyOrder scans'],
     words: {
       trouble: 'scans begin',
-      during: 'Scans read keys that nobody will want again. Each of them takes a slot in {cache}.',
+      during: 'Scans read keys that nobody will read again. Each of them takes a slot in {cache}.',
       outcome:
         'The scans evict the popular pages from the {cache}. {#total reads} of evicted pages had to wait for the database.',
     },

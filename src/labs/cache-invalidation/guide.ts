@@ -44,8 +44,8 @@ export const guide: Guide = {
     },
     {
       atSec: 26,
-      caption: 'No request failed, but 127 reads returned an old value.',
-      text: 'Such a read is called stale. An entry now stays until its time to live (TTL) of ten seconds expires.',
+      caption: 'No request failed, but 127 reads returned a stale value.',
+      text: 'Stale means out of date. An entry now stays until its time to live (TTL) of ten seconds expires.',
       look: { chart: 'stale' },
       shows: [
         { metric: 'staleReads', stat: 'count', atMost: 127, atLeast: 127 },

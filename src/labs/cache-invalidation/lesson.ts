@@ -30,7 +30,7 @@ export const lesson: FixLesson = {
       atSec: 5,
       during: 'A new price goes through one server to {db}. The other servers still cache the old one.',
       outcome:
-        'Each change passes only one server, so the others cache stale prices. {#total reads} got a price that {db} no longer has.',
+        'Each change goes through only one server, so the others cache stale prices. {#total reads} got a price that {db} no longer has.',
     },
   },
   impact: { says: 'stale reads', metric: 'staleReads', stat: 'count' },

@@ -126,7 +126,7 @@ export const lab: Lab = {
       unit: '/s',
       help: 'Values read from the database. A needed load filled the cache; a duplicate found the same value already stored. The rest came too late, or did not reach the cache.',
       series: [
-        { label: 'read', metric: 'db.reads', stat: 'rate', colour: 'muted' },
+        { label: 'reads', metric: 'db.reads', stat: 'rate', colour: 'muted' },
         { label: 'needed', metric: 'cache.fills', stat: 'rate', colour: 'calm' },
         { label: 'duplicate', metric: 'cache.refusedFills', stat: 'rate', colour: 'bad' },
       ],

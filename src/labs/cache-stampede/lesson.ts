@@ -51,7 +51,7 @@ export const lesson: FixLesson = {
       trouble: 'the load is lost',
       during: 'The key expires again, and for 0.3 s all loads are lost on their way to {db}.',
       outcome:
-        'Trade-off: when the one load is lost, all wait in vain. Readers waiting: {#figure.before without a lock}, {#figure with it}.',
+        'Trade-off: when the one load is lost, all readers block. Readers waiting: {#figure.before without a lock}, {#figure with it}.',
     },
   },
 };

@@ -30,7 +30,7 @@ export const claims: Claims = {
       run.count('firstAttempts') === 10_000 &&
       run.count('gateway2.refused') === 0 &&
       other.count('firstAttemptsRefused') > 5000,
-    says: `Of ${text(run, 'firstAttempts')} first attempts ${text(run, 'firstAttemptsRefused')} were rejected. With a heartbeat each second: ${text(other, 'firstAttemptsRefused')}.`,
+    says: `Of ${text(run, 'firstAttempts')} first attempts ${text(run, 'firstAttemptsRefused')} were rejected. With a heartbeat every second: ${text(other, 'firstAttemptsRefused')}.`,
   }),
   'full-login': (run, other) => ({
     held: busy(run) > 0.5 && busy(other) < busy(run) / 10,

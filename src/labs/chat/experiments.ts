@@ -27,9 +27,9 @@ export const experiments: Experiment[] = [
     id: 'cut-off',
     title: 'A gateway is isolated',
     expect:
-      'The clients are not told. Each detects the failure at its own heartbeat, within 30 s, and none is rejected. With a heartbeat each second they are a thundering herd again.',
+      'The clients are not told. Each detects the failure at its own heartbeat, within 30 s, and none is rejected. With a heartbeat every second they are a thundering herd again.',
     inputs: ['2s isolate gateway1'],
-    beside: { title: 'heartbeat each second', knobs: { 'crowds.heartbeatSec': 1 } },
+    beside: { title: 'heartbeat every second', knobs: { 'crowds.heartbeatSec': 1 } },
     untilSec: 38,
     pace: 2,
     nodes: ['gateway1'],

@@ -45,9 +45,9 @@ export const lesson: FixLesson = {
     figure: { says: 'clients still offline after 15 s', metric: 'crowd*.offline', stat: 'last', toSec: 15 },
     words: {
       during:
-        'Clients wait out their jitter, though {gateway2} has room. Offline: {#figure.before without jitter}, {#figure with it}.',
+        'Clients wait out their jitter, though {gateway2} has capacity. Offline: {#figure.before without jitter}, {#figure with it}.',
       outcome:
-        'Trade-off: clients stay away although {gateway2} has room. Still offline: {#figure.before without jitter}, {#figure with it}.',
+        'Trade-off: clients stay offline though {gateway2} has capacity. Still offline: {#figure.before without jitter}, {#figure with it}.',
     },
   },
 };

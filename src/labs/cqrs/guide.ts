@@ -25,8 +25,8 @@ export const guide: Guide = {
       atSec: 18,
       caption: '27 of 85 such reads missed the change.',
       text:
-        'The read arrived before the event; the chart calls these reads own. The fix is read-your-writes: a ' +
-        'read waits until the read model has that change.',
+        'The read arrived before the event; the chart calls these reads “own”. The fix is read-your-writes: ' +
+'a read waits until the read model has that change.',
       look: { chart: 'own-changes' },
       task: {
         says: 'Let reads wait for the user’s own write.',

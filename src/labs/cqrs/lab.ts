@@ -93,16 +93,16 @@ export const lab: Lab = {
     { target: 'users.readRatio', section: 'Users' },
     { target: 'users.accounts', range: [1, 12], section: 'Users' },
     { target: 'models.saveTimeMs', title: 'Save time, all models', range: [0, 2000], section: 'Read models' },
-    { target: 'names.saveTimeMs', title: 'Save time of names', range: [0, 2000], section: 'Read models' },
+    { target: 'names.saveTimeMs', title: 'Save time: names', range: [0, 2000], section: 'Read models' },
     {
       target: 'followers.saveTimeMs',
-      title: 'Save time of followers',
+      title: 'Save time: followers',
       range: [0, 2000],
       section: 'Read models',
     },
     {
       target: 'balances.saveTimeMs',
-      title: 'Save time of balances',
+      title: 'Save time: balances',
       range: [0, 2000],
       section: 'Read models',
     },
@@ -126,7 +126,7 @@ export const lab: Lab = {
       id: 'lag',
       title: 'Read model lag',
       unit: 'ms',
-      help: 'Median time from the storing of an event until a read model has saved it.',
+      help: 'Median time from when an event is stored until a read model has saved it.',
       scale: 'log',
       series: [
         { label: 'names', metric: 'names.lagMs', stat: 'p50', colour: 'calm' },

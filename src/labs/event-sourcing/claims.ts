@@ -65,7 +65,7 @@ export const claims: Claims = {
     const [own, instead] = [run, other].map(meanReplayed);
     return {
       held: own < 20 && instead > 50 && allHeld(run) && allHeld(other),
-      says: `A read of the past replayed ${own.toFixed(1)} events, and ${instead.toFixed(1)} without snapshots. “Responses match the log” was ${invariantResult(run.held('answers-match-log') && other.held('answers-match-log'))}.`,
+      says: `A temporal query replayed ${own.toFixed(1)} events, and ${instead.toFixed(1)} without snapshots. “Responses match the log” was ${invariantResult(run.held('answers-match-log') && other.held('answers-match-log'))}.`,
     };
   },
   'old-events': (run, other) => {

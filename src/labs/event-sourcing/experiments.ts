@@ -36,7 +36,7 @@ export const experiments: readonly Experiment[] = [
     id: 'time-travel',
     title: 'Read a past balance',
     expect:
-      'Every read of the past is correct. With snapshots every 20 events it replays fewer than 20 events on average, without them more than 50.',
+      'Every temporal query is correct. With snapshots every 20 events it replays fewer than 20 events on average, without them more than 50.',
     knobs: {
       'users.pastRatio': 0.5,
       'users.readRatio': 0,
@@ -78,7 +78,7 @@ export const experiments: readonly Experiment[] = [
     knobs: { 'store.pastEvents': 10, 'balances.applyTimeMs': 30 },
     inputs: ['12.3s..16.3s crash balances'],
     beside: { title: 'position first', knobs: { 'balances.savesPositionFirst': true } },
-    needsSeed: 'The crash must come just between the saving of the position and that of the balances.',
+    needsSeed: 'The crash must come after the position is saved, and before the balances are.',
     untilSec: 30,
     pace: 2,
     nodes: ['balances'],

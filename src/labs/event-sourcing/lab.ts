@@ -119,7 +119,7 @@ export const lab: Lab = {
       id: 'lag',
       title: 'Read model lag',
       unit: 'ms',
-      help: 'Time from the storing of an event until the read model has applied it.',
+      help: 'Time from when an event is stored until the read model has applied it.',
       scale: 'log',
       series: [
         { label: 'p50', metric: 'balances.lagMs', stat: 'p50', colour: 'calm' },

@@ -18,8 +18,8 @@ export const lesson: FixLesson = {
     },
   },
   invitation: {
-    is: 'An account is a list of events. Their sum is only in the memory of the services.',
-    try: 'Restart them. Where is the sum?',
+    is: 'An account is a list of events. Their sum, the balance, is only in the services’ memory.',
+    try: 'Restart them. Where is the balance?',
   },
   broken: { 'replay-matches-live': 'A balance is not the sum of its events' },
   break: {
@@ -27,7 +27,7 @@ export const lesson: FixLesson = {
     inputs: RESTART,
     words: {
       trouble: 'services restart',
-      during: 'The services have lost their sums. To get one back, they replay all events of the account.',
+      during: 'The services have lost their balances. To get one back, they replay all events of the account.',
       outcome:
         'After the restart, each account was replayed from its first event. Max latency: {#figure ms}.',
       atSec: TOLD_SEC,

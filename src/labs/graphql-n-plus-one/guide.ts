@@ -54,8 +54,8 @@ export const guide: Guide = {
     {
       run: { knobs: { 'api.batches': true, 'api.trustsOrder': true } },
       atSec: 10,
-      caption: 'We start again, with a careless loader. Comments go to the wrong posts.',
-      text: 'The trade-off of batching: db returns the rows in its own order, and the loader must sort them by key.',
+      caption: 'We start again, with a buggy loader. Comments go to the wrong posts.',
+      text: 'The pitfall of batching: db returns the rows in its own order, and the loader must sort them by key.',
       shows: [{ promise: 'each-gets-its-own', held: false }],
     },
   ],

@@ -42,7 +42,7 @@ export const lesson: FixLesson = {
       now: 'with it',
       during: '{api} now matches the rows of a batch by their order. Wrong pages so far: {#total}.',
       outcome:
-        'Trade-off: rows come in another order, and {api} mixes them up. Wrong pages: {#total.before without batching}, {#total with it}.',
+        'The pitfall: rows come in any order, and {api} mixes them up. Wrong pages: {#total.before without batching}, {#total with it}.',
     },
   },
 };

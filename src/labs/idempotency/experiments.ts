@@ -21,7 +21,7 @@ export const experiments: readonly Experiment[] = [
     id: 'restart',
     title: 'The service restarts',
     expect:
-      'With keys in memory the service recognises every retry until it restarts. Then it charges all orders again whose clients are still waiting. Keys on disk survive the restart.',
+      'With keys in memory the service recognises every retry until it restarts. Then it charges every order again whose client is still retrying. Keys on disk survive the restart.',
     knobs: { 'payments.keys': 'memory' },
     inputs: ['5s..8s cut pay1->clients', '8s..9s crash pay1', quiet(15, 24)],
     beside: { title: 'keys on disk', knobs: { 'payments.keys': 'disk' } },

@@ -59,7 +59,7 @@ export const lab: Lab = {
     { target: 'clients.thinkTimeMs', range: [0, 10_000], section: 'Traffic' },
     {
       target: 'ledger.serviceTimeMs',
-      title: 'Service time of the ledger',
+      title: 'Ledger service time',
       range: [0, 1000],
       section: 'Timing',
     },

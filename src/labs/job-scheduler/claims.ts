@@ -45,7 +45,7 @@ export const claims: Claims = {
     const missed = total(other, 'missed', 'mail');
     return {
       held: all === 3 && none === 0 && missed === 3 && isSound(run) && isSound(other),
-      says: `Late runs of mail: ${all} with all; ${none} with none, and ${missed} counted as missed.`,
+      says: `Late runs of mail: ${all} when catching up on all; ${none} on none, with ${missed} counted as missed.`,
     };
   },
   'after-launch': (run, other) => ({

@@ -5,7 +5,7 @@ export const experiments: readonly Experiment[] = [
     id: 'stalled',
     title: 'One tally holds the result back',
     expect:
-      'The poll closes while tally1 is down. The display calls the result final only when tally1 is back and has passed the close.',
+      'The poll closes while tally1 is down. The display calls the result final only when tally1 is back and has reached the close marker.',
     inputs: ['4s..14s crash tally1', '7s do intake close'],
     untilSec: 18,
     nodes: ['tally1', 'display'],

@@ -60,7 +60,7 @@ export const claims: Claims = {
     const [own, others] = [run, other].map((view) => diskRate(view));
     return {
       held: own < 0.95 * others,
-      says: `The disk served ${own.toFixed(1)} reads per second, and ${others.toFixed(1)} when both levels keep copies.`,
+      says: `The disk served ${own.toFixed(1)} reads per second, and ${others.toFixed(1)} with inclusive caching.`,
     };
   },
   'shared-down': (run, other) => {

@@ -49,7 +49,7 @@ export const lesson: FixLesson = {
     words: {
       during: 'The same crowd. Each level serves the keys that it holds, and passes only the rest on.',
       outcome:
-        'Each level serves a part, and little is left for {disk}. Reads failed: {#total.before without the caches}, {#total with them}.',
+        'Each level serves some reads, and little is left for {disk}. Reads failed: {#total.before without the caches}, {#total with them}.',
     },
     knobs: {
       'browser.on': true,

@@ -19,7 +19,7 @@ const writing: readonly Experiment[] = [
     id: 'too-few',
     title: 'Two of three brokers crash',
     expect:
-      'With one broker down, writes go on. With two down, too few replicas are in sync, and no write is acknowledged until they are back. With a min ISR of one, writes go on with a single replica.',
+      'With one broker down, writes continue. With two down, too few replicas are in sync, and no write is acknowledged until they are back. With a min ISR of one, writes continue with a single replica.',
     beside: { title: 'min ISR 1', knobs: { 'brokers.minInSync': 1 } },
     inputs: ['5s..18s crash b3', '9s..18s crash b2', stop(22, 30)],
     untilSec: 30,
@@ -29,7 +29,7 @@ const writing: readonly Experiment[] = [
     id: 'unclean',
     title: 'Unclean leader election',
     expect:
-      'Broker b3 restarts after four seconds, while the brokers with its missing records are down. With unclean elections b3 becomes leader, writes go on, and acknowledged records are lost. Without them all wait, and no record is lost.',
+      'Broker b3 restarts after four seconds, while the brokers with its missing records are down. With unclean elections b3 becomes leader, writes continue, and acknowledged records are lost. Without them writes block, and no record is lost.',
     knobs: { 'controller.unclean': true, 'brokers.minInSync': 1 },
     beside: { title: 'in-sync replicas only', knobs: { 'controller.unclean': false } },
     inputs: [
@@ -71,7 +71,7 @@ const reading: readonly Experiment[] = [
     id: 'consumer-crash',
     title: 'A consumer crashes',
     expect:
-      'After the session timeout the other consumers get its partitions. They process again what c1 had processed but not committed. With a commit before the work no record is processed twice, but some never are.',
+      'After the session timeout the other consumers get its partitions. They reprocess what c1 had processed but not committed. With a commit before processing no record is processed twice, but some never are.',
     beside: { title: 'commit first', knobs: { 'consumers.commits': 'before' } },
     inputs: ['5s spike producers 5x 2s', '7.2s crash c1', stop(16, 26)],
     untilSec: 26,
@@ -105,7 +105,7 @@ const reading: readonly Experiment[] = [
     id: 'away',
     title: 'No consumer reads',
     expect:
-      'All consumers are down for ten seconds, and writes go on. The lag reaches about 160 records. Within 15 seconds after the restart the group has read all of them.',
+      'All consumers are down for ten seconds, and writes continue. The lag reaches about 160 records. Within 15 seconds after the restart the group has read all of them.',
     inputs: ['6s..16s crash c1', '6s..16s crash c2', '6s..16s crash c3'],
     untilSec: 34,
     pace: 2,

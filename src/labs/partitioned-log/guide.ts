@@ -23,7 +23,7 @@ export const guide: Guide = {
     {
       atSec: 7.6,
       caption: 'c1 had processed some records since its last commit.',
-      text: 'Only c1 knew how far it had come, so the diagram has lost its blue boxes.',
+      text: 'Only c1 knew how far it had read, so the diagram has lost its blue boxes.',
       look: { nodes: ['c1'] },
       question: {
         asks: 'What happens to those records?',
@@ -52,8 +52,8 @@ export const guide: Guide = {
         inputs: ['5s spike producers 5x 2s'],
       },
       atSec: 7.2,
-      caption: 'We start again. Now consumers commit first and do the work afterwards.',
-      text: 'The flag shows where a consumer works. Grey boxes to its right are committed, but not processed yet.',
+      caption: 'We start again. Now consumers commit first and process afterwards.',
+      text: 'The flag shows a consumer’s position. Grey boxes to its right are committed, but not processed yet.',
       task: { says: 'Crash c1 again.', does: 'crash c1' },
       shows: [{ metric: 'results.repeats', stat: 'count', atMost: 0 }],
     },

@@ -56,7 +56,7 @@ export const presets: readonly LabPreset[] = [
   {
     id: 'loose',
     title: 'Fast, with losses',
-    help: 'For counts that may be slightly wrong: acks=0, and a commit before the work.',
+    help: 'For counts that may be slightly wrong: acks=0, and a commit before processing.',
     knobs: { 'producers.acks': 'none', 'consumers.commits': 'before' },
   },
 ];

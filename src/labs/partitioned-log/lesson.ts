@@ -34,7 +34,7 @@ export const lesson: FixLesson = {
       during:
         '{c2} crashed with records that it has committed, but not processed. Another consumer will resume after the commit.',
       outcome:
-        '{c2} committed, and crashed before the work. The next one resumed after the commit: {#total records} were skipped.',
+        '{c2} committed, and crashed before processing. The next one resumed after the commit: {#total records} were skipped.',
     },
   },
   impact: { says: 'records skipped', metric: 'results.skipped', stat: 'count' },
@@ -46,7 +46,7 @@ export const lesson: FixLesson = {
       before: 'with commit first',
       now: 'with work first',
       during:
-        'Same crash, but {c2} commits only after the work. Records skipped: {#total.before with commit first}, {#total with work first}.',
+        'Same crash, but {c2} commits after processing. Records skipped: {#total.before with commit first}, {#total with work first}.',
       outcome:
         'Now only finished work is committed. Skipped: {#total.before with commit first}, {#total with work first}.',
     },

@@ -58,7 +58,7 @@ export const guide: Guide = {
     {
       atSec: 64,
       caption: 'mail has drained its backlog, and has missed nothing.',
-      text: 'Choose durable when every message counts, and ephemeral when only the latest news matters.',
+      text: 'Choose durable when every message counts, and ephemeral when only the latest value matters.',
       look: { nodes: ['mail'] },
       shows: [missed('mail', false), { metric: 'broker.waiting', stat: 'now', atMost: 10 }],
     },

@@ -94,7 +94,7 @@ export const lab: Lab = {
       id: 'missed',
       title: 'Missed messages',
       unit: '',
-      help: 'Messages that a subscriber never got. It detects them by a gap in the sequence numbers when the next message comes.',
+      help: 'Messages that a subscriber never got. It detects them by a gap in the sequence numbers.',
       series: [
         { label: 'screen', metric: 'screen.missed', stat: 'count', colour: 'bad' },
         { label: 'phone', metric: 'phone.missed', stat: 'count', colour: 'warn' },

@@ -56,7 +56,7 @@ export const guide: Guide = {
     },
     {
       atSec: 10,
-      caption: 'Orders from web are stuck halfway, and money of customers is held.',
+      caption: 'Orders from web are stuck halfway, and customers’ money is held.',
       task: { says: 'Restart the orchestrator.', does: 'restart orchestrator' },
       shows: [
         { node: 'orchestrator', up: false },

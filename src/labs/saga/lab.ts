@@ -22,7 +22,7 @@ const UNDO = 'Compensation fails';
 
 export const lab: Lab = {
   invitation: {
-    is: 'Each row is an order: accepted at once, done in seven steps. Most requests of app only read.',
+    is: 'Each row is an order: accepted at once, done in seven steps. Most requests from app are reads.',
     try: 'Crash the orchestrator and see which orders get stuck.',
   },
   firstBreak: 'crash orchestrator',

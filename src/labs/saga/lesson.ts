@@ -63,7 +63,7 @@ export const lesson: FixLesson = {
       before: 'when they succeed',
       now: 'when they fail',
       during: 'Same rejections, but {payments} cannot release the money.',
-      outcome: 'The pitfall: a compensation can fail too. {#total order|orders} must be settled by hand.',
+      outcome: 'The pitfall: a compensation can fail too. {#total order|orders} must be fixed manually.',
     },
   },
 };

@@ -71,7 +71,7 @@ export const guide: Guide = {
     {
       run: {},
       atSec: 6,
-      caption: 'We start again. Only the orchestrator knows how far its orders are.',
+      caption: 'We start again. Only the orchestrator knows the state of its orders.',
       task: { says: 'Crash the orchestrator.', does: 'crash orchestrator' },
       notes:
         'A rejection is the polite way to fail. A process can also die between any two steps, for example in a deployment.',
@@ -79,7 +79,7 @@ export const guide: Guide = {
     },
     {
       atSec: 10,
-      caption: 'Orders from web are stuck halfway, and money of customers is held.',
+      caption: 'Orders from web are stuck halfway, and customers’ money is held.',
       task: { says: 'Restart the orchestrator.', does: 'restart orchestrator' },
       notes:
         'Point at the stuck rows. Anyone who looks now sees an order half done. A saga has no isolation, so show such orders as pending.',

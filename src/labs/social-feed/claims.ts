@@ -65,7 +65,7 @@ export const claims: Claims = {
     );
     return {
       held: early > 0 && ready === posted && run.held('ready-has-sizes') && other.count('posts.ready') === 0,
-      says: `${whole(early)} jobs came too early. ${whole(ready)} of ${whole(posted)} photos got ready; without retries, ${whole(other.count('posts.ready'))}.`,
+      says: `${whole(early)} jobs came too early. ${whole(ready)} of ${whole(posted)} photos were published; without retries, ${whole(other.count('posts.ready'))}.`,
     };
   },
   'ready-early': (run, other) => {

@@ -95,7 +95,7 @@ export const lab: Lab = {
       id: 'photos',
       title: 'Photos',
       unit: '/s',
-      help: 'Photos posted, photos that got ready, and resize jobs that found no original.',
+      help: 'Photos posted, photos that became ready, and resize jobs that found no original.',
       series: [
         { label: 'posted', metric: 'posts.posted', stat: 'rate', colour: 'muted' },
         { label: 'ready', metric: 'posts.ready', stat: 'rate', colour: 'good' },

@@ -39,7 +39,7 @@ export const lesson: FixLesson = {
       atSec: 4,
       during: '{attacker} types SQL into the search box of {shop}. Attempts that got through: {#total}.',
       outcome:
-        '{shop} pasted the text into its query, and ran it as SQL. {#total searches} showed the orders of other people.',
+        '{shop} concatenated it into its query, and ran it as SQL. {#total searches} showed the orders of other people.',
     },
   },
   impact: { says: 'injections got through', metric: 'injection.through', stat: 'count' },
@@ -81,7 +81,7 @@ export const lesson: FixLesson = {
       during:
         'Now {attacker} posts comments with scripts. Scripts that ran in the browsers of readers: {#total}.',
       outcome:
-        'Bound parameters protect only SQL: {#total scripts} ran in the browsers of readers. Each attack needs its own defence.',
+        'The limit: bound parameters protect only SQL, so {#total scripts} ran in browsers. Each attack needs its own defence.',
     },
   },
 };

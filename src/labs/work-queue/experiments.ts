@@ -28,7 +28,7 @@ export const experiments: readonly Experiment[] = [
     id: 'poison',
     title: 'A poison message',
     expect:
-      'The message crashes each consumer that gets it. After three crashes it goes to the dead-letter queue. With a thousand attempts it crashes a consumer every four seconds without end.',
+      'The message crashes each consumer that gets it. After three crashes it goes to the dead-letter queue. With a thousand attempts it crashes a consumer every four seconds indefinitely.',
     knobs: { 'consumers.poisonDoes': 'crashes' },
     inputs: ['5s do queue poison'],
     beside: { title: '1,000 attempts', knobs: { 'queue.maxAttempts': 1000 } },
@@ -102,10 +102,10 @@ export const experiments: readonly Experiment[] = [
     id: 'memory-only',
     title: 'Acknowledged before it is stored',
     expect:
-      'The queue acknowledges messages before they are on its disk, so a crash loses the queued ones. A queue that stores them first loses none.',
+      'The queue acknowledges messages before they are on disk, so a crash loses the queued ones. A queue that stores them first loses none.',
     knobs: { 'queue.memoryOnly': true, 'autoscaler.on': false },
     inputs: ['2s spike producers 3x 4s', '5s..6s crash queue', QUIET(14, 10)],
-    beside: { title: 'on the disk', knobs: { 'queue.memoryOnly': false } },
+    beside: { title: 'on disk', knobs: { 'queue.memoryOnly': false } },
     untilSec: 24,
     nodes: ['queue'],
   },

@@ -167,7 +167,7 @@ export const lab: Lab = {
       id: 'time-to-done',
       title: 'End-to-end latency',
       unit: 'ms',
-      help: 'Time from the acceptance of a message to its acknowledgement by a consumer.',
+      help: 'Time from when the queue accepts a message until a consumer acknowledges it.',
       scale: 'log',
       series: [
         { label: 'p50', metric: 'queue.timeToDoneMs', stat: 'p50', colour: 'calm' },

@@ -29,7 +29,7 @@ export const lesson: FixLesson = {
       atSec: 5.8,
       now: 'with them',
       during:
-        'Now {queue} keeps each job until a consumer acknowledges it. Lost: {#total.before without that}, {#total with it}.',
+        'Now {queue} keeps each job until a consumer acknowledges it. Lost: {#total.before without acks}, {#total with them}.',
       outcome:
         '{c1} never sent an ack, so {queue} redelivered its jobs. Lost: {#total.before without acknowledgements}, {#total with them}.',
     },

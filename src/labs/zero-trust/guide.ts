@@ -11,14 +11,14 @@ export const guide: Guide = {
     {
       run: {},
       atSec: 10,
-      caption: 'Each request of ann and staff carries a token, which auth has signed.',
+      caption: 'Each request from ann and staff carries a token, which auth has signed.',
       text: 'gateway checks the token, and asks the policy engine whether the user may do this. Only then is the request served.',
       task: { says: 'Let a thief steal ann’s token.', does: 'do ann steal' },
       shows: [{ metric: 'errorsPerSec', stat: 'count', atMost: 0 }],
     },
     {
       atSec: 14,
-      caption: 'Now a thief sends the requests of ann. Her token is real, so he is served.',
+      caption: 'Now a thief sends requests as ann. Her token is real, so he is served.',
       text: 'He does not have her password.',
       look: { nodes: ['gateway'] },
       pace: 3,

@@ -6,7 +6,7 @@ const helper = { workers: 4, serviceTimeMs: 5, queueCapacity: 100 };
 export const lab: Lab = {
   invitation: {
     is: 'gateway checks the tokens of ann and staff, and queries policy before a request may reach app.',
-    try: 'Crash policy and see for how long gateway still lets people in.',
+    try: 'Crash policy and see how long gateway keeps serving requests.',
   },
   firstBreak: 'crash policy',
   scenario: {
@@ -88,7 +88,7 @@ export const lab: Lab = {
     },
     {
       id: 'statuses',
-      title: 'Responses of the gateway',
+      title: 'Gateway responses',
       unit: '/s',
       help: 'Responses per second by their status.',
       series: [
@@ -113,7 +113,7 @@ export const lab: Lab = {
       id: 'records',
       title: 'Buffered audit records',
       unit: 'records',
-      help: 'Audit records on the disk of the gateway that the audit log has not acknowledged.',
+      help: 'Audit records on the gateway’s disk that the audit log has not acknowledged.',
       series: [{ label: 'buffered', metric: 'gateway.records', stat: 'mean', colour: 'warn' }],
     },
   ],

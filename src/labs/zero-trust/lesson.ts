@@ -16,7 +16,7 @@ export const lesson: FixLesson = {
     words: {
       trouble: 'token stolen',
       during:
-        'A thief has the token of {ann}, and reads with it from his own device. Requests served so far: {#total}.',
+        'A thief has {ann}’s token, and reads with it from his own device. Requests served so far: {#total}.',
       outcome:
         'The stolen token is signed and has not expired. The thief passes every check: {#total requests} so far.',
     },

@@ -85,7 +85,7 @@ function afterDeletion({ nodes, count }: NodeActionContext): Sentence {
     };
   if (outboxOf(nodes).some(({ author }) => author === CELEBRITY))
     return {
-      says: 'nobody sees it any more, but her writer still copies its id into the feeds',
+      says: 'nobody sees it any more, but her writer still fans its id out to the feeds',
       tone: 'warn',
     };
   const left =

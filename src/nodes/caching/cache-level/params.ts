@@ -133,13 +133,13 @@ export const cacheLevelParams = {
   }),
   isOrigin: onOff({
     title: 'Part of the database',
-    help: 'All writes pass this level, so its entries are always current and are sent on as new.',
+    help: 'All writes pass this level, so its entries are always current and are served with an age of 0.',
     default: false,
     restarts: true,
   }),
   agesAnew: onOff({
     title: 'Reset age of entries',
-    help: 'Treats every received entry as new, even if other levels have stored it for long.',
+    help: 'Treats every received entry as new, even if other levels have stored it for a long time.',
     default: false,
     breaks: 'the TTLs of all levels add up, so responses are older than any level allows',
   }),

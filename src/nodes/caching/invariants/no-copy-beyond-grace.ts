@@ -43,7 +43,7 @@ function oldestAllowed({ limits }: Memo, node: SeenNode, nowUs: number): number 
 export const invariant = defineInvariant<Memo>({
   id: 'no-copy-beyond-grace',
   title: 'No entry is served beyond its grace period',
-  explain: 'The cache serves no entry that is older than its TTL and the grace period together.',
+  explain: 'The cache serves no entry that is older than its TTL plus the grace period.',
   on: ['send'],
   init: () => ({ served: 0, limits: new Map<number, Limit>(), trail: createTrail() }),
   observe: (memo, { subject, atUs }, world) => {

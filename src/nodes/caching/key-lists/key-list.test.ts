@@ -41,7 +41,7 @@ describe('a list of keys', () => {
   it('ends at a million keys, and says so', () => {
     const { reads, names, problems } = readKeyList('1\n2\n'.repeat(MOST_READS / 2 + 3));
     expect([reads.length, names.length]).toEqual([MOST_READS, 2]);
-    expect(problems).toEqual(['Only the first 1,000,000 keys are raced: 6 more are left out.']);
+    expect(problems).toEqual(['Only the first 1,000,000 keys are compared: 6 more are left out.']);
   });
 });
 

@@ -19,7 +19,7 @@ export const crowdParams = {
     max: 120,
     default: 0,
     low: 'all clients reconnect at the same moment.',
-    high: 'clients stay offline although the gateway has room.',
+    high: 'clients stay offline although the gateway has capacity.',
   }),
   heartbeatSec: real({
     title: 'Client heartbeat interval',

@@ -55,7 +55,7 @@ export const accountClientParams = {
   }),
   pastRatio: real({
     title: 'Temporal queries',
-    help: 'Fraction of the other queries that query a service for a past balance.',
+    help: 'Fraction of the other queries that ask a service for a past balance.',
     unit: '',
     min: 0,
     max: 1,

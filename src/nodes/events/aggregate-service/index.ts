@@ -360,7 +360,7 @@ export const kind = defineNode({
   summary,
   inspect: ({ live, lanes, waiting, questions }: AggregateServiceState) => ({
     inMemory: live.size,
-    underWay: lanes.size,
+    inProgress: lanes.size,
     waiting,
     questionsAboutThePast: questions.size,
     accounts: [...live].slice(0, ACCOUNTS_SHOWN).map(([name, { account }]) => ({

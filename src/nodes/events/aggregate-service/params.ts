@@ -43,7 +43,7 @@ export const aggregateServiceParams = {
   }),
   decideTimeMs: real({
     title: 'Decision time',
-    help: 'Time to decide about one command.',
+    help: 'Time to validate one command.',
     unit: 'ms',
     min: 0,
     max: 60_000,

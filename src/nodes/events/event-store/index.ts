@@ -73,7 +73,7 @@ function appendEvents(
   const { expected, actual, overlooked } = appended;
   ctx.count('conflicts');
   ctx.log(
-    `${request.stream}: append refused, expected version ${expected} but found ${actual}${overlooked === '' ? '' : `; ${overlooked} came first`}`,
+    `${request.stream}: append rejected, expected version ${expected} but found ${actual}${overlooked === '' ? '' : `; ${overlooked} came first`}`,
     { detail: true },
   );
   ctx.reply(message, 'rejected', appended);

@@ -31,7 +31,7 @@ export const invariant = defineInvariant<Memo>({
   id: 'answers-match-log',
   title: 'Responses match the log',
   explain:
-    'An accepted command has exactly one event in the store, and a rejected command has none. A balance of the past is the sum of the events up to that moment.',
+    'An accepted command has exactly one event in the store, and a rejected command has none. A past balance is the sum of the events up to that moment.',
   on: ['send'],
   init: () => ({
     sent: new Map<string, Commands>(),

@@ -28,7 +28,7 @@ export const invariant = defineInvariant<Memo>({
   id: 'projection-matches-log',
   title: 'The read model is the sum of its events',
   explain:
-    'The saved state of a projection is the sum of the events up to its position. It may lag, but it is never wrong, also after crashes and rebuilds.',
+    'The saved state of a projection is the sum of the events up to its position. It may lag, but it is never wrong, even after crashes and rebuilds.',
   on: ['work', 'node', 'input'],
   init: () => ({
     added: new Map<string, AddedUp>(),

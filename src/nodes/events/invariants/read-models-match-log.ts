@@ -27,7 +27,7 @@ export const invariant = defineInvariant<Memo>({
   id: 'read-models-match-log',
   title: 'Read models match the log',
   explain:
-    'The value that a read model shows for a version of an account is the sum of the events up to that version. It may lag, but it is never wrong, also when events arrive twice, out of order or after a crash.',
+    'The value that a read model shows for a version of an account is the sum of the events up to that version. It may lag, but it is never wrong, even when events arrive twice, out of order or after a crash.',
   on: ['work'],
   init: () => ({
     folded: new Map<number, Folded>(),
@@ -61,7 +61,7 @@ function look(memo: Memo, world: SeenWorld, node: SeenNode, { durable, saved }: 
     const { version, value } = durable.model.entries.get(stream) ?? { version: 0, value: nothingYet(shows) };
     const right = version === 0 ? nothingYet(shows) : folded.values.get(stream)?.items[version - 1];
     if (value !== right)
-      memo.broken ||= `${node.id} has ${stream} at version ${version} with ${inWords(shows, value)}; its events come to ${inWords(shows, right)}.`;
+      memo.broken ||= `${node.id} has ${stream} at version ${version} with ${inWords(shows, value)}; its events add up to ${inWords(shows, right)}.`;
   }
 }
 

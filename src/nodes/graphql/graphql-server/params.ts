@@ -5,7 +5,7 @@ export const serverParams = {
   database: ref({ title: 'Database', help: 'The node that gets the SQL queries.' }),
   query: choice({
     title: 'GraphQL query',
-    help: 'What requests with the key 0 query. All others query the name of their user.',
+    help: 'The query of requests with key 0. All other requests query their user’s name.',
     options: [
       { value: 'posts', title: 'users → posts', help: 'users with three posts each' },
       { value: 'comments', title: 'users → posts → comments', help: 'each post with two comments' },

@@ -7,7 +7,7 @@ export const invariant = defineInvariant<{ trail: Trail }>({
   id: 'each-gets-its-own',
   title: 'Each field gets its own rows',
   explain:
-    'Every field of a response has the rows that an SQL query of its own would give, with the permissions of the user who asks.',
+    'Every field of a response has the rows that an SQL query of its own would give, with the permissions of the calling user.',
   on: ['state'],
   init: () => ({ trail: createTrail() }),
   check: (memo, world, only) => {

@@ -79,7 +79,7 @@ function shown(replies: readonly Message[]): Pick<Screen, 'items' | 'verdict'> {
           state: 'waits',
         },
       ],
-      verdict: { text: 'Is told the truth.', stress: 'warns' },
+      verdict: { text: 'Sees the error.', stress: 'warns' },
     };
   const items = replies.map(({ attempt, body }): ScreenItem => ({
     form: 'row',

@@ -83,9 +83,9 @@ export const kind = defineNode({
   metrics: {
     retries: counter('attempts', 'retries, counted when their request ends', 'less'),
     stopped: counter('requests', 'requests that the open breaker has rejected', 'less'),
-    hiddenFailures: counter('responses', 'failures with the status 200, also those from the cache', 'less'),
+    hiddenFailures: counter('responses', 'failures with the status 200, including those from the cache', 'less'),
     failuresFromCache: counter('responses', 'failures that the cache has stored and served', 'less'),
-    listedTwice: counter('products', 'products that an earlier page of the same list had too', 'less'),
+    listedTwice: counter('products', 'products already returned on an earlier page of the same list', 'less'),
     updates: counter('updates', 'stock updates that were acknowledged', 'more'),
     conflicts: counter('updates', 'updates that got 412 and were retried', 'less'),
     overwrites: counter('updates', 'lost updates: overwritten by a writer that had not read them', 'less'),
@@ -133,7 +133,7 @@ export const kind = defineNode({
     explains: ({ state, count }) => {
       if (state?.refusal && count('requests.rejected') > count('stopped'))
         return `{me} gets ${state.refusal}`;
-      return count('listedTwice') > 0 ? 'each change of the list shifts the pages behind it' : null;
+      return count('listedTwice') > 0 ? 'each change of the list shifts all later pages' : null;
     },
     impact: [
       {

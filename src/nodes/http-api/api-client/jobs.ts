@@ -44,7 +44,7 @@ const reads: Job = {
     if (copy && ctx.nowUs < copy.freshUntilUs) return copy.response;
     const tag = copy && ctx.params.revalidates ? headerOf(copy.response, 'ETag') : null;
     if (tag === null) return { label: 'Read a product', request: get(target), task };
-    return { label: 'Check a copy', request: get(target, { 'If-None-Match': tag }), task };
+    return { label: 'Revalidate', request: get(target, { 'If-None-Match': tag }), task };
   },
   goOn(ctx, { copies }, { request: { target }, response, askedAtUs }) {
     const old = peek(copies, target)?.value.response;

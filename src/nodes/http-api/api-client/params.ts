@@ -38,7 +38,7 @@ export const clientParams = {
     min: 1,
     max: 100,
     default: 10,
-    high: 'the API gives no larger pages.',
+    high: 'the API returns no larger pages.',
     when: inJob('pages'),
   }),
   changes: choice({

@@ -28,7 +28,7 @@ export const apiParams = {
   }),
   errors: choice({
     title: 'Error format',
-    help: 'How a response says that something went wrong.',
+    help: 'How a response reports an error.',
     options: [
       { value: 'problem', title: 'problem details', help: 'an error status, and a body as in RFC 9457' },
       { value: 'envelope', title: 'envelope', help: 'an error status, and success: false in the body' },

@@ -5,7 +5,7 @@ export const invariant = defineInvariant({
   id: 'failures-have-their-status',
   title: 'A failure has an error status',
   explain:
-    'Retries, breakers, caches and charts read only the status. So no failure comes with the status 200.',
+    'Retries, breakers, caches and charts read only the status. So no failure may have status 200.',
   on: ['state'],
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
@@ -13,5 +13,5 @@ export const invariant = defineInvariant({
         memo.broken ||= `A failure reached ${node.id} as a success.`;
     }
   },
-  holds: () => 'No failure has come with the status 200.',
+  holds: () => 'No failure was sent with status 200.',
 });

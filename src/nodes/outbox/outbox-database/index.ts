@@ -228,15 +228,15 @@ export const kind = defineNode({
     messages: {
       commit: 'transaction',
       readTable: 'read of the outbox',
-      tickOff: 'list of sent events',
+      tickOff: 'list of published events',
       followLog: 'read of the log',
-      confirmLog: 'list of sent events',
+      confirmLog: 'list of published events',
     },
     events: {
       'nothing new': '{me} has waited long enough for a new event',
       readTable: '{me} has read the outbox',
       commit: '{me} finishes a transaction',
-      tickOff: '{me} has marked events as sent',
+      tickOff: '{me} has marked events as published',
     },
   },
 });

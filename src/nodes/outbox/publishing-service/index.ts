@@ -133,7 +133,7 @@ export const kind = defineNode({
   onOutcome,
   summary,
   inspect: ({ hand }: PublishingState) => ({
-    inHand: [...hand.values()].slice(0, 10).map(({ key, plan, stage }) => ({
+    inProgress: [...hand.values()].slice(0, 10).map(({ key, plan, stage }) => ({
       request: key,
       step: plans[plan][stage].join(' and '),
     })),

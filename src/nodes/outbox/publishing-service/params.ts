@@ -57,7 +57,7 @@ export const publishingParams = {
   }),
   attempts: int({
     title: 'Publish attempts',
-    help: 'How often the service tries to publish an event, at intervals of 0.2 s, before it gives up.',
+    help: 'How many times the service tries to publish an event, at intervals of 0.2 s, before it gives up.',
     unit: '',
     min: 1,
     max: 1000,

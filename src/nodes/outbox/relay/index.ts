@@ -120,7 +120,7 @@ export const kind = defineNode({
   inspect: ({ reading, hand }: RelayState) => ({
     read: reading.rows.length,
     published: reading.published.size,
-    inHand: [...hand.keys()].slice(0, 10),
+    inFlight: [...hand.keys()].slice(0, 10),
   }),
   narration: {
     explains: ({ me, it, isGone }) =>

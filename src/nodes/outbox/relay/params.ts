@@ -44,7 +44,7 @@ export const relayParams = {
     min: 1,
     max: 10_000,
     default: 100,
-    high: 'ten thousand events do not fit into the memory of the relay.',
+    high: 'ten thousand events do not fit into the relay’s memory.',
     logScale: true,
   }),
   ticksOffFirst: onOff({

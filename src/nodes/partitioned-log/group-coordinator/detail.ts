@@ -12,7 +12,7 @@ function committedRow(one: SeenPartition): LogRow[] {
       ? { state: at < done ? 'fresh' : early }
       : at < done && isRepeating(one) && { state: 'due' },
   );
-  const words = [`${reader} committed these before the work`, 'before the work'];
+  const words = [`${reader} committed these before processing`, 'before the work'];
   const note =
     noteOver(entries, early, words, early === 'harm' ? 'hurts' : 'calm') ??
     noteOver(

@@ -207,7 +207,7 @@ function commit(
   ctx.count('commits', offsets.length - refused);
   if (refused > 0) {
     ctx.count('commitsRefused', refused);
-    state.note = `${message.from} no longer owns the partition: commit refused`;
+    state.note = `${message.from} no longer owns the partition: commit rejected`;
     ctx.log(state.note, { about: message.from, detail: true });
   }
   showLag(ctx, state);
@@ -245,7 +245,7 @@ function endRound(ctx: CoordinatorContext, state: CoordinatorState): void {
 
 function expel(ctx: CoordinatorContext, state: CoordinatorState, { data }: Timer): void {
   ctx.count('sessionsEnded');
-  out(ctx, state, data as string, 'sent no heartbeat for too long');
+  out(ctx, state, data as string, 'missed its heartbeats');
 }
 
 function onMembers(ctx: CoordinatorContext, state: CoordinatorState): void {
@@ -270,9 +270,9 @@ function replay(ctx: CoordinatorContext, state: CoordinatorState, arg: string): 
   group.joining = false;
   for (const message of state.waiting.splice(0)) ctx.reply(message, 'rejected');
   state.replays++;
-  state.note = `read again from ${from}`;
+  state.note = `offsets reset to ${from}`;
   ctx.count('replays');
-  ctx.log(`the group reads again from offset ${from}`);
+  ctx.log(`the group’s offsets are reset to ${from}`);
   showLag(ctx, state);
   ctx.stateChanged();
   return null;

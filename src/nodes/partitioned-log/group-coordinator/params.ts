@@ -43,7 +43,7 @@ export const coordinatorParams = {
   }),
   rebalanceTimeoutMs: real({
     title: 'Rebalance timeout',
-    help: 'How long the coordinator waits for all members to rejoin. Members that are later are removed.',
+    help: 'How long the coordinator waits for all members to rejoin. Members that take longer are removed.',
     unit: 'ms',
     min: 50,
     max: 3_600_000,

@@ -20,7 +20,7 @@ export const invariant = defineInvariant<Memo>({
   id: 'records-conserved',
   title: 'No record disappears',
   explain:
-    'Every published record has been processed, waits in the log, or is in flight. Records may be lost only where the settings allow it: with acks=0 or 1, with a commit before the work, or when old records are cleaned up. They are counted.',
+    'Every published record has been processed, is pending in the log, or is in flight. Records may be lost only where the settings allow it: with acks=0 or 1, with a commit before processing, or when old records are cleaned up. They are counted.',
   on: ['state'],
   init: () => ({ atUs: 0, fates: { ...NOTHING }, mayLose: false }),
   check: (memo, world, only) => {

@@ -113,6 +113,6 @@ function cutOff(
   if (cut === 0) return;
   ctx.count('cutOff', cut);
   if (lost > 0) ctx.count('acknowledgedLost', lost);
-  state.note = `p${place}: ${cut} deleted, ${lost} acknowledged`;
+  state.note = `p${place}: ${cut} truncated, ${lost} of them acked`;
   ctx.log(`${ctx.id} truncates ${counted(cut, 'record')} of p${place} that its leader does not have`);
 }

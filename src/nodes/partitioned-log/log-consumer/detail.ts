@@ -17,7 +17,7 @@ function readerRow(one: SeenPartition): LogRow {
     return at < committed ? { state: 'gap' } : at === done && { state: 'gap', text: `${left}|gone` };
   });
   const skipped = counted(committed - done, 'record');
-  const words = [`${reader} ${left} before the work: ${skipped} skipped`, `${skipped} skipped`];
+  const words = [`${reader} ${left} before processing: ${skipped} skipped`, `${skipped} skipped`];
   const note = committed > done ? noteOver(entries, 'gap', words, 'hurts') : undefined;
   return { name: `${reader} did`, entries, note };
 }

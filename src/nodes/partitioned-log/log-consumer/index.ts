@@ -49,7 +49,7 @@ function fetchAll(ctx: LogConsumerContext, state: LogConsumerState): void {
 function hang(ctx: LogConsumerContext, state: LogConsumerState): void {
   state.hangs = true;
   ctx.count('hangs');
-  ctx.log(`${ctx.id} takes too long for one poll and leaves the group`);
+  ctx.log(`${ctx.id} exceeds the max poll interval and leaves the group`);
   ctx.send(ctx.params.coordinator, 'leave');
   drop(ctx, state);
 }
@@ -127,8 +127,8 @@ export const kind = defineNode({
       'neither',
       'memory',
     ),
-    resets: counter('resets', 'offsets of the consumer that no longer existed', 'less'),
-    hangs: counter('times', 'times one poll took too long', 'less'),
+    resets: counter('resets', 'offsets that were out of range: they no longer existed', 'less'),
+    hangs: counter('times', 'times the max poll interval was exceeded', 'less'),
   },
   traits: [
     finding,

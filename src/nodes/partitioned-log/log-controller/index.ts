@@ -56,7 +56,7 @@ const controllerParams = {
   }),
   sessionTimeoutMs: real({
     title: 'Broker session timeout',
-    help: 'A broker that sends no heartbeat for this time counts as dead, and other brokers replace it.',
+    help: 'A broker that sends no heartbeat for this time is considered dead, and other brokers replace it.',
     unit: 'ms',
     min: 50,
     max: 600_000,
@@ -126,7 +126,7 @@ function onMessage(ctx: ControllerContext, state: ControllerState, message: Rece
     if (newAtUs > (state.durable.disks.get(message.from) ?? 0))
       noteEmptied(ctx, state, message.from, newAtUs);
     if (isBack) decide(ctx, state, `${message.from} is back`, message.from);
-    else if (canElect(ctx, state)) decide(ctx, state, 'partitions without a leader get one');
+    else if (canElect(ctx, state)) decide(ctx, state, 'leaders are elected for leaderless partitions');
     const { map } = state.durable;
     ctx.reply(message, 'completed', map.version > version ? map : null);
   } else if (message.type === 'inSync') {
@@ -214,7 +214,7 @@ function prefer(ctx: ControllerContext, state: ControllerState, timer: Timer): v
 function endSession(ctx: ControllerContext, state: ControllerState, timer: Timer): void {
   const id = timer.data as string;
   state.sessions.delete(id);
-  if (state.alive.delete(id)) decide(ctx, state, `${id} sends no heartbeats and counts as dead`, id);
+  if (state.alive.delete(id)) decide(ctx, state, `${id} missed its heartbeats and is considered dead`, id);
 }
 
 function onMembers(ctx: ControllerContext, state: ControllerState): void {

@@ -61,7 +61,7 @@ function takeEffect(ctx: ResultsContext, state: ResultsState, { data }: Work): v
   if (repeats > 0) {
     ctx.count('repeats', repeats);
     if (effect.from < before) noteAgain(state, effect, before);
-    state.note = `p${effect.partition}: ${repeats} repeated from offset ${effect.from}`;
+    state.note = `p${effect.partition}: ${repeats} reprocessed from offset ${effect.from}`;
   }
   ctx.stateChanged();
   ctx.reply(message, 'completed');

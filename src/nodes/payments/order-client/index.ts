@@ -217,7 +217,7 @@ export const kind = defineNode({
     keysDrawn: durable.keysDrawn,
     chanceThatTwoAreEqual: collisionProbability(keyBits, durable.keysDrawn),
   }),
-  unaffectedBy: { skew: 'compares no clocks', slow: 'does no work of its own' },
+  unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   roots: ['think'],
   steps: {
     events: {

@@ -184,7 +184,7 @@ function answerRepeat(
 ): void {
   const { order, cents } = message.body;
   ctx.count('repeats');
-  state.note = `Order ${order} arrived again: ${ctx.params.refusesRepeats ? 'refused as a duplicate' : 'same answer'}`;
+  state.note = `Order ${order} arrived again: ${ctx.params.refusesRepeats ? 'rejected as a duplicate' : 'stored response replayed'}`;
   if (ctx.params.refusesRepeats) answer(ctx, state, message, 400);
   else answer(ctx, state, message, 200, receipt ?? { $shared: true, number: 0, order, cents });
 }

@@ -101,7 +101,7 @@ export function continueUse(ctx: ServiceContext, books: Books, end: Ended<Paymen
 
 export const restoreBalances = {
   title: 'Restore the balances',
-  help: 'Loads the last written balances from the books of the service into the ledger. Later charges count as refunded.',
+  help: 'Loads the last written balances from the service’s records into the ledger. Later charges count as refunded.',
   offered: ({ balances }: { balances: string }) => balances !== '',
   run(ctx: ServiceContext, { durable: { books } }: PaymentServiceState): null {
     for (const [id, account] of books) books.set(id, { ...account, isOwed: false });

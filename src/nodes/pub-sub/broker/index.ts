@@ -118,7 +118,7 @@ function connect(ctx: BrokerContext, state: BrokerState, message: Asked<PubSubMe
     subscriptions.set(message.from, { ...subscribe(lifetime, wanted, topic.numbers, anyOrder), group });
   }
   state.heardAtUs.set(message.from, ctx.nowUs);
-  ctx.log(`${message.from} ${known ? 'is back' : 'subscribes'}`, { about: message.from });
+  ctx.log(`${message.from} ${known ? 'has reconnected' : 'subscribes'}`, { about: message.from });
   ctx.reply(message, 'completed', { numbers: new Map(topic.numbers) });
   settle(ctx, state);
 }

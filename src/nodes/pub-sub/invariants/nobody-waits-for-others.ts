@@ -8,7 +8,7 @@ import { brokerBooks } from './support/pub-sub';
 export const invariant = defineInvariant({
   id: 'nobody-waits-for-others',
   title: 'No subscriber waits for another',
-  explain: 'No message waits at the broker for a subscriber that is up and has room for it.',
+  explain: 'No message waits at the broker for a subscriber that is up and has capacity for it.',
   on: ['state'],
   check: (memo, world) => {
     for (const node of world.nodes) {
@@ -17,7 +17,7 @@ export const invariant = defineInvariant({
       const { window } = node.params as unknown as ParamsOf<typeof brokerParams>;
       for (const [subscriber, one] of books.subscriptions) {
         if (!one.connected || one.inFlight >= window || waitingFor(one) === 0) continue;
-        memo.broken ||= `${counted(waitingFor(one), 'message waits', 'messages wait')} for ${subscriber}, which has room for them.`;
+        memo.broken ||= `${counted(waitingFor(one), 'message waits', 'messages wait')} for ${subscriber}, which has capacity for them.`;
       }
     }
   },

@@ -57,7 +57,7 @@ function onOutcome(ctx: SubscriberContext, state: SubscriberState, end: Ended<Pu
 
 function connectAgain(ctx: SubscriberContext, state: SubscriberState): void {
   state.connected = false;
-  state.note = 'The connection is lost';
+  state.note = 'Connection lost';
   ctx.log(state.note);
   ask(ctx, state);
 }

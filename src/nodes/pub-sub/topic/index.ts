@@ -46,7 +46,7 @@ export const kind = defineNode({
   noteMeaning: () => 'news',
   narration: {
     explains: ({ me, it, isGone }) =>
-      isGone && it === me ? 'without {it}, nobody hears what has changed' : null,
+      isGone && it === me ? 'without {it}, no change notification is delivered' : null,
   },
   unaffectedBy: {
     slow: 'does no processing of its own',

@@ -49,7 +49,7 @@ function resume(ctx: OrchestratorContext, state: OrchestratorState): void {
   );
   if (resumed.length > 0) {
     ctx.count('sagasResumed', resumed.length);
-    say(ctx, state, `${counted(resumed.length, 'saga')} continued from the log`);
+    say(ctx, state, `${counted(resumed.length, 'saga')} resumed from the log`);
   }
   for (const saga of resumed) {
     ctx.step(sayResumed, { params: ctx.params, state, saga });
@@ -161,20 +161,21 @@ function isPlain(mode: string): boolean {
   return mode === 'forward' || mode === 'committed' || mode === 'done';
 }
 
+/** The step that ended the forward direction, with its result: `book rejected`. */
+function describeLastStep({ at, steps }: Saga): string {
+  return `${ORDER_SAGA[at].id} ${steps[at] === 'refused' ? 'rejected' : steps[at]}`;
+}
+
 function countEnd(ctx: OrchestratorContext, state: OrchestratorState, saga: Saga, from: string): void {
   const name = `Order ${saga.id}`;
   if (saga.mode === 'needsPerson' && from !== 'needsPerson') {
     ctx.count('sagasToPerson');
-    say(ctx, state, `${name} needs a person: ${sayLeft(saga).join(', ')}`, { detail: true });
+    say(ctx, state, `${name} needs manual intervention: ${sayLeft(saga).join(', ')}`, { detail: true });
   } else if (isAbandoned(ctx.params, saga) && from !== 'compensating') {
     ctx.count('abandoned');
-    say(ctx, state, `${name} is left half done: ${ORDER_SAGA[saga.at].id} ${saga.steps[saga.at]}`, {
-      detail: true,
-    });
+    say(ctx, state, `${name} is left incomplete: ${describeLastStep(saga)}`, { detail: true });
   } else if (saga.mode === 'compensating' && from === 'forward') {
-    say(ctx, state, `${name} is compensated: ${ORDER_SAGA[saga.at].id} ${saga.steps[saga.at]}`, {
-      detail: true,
-    });
+    say(ctx, state, `${name} is compensating: ${describeLastStep(saga)}`, { detail: true });
   }
   if (!hasEnded(saga)) return;
   ctx.count(saga.mode === 'done' ? 'sagasDone' : 'sagasCompensated');
@@ -289,7 +290,7 @@ export const kind = defineNode({
   },
   summary,
   inspect,
-  mainFields: ['underWay', 'needPerson', 'ended'],
+  mainFields: ['inProgress', 'escalated', 'ended'],
   pictures: [picture],
   machines,
   steps,

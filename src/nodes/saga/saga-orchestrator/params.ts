@@ -15,7 +15,7 @@ export const orchestratorParams = {
   }),
   attempts: int({
     title: 'Attempts',
-    help: 'Maximum attempts at a step before the saga is compensated. If too few, short faults cancel orders; if too many, orders wait for long.',
+    help: 'Maximum attempts at a step before the saga is compensated. If too few, short faults cancel orders; if too many, orders wait a long time.',
     unit: '',
     min: 1,
     max: 100,

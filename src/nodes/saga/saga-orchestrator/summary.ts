@@ -53,13 +53,13 @@ export function inspect(state: OrchestratorState): Plain {
   return {
     entriesLogged: durable?.log.length ?? 0,
     ended: ended.length,
-    underWay: Object.fromEntries(
+    inProgress: Object.fromEntries(
       [...sagas.values()]
         .filter(({ mode }) => mode !== 'needsPerson')
         .slice(0, 10)
         .map(({ id, mode, at }) => [`order ${id}`, `${mode}, ${ORDER_SAGA[at].id}`]),
     ),
-    needPerson: Object.fromEntries(
+    escalated: Object.fromEntries(
       needingPerson(state)
         .slice(0, 20)
         .map((saga) => [`order ${saga.id}`, sayLeft(saga).join(', ')]),

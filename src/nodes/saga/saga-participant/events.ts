@@ -70,7 +70,7 @@ export function onEventEnd(ctx: ParticipantContext, state: ParticipantState, end
 function park(ctx: ParticipantContext, state: ParticipantState, out: Outbound): void {
   state.durable.outbox.delete(out.id);
   state.durable.parked.push(out);
-  state.note = `Order ${out.news.saga} needs a person: ${sayLeft(out.news).join(', ')}`;
+  state.note = `Order ${out.news.saga} needs manual intervention: ${sayLeft(out.news).join(', ')}`;
   ctx.count('parked');
   ctx.log(state.note, { detail: true });
 }

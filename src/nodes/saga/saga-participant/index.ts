@@ -159,10 +159,10 @@ function note(
     state.note = `Order ${saga} was shown as confirmed but is cancelled`;
   } else if (answer === 'refused' && isNew) {
     ctx.count('refusals');
-    state.note = `Order ${saga} refused: ${ORDER_SAGA[step].id}`;
+    state.note = `Order ${saga} rejected: ${ORDER_SAGA[step].id}`;
   } else {
     ctx.count('repeats');
-    state.note = `Order ${saga}: ${sayNews(told)} was repeated`;
+    state.note = `Order ${saga}: ${sayNews(told)} was a duplicate`;
   }
   ctx.log(state.note, { detail: true });
 }
@@ -204,7 +204,7 @@ export const kind = defineNode({
   },
   summary,
   inspect,
-  mainFields: ['available', 'held', 'taken', 'waiting', 'needPerson'],
+  mainFields: ['available', 'held', 'taken', 'queued', 'escalated'],
   pictures: [picture],
   steps,
   narration: {

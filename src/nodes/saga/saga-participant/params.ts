@@ -58,7 +58,7 @@ export const participantParams = {
   }),
   refusalRatio: share(
     'Rejection rate',
-    'Fraction of orders that this participant rejects, for example because money or goods are missing. With a high rate, most sagas are compensated.',
+    'Fraction of orders that this participant rejects, for example because funds or stock are insufficient. With a high rate, most sagas are compensated.',
   ),
   failureRatio: share(
     'Error rate',

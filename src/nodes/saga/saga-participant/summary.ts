@@ -66,12 +66,12 @@ export function inspect({ station, durable }: ParticipantState): Plain {
     available,
     held,
     taken,
-    waiting: waitingCount(station),
+    queued: waitingCount(station),
     dirtyReads,
     eventsToSend: Object.fromEntries(
       [...outbox.values()].slice(0, 10).map(({ news }) => [`order ${news.saga}`, sayNews(news)]),
     ),
-    needPerson: Object.fromEntries(
+    escalated: Object.fromEntries(
       parked.slice(0, 10).map(({ news }) => [`order ${news.saga}`, sayLeft(news).join(', ')]),
     ),
   };

@@ -37,7 +37,7 @@ export function takeOver(ctx: SchedulerContext, state: SchedulerState, notes: Jo
   const run = runOf(ctx, state, job, through);
   ctx.count('halfLaunched');
   ctx.log(
-    `finds ${runName(job, through)} about to be launched, and ${randomNames ? 'guesses' : 'looks it up'}`,
+    `finds ${runName(job, through)} recorded as about to launch, and ${randomNames ? 'guesses' : 'looks it up'}`,
   );
   return { ...lane, task: { does: randomNames ? guessed : 'findRun', run } };
 }

@@ -35,7 +35,7 @@ export const postStoreParams = {
   }),
   pullsAbove: int({
     title: 'Hybrid pull threshold',
-    help: 'Hybrid pulls authors with more followers than this. A low limit makes reads expensive, a high one lets bursts in.',
+    help: 'Hybrid pulls authors with more followers than this. A low limit makes reads expensive, a high one allows write bursts.',
     unit: 'followers',
     min: 1,
     max: 1_000_000,

@@ -186,7 +186,7 @@ export const kind = defineNode({
   noteMeaning: () => 'news',
   narration: {
     afterAction: () => ({
-      says: 'later votes do not count. The result is final when every tally has passed the close',
+      says: 'later votes do not count. The result is final when every tally has reached the close marker',
       tone: 'calm',
     }),
   },
@@ -195,7 +195,7 @@ export const kind = defineNode({
     events: {
       linger: '{me} has gathered records long enough for one batch',
       again: 'it is time for {me} to retry a batch',
-      seal: 'it is time for {me} to seal the vote',
+      seal: 'it is time for {me} to write the close markers',
     },
   },
 });

@@ -12,7 +12,7 @@ const WORDS: Readonly<Record<Attack, readonly [title: string, through: string]>>
   injection: ['Search my orders', 'Orders of others!'],
   script: ['Post a comment', 'Readers run it!'],
   forgery: ['Its own site', 'Visitors pay!'],
-  guessing: ['Log in', 'It may guess on.'],
+  guessing: ['Log in', 'Keeps guessing.'],
   object: ['Show an order', 'Orders of others!'],
 };
 
@@ -21,7 +21,7 @@ function resultsOf({ request, response }: Exchange): ScreenItem[] {
   if (request.attack === 'script') return [{ form: 'row', text: 'Posted' }];
   if (request.attack === 'guessing') return [{ form: 'row', text: 'Logged in', state: 'harm' }];
   const orders = ordersIn(response);
-  if (orders.length === 0) return [{ form: 'row', text: 'No order found', small: 'it is only a text' }];
+  if (orders.length === 0) return [{ form: 'row', text: 'No order found', small: 'it is only text' }];
   return orders.map(({ id, customer, item }) => ({
     id,
     form: 'row',

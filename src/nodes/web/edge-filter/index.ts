@@ -59,14 +59,14 @@ export const kind = defineNode({
       unit: 'req/s',
       help: 'requests per second',
     },
-    chip: { text: filters ? 'filter on' : 'filter off', tone: filters ? 'calm' : 'muted' },
+    chip: { text: filters ? 'WAF on' : 'WAF off', tone: filters ? 'calm' : 'muted' },
     meters: [],
   }),
   inspect: (_state, { filters }) => ({ filters }),
   narration: {
     explains: ({ it, count }) =>
       it === '' && count('honestRefused') > 0
-        ? 'the filter takes a search for “credit union select card” for an attack'
+        ? 'the WAF mistakes a search for “credit union select card” for an attack'
         : null,
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },

@@ -187,9 +187,9 @@ function quoteOf({ request }: Exchange, { params }: Shop): GateQuote {
         ...quote,
         title: isQuoted
           ? typedIn(request).includes("'1'='1")
-            ? 'The pasted text becomes SQL that is always true'
-            : 'The text is pasted into the query, and becomes SQL'
-          : 'The search text of a user is pasted into the query',
+            ? 'The concatenated text is SQL that is always true'
+            : 'The text is concatenated, and becomes SQL'
+          : 'The search text is concatenated into the query',
         before: query("'"),
         after: "'",
         isApart: false,

@@ -87,7 +87,7 @@ export const kind = defineNode({
   glyph: 'service',
   params: webAppParams,
   metrics: {
-    'honest.validation': counter('requests', 'legitimate texts rejected', 'less'),
+    'honest.validation': counter('requests', 'legitimate inputs rejected', 'less'),
     'honest.loginLimit': counter('requests', 'legitimate logins rejected', 'less'),
   },
   runMetrics: attackMetrics,

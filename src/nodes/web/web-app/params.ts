@@ -42,7 +42,7 @@ export const webAppParams = {
     help: 'When a browser sends the session cookie with a request that another site has caused.',
     options: [
       { value: 'None', title: 'None', help: 'always' },
-      { value: 'Lax', title: 'Lax', help: 'only when it goes to the shop with GET, as by a link' },
+      { value: 'Lax', title: 'Lax', help: 'only on top-level GET navigation, such as a link' },
       {
         value: 'Strict',
         title: 'Strict',

@@ -74,7 +74,7 @@ function ask(ctx: ConsumerContext, { station }: ConsumerState): void {
 
 function runAgain(ctx: ConsumerContext, state: ConsumerState): void {
   state.running = true;
-  ctx.log(`${ctx.id} runs again`);
+  ctx.log(`${ctx.id} has restarted`);
   ask(ctx, state);
 }
 

@@ -30,8 +30,8 @@ export const invariant = defineInvariant<Memo>({
   id: 'messages-conserved',
   title: 'No message disappears',
   explain:
-    'Messages acknowledged to producers = processed + queued + in flight + dead-lettered + lost, also when ' +
-    'the queue crashes. A message is lost only where it is delivered at most once, and it is counted.',
+    'Messages acknowledged to producers = processed + queued + in flight + dead-lettered + lost, even when ' +
+'the queue crashes. A message is lost only where it is delivered at most once, and it is counted.',
   on: ['send', 'node', 'deliver', 'timer', 'work', 'input'],
   init: () => ({ accounts: new Map<number, Account>(), trail: createTrail() }),
   observe: ({ accounts, trail }, entry, world) => {

@@ -45,7 +45,7 @@ function book(ctx: LedgerContext, state: LedgerState, entry: Entry): Booking {
     if (before > 0) {
       durable.twice++;
       ctx.count('duplicateEffects');
-      ctx.log(`${entry.key} has taken effect ${counted(before + 1, 'time')}`, { detail: true });
+      ctx.log(`${entry.key} was applied ${counted(before + 1, 'time')}`, { detail: true });
     }
   } else ctx.count('repeatsKeptOut');
   noteJobDone(ctx, entry.queue, entry.position);

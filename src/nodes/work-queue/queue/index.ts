@@ -230,15 +230,15 @@ function noteSetback(
   why: string,
 ): void {
   const name = `Message ${id}`;
-  if (became === 'waits') state.note = `${name} is back in the queue: ${why}`;
+  if (became === 'waits') state.note = `${name} is requeued: ${why}`;
   else if (became === 'retries') {
     ctx.count('refusals');
-    state.note = `${name} was refused and is retried later`;
-  } else if (became === 'lost') state.note = `${name} is given up: ${why}`;
+    state.note = `${name} was nacked and will be retried`;
+  } else if (became === 'lost') state.note = `${name} is dropped: ${why}`;
   else {
     ctx.count('deaths');
     replicate(ctx, state, { dead: id });
-    state.note = `${name} is dead after ${counted(attempt, 'attempt')}`;
+    state.note = `${name} is dead-lettered after ${counted(attempt, 'attempt')}`;
     forgetCalls(ctx, state, id);
   }
   ctx.log(state.note, { detail: true });
@@ -254,7 +254,7 @@ function settleDue(ctx: QueueContext, state: QueueState): void {
 function lookAtClock(ctx: QueueContext, state: QueueState): void {
   for (const { entry, became } of passTime(booksOf(state), rulesOf(ctx), ctx.clockUs())) {
     ctx.count('timeouts');
-    noteSetback(ctx, state, entry.message.id, entry.attempts, became, 'no answer in time');
+    noteSetback(ctx, state, entry.message.id, entry.attempts, became, 'visibility timeout expired');
   }
 }
 
@@ -315,7 +315,7 @@ export const kind = defineNode({
         const redriven = redrive(booksOf(state));
         replicate(ctx, state);
         ctx.count('redriven', redriven);
-        state.note = `${counted(redriven, 'dead message is', 'dead messages are')} back in the queue`;
+        state.note = `${counted(redriven, 'message is', 'messages are')} redriven from the DLQ`;
         ctx.log(state.note);
         settle(ctx, state);
         return null;

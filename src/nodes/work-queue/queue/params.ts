@@ -39,7 +39,7 @@ export const queueParams = {
   }),
   maxAttempts: int({
     title: 'Max attempts',
-    help: 'How often a message is delivered before it goes to the dead-letter queue.',
+    help: 'How many times a message is delivered before it goes to the dead-letter queue.',
     unit: '',
     min: 1,
     max: 1000,

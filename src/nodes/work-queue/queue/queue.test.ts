@@ -124,7 +124,7 @@ describe('failures', () => {
       untilMs: 10_000,
     });
     expect(run.count('queue.timeouts')).toBe(1);
-    expect(logged(run, 'is back')).toEqual([4010]);
+    expect(logged(run, 'is requeued')).toEqual([4010]);
     expect(books(run)).toMatchObject({ done: 2 });
     expect(run.count('c2.handled')).toBe(2);
   });
