@@ -58,7 +58,7 @@ export const claims: Claims = {
         !run.held('own-answers-only') &&
         beside === 0 &&
         other.held('own-answers-only'),
-      says: `${foreign} of ${answers} responses were made for another user, and ${beside} with the user in the key.`,
+      says: `${foreign} of ${answers} responses were meant for another user, and ${beside} with the user in the key.`,
     };
   },
 };

@@ -61,7 +61,7 @@ export const experiments: readonly Experiment[] = [
     id: 'steam',
     title: 'Steam’s shared cache',
     expect:
-      'The cache key lacks the user, so most reads get a page that was made for another user. With the user in the key, none does.',
+      'The cache key lacks the user, so most reads get a page that was meant for another user. With the user in the key, none does.',
     knobs: { 'gateway.cache': true, 'gateway.keysByUser': false },
     beside: { title: 'user in the key', knobs: { 'gateway.keysByUser': true } },
     untilSec: 12,

@@ -144,11 +144,11 @@ export const lab: Lab = {
     },
     {
       id: 'cache',
-      title: 'The cache',
+      title: 'Cache',
       unit: '/s',
-      help: 'Reads per second that share a response, and responses that reach the wrong user.',
+      help: 'Reads per second that are served from the cache or coalesced, and responses that reach the wrong user.',
       series: [
-        { label: 'shared', metric: 'gateway.shared', stat: 'rate', colour: 'calm' },
+        { label: 'cached or coalesced', metric: 'gateway.shared', stat: 'rate', colour: 'calm' },
         { label: 'to the wrong user', metric: 'users.foreignPages', stat: 'rate', colour: 'bad' },
       ],
     },

@@ -22,7 +22,7 @@ export const claims: Claims = {
     const perSec = (late - early) / 14;
     return {
       held: Math.abs(perSec - 1 / 3) < 0.03 && Math.abs(late - 10) < 1 && oldest < 3,
-      says: `Every second items were ${perSec.toFixed(2)} s older, and at the end ${seconds(late)} old. With bounded buffers they were never older than ${seconds(oldest)}.`,
+      says: `Latency grew by ${perSec.toFixed(2)} s every second, to ${seconds(late)} at the end. With bounded buffers it never exceeded ${seconds(oldest)}.`,
     };
   },
   'out-of-memory': (run, other) => {

@@ -10,7 +10,7 @@ export const experiments: readonly Experiment[] = [
     id: 'without-bound',
     title: 'An unbounded queue',
     expect:
-      'Each second 30 items arrive and 20 are finished. With an unbounded queue items get a third of a second older every second, and are 10 s old after half a minute. When the first stage rejects items, none gets older than 3 s.',
+      'Each second 30 items arrive and 20 are finished. With an unbounded queue, latency grows by a third of a second every second, and is 10 s after half a minute. When the first stage rejects items, it never exceeds 3 s.',
     knobs: { ...OVERLOAD, ...UNBOUNDED, 'writer.memoryMb': 1000 },
     beside: { title: 'credits, reject at the first stage', knobs: CREDITS },
     untilSec: 30,
@@ -65,7 +65,7 @@ export const experiments: readonly Experiment[] = [
     id: 'which-to-drop',
     title: 'Drop the oldest or the newest',
     expect:
-      'The writer has a buffer of 100 slots, and a third of the items is lost with either rule. When the oldest are dropped, finished items are at least a second younger than when the newest are.',
+      'The writer has a buffer of 100 slots, and a third of the items is lost with either strategy. When the oldest are dropped, finished items are at least a second younger than when the newest are.',
     knobs: { ...OVERLOAD, 'inner.policy': 'dropOldest', 'writer.bound': 100 },
     beside: { title: 'drop newest', knobs: { 'inner.policy': 'dropNewest' } },
     untilSec: 60,
@@ -87,7 +87,7 @@ export const experiments: readonly Experiment[] = [
     id: 'wasted-work',
     title: 'Rejected too late',
     expect:
-      'The writer rejects items when its buffer is full, so the stages before it have processed a third of the items in vain. With credits between the stages and rejection at the first one, no work is wasted.',
+      'The writer rejects items when its buffer is full, so the stages before it waste their work on a third of the items. With credits between the stages and rejection at the first one, no work is wasted.',
     knobs: { ...OVERLOAD, 'reader.policy': 'block', 'parser.policy': 'block', 'writer.policy': 'shed' },
     beside: {
       title: 'reject at the first stage',

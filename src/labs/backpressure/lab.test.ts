@@ -90,7 +90,7 @@ describe('out of memory', BUSY, () => {
 describe('combinations', () => {
   it('a batch that never fits is refused at the knob', () => {
     expect(() => buildModel(builtIn, lab.scenario, { 'inner.batch': 11 })).toThrow(
-      'Request at least (11 items) must be at most Buffer size (10 items): so many slots are never free, and the stage would never request an item.',
+      'Minimum request batch (11 items) must be at most Buffer size (10 items): so many slots are never free, and the stage would never request an item.',
     );
     expect(() =>
       buildModel(builtIn, lab.scenario, { 'inner.batch': 11, 'inner.policy': 'block' }),

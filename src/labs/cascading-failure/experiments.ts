@@ -128,9 +128,9 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'goes-in-anyway',
-    title: 'Deliberate bug: calls without a permit go on',
+    title: 'Deliberate bug: calls without a permit proceed',
     expect:
-      'The bulkhead rejects a permit, but the call is made all the same. Nine in ten buyers fail, as without a bulkhead.',
+      'The bulkhead denies a permit, but the call is made anyway. Nine in ten buyers fail, as without a bulkhead.',
     knobs: { 'shop.bulkhead': true, 'shop.bulkheadGoesInAnyway': true },
     inputs: SLOW_REVIEWS,
     beside: { title: 'such calls are rejected', knobs: { 'shop.bulkheadGoesInAnyway': false } },

@@ -244,6 +244,6 @@ export const lab: Lab = {
   code: [
     { title: 'Bulkhead', file: 'patterns/bulkhead/pool.ts' },
     { title: 'Load shedding', file: 'patterns/load-shedding/index.ts' },
-    { title: 'Adaptive limit', file: 'patterns/concurrency-limit/index.ts' },
+    { title: 'Adaptive concurrency limit', file: 'patterns/concurrency-limit/index.ts' },
   ],
 };

@@ -311,7 +311,7 @@ export const lab: Lab = {
     },
     {
       id: 'two-libraries',
-      title: 'Three calls in ten fail',
+      title: 'Two calls in ten fail',
       expect:
         'With Polly’s defaults the breaker opens again and again, and rejects calls of which most would succeed. With resilience4j’s defaults it stays closed, and more than twice as many requests succeed.',
       knobs: {

@@ -68,7 +68,7 @@ export const claims: Claims = {
         errors(run) < errors(other) / 3 &&
         run.held('no-request-to-unready') &&
         !other.held('no-request-to-unready'),
-      says: `The last of ${errors(run)} errors came ${seconds(last)} after the cut; with s2 left in there were ${errors(other)}.`,
+      says: `The last of ${errors(run)} errors came ${seconds(last)} after the link was cut; with s2 left in there were ${errors(other)}.`,
     };
   },
   'deep-liveness': (run, other) => {
@@ -89,13 +89,13 @@ export const claims: Claims = {
       restarts(other) === 0 &&
       !run.held('only-dead-restarted') &&
       other.held('only-dead-restarted'),
-    says: `Server s2 was restarted ${times(restarts(run))} without need, and ${times(restarts(other))} when it is only removed.`,
+    says: `Server s2 was restarted ${times(restarts(run))} needlessly, and ${times(restarts(other))} when it is only removed.`,
   }),
   impatient: (run, other) => {
     const [ready, patient] = [run, other].map(readyAtEnd);
     return {
       held: restarts(run) >= 4 && ready === 3 && restarts(other) === 1 && patient === 4,
-      says: `Server s2 was restarted ${times(restarts(run))} and is still not ready; with 6 s to start, ${times(restarts(other))}.`,
+      says: `Server s2 was restarted ${times(restarts(run))} and is still not ready; with a grace period of 6 s, ${times(restarts(other))}.`,
     };
   },
   flapping: (run, other) => ({

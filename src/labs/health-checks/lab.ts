@@ -100,7 +100,7 @@ export const lab: Lab = {
     {
       id: 'kubernetes',
       title: 'Kubernetes defaults',
-      help: 'Probes every 10 s with a timeout of 1 s. Three failures remove a server or restart it, one success brings it back. Servers get no extra time to start.',
+      help: 'Probes every 10 s with a timeout of 1 s. Three failures remove a server or restart it, one success brings it back. Servers get no start-up grace period.',
       knobs: {
         'ops.probeIntervalMs': 10_000,
         'ops.probeTimeoutMs': 1000,
@@ -233,12 +233,13 @@ export const lab: Lab = {
     },
     {
       id: 'impatient',
-      title: 'Restarted during its start',
+      title: 'Restarted during start-up',
       expect:
-        'Server s2 needs 5 s to start. Without extra time it is restarted again and again before it is ready. With 6 s to start one restart is enough.',
+        'Server s2 needs 5 s to start. Without a grace period it is restarted again and again before it is ' +
+'ready. With a grace period of 6 s, one restart is enough.',
       knobs: { 'servers.startMs': 5000, 'ops.startUpMs': 0 },
       inputs: ['5s crash s2'],
-      beside: { title: '6 s to start', knobs: { 'ops.startUpMs': 6000 } },
+      beside: { title: '6 s grace period', knobs: { 'ops.startUpMs': 6000 } },
       untilSec: 40,
       pace: 2,
       nodes: ['ops', 's2'],

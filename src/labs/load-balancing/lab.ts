@@ -142,7 +142,7 @@ export const lab: Lab = {
   charts: [
     {
       id: 'share',
-      title: 'Fraction of requests',
+      title: 'Traffic share',
       unit: '',
       help: 'The share of all requests that each server gets.',
       top: 0.5,
@@ -251,7 +251,9 @@ export const lab: Lab = {
       id: 'stale-load',
       title: 'Stale load data',
       expect:
-        'The balancer learns the load from health checks, every quarter of a second. Least connections sends all requests of that time to the same server: its mean latency is above that of two choices.',
+        'The balancer learns the load from health checks, every quarter of a second. Least connections sends ' +
+'all requests in that interval to the same server: its mean latency is above that of the power of ' +
+'two choices.',
       knobs: {
         ...PATIENT,
         'lb.strategy': 'leastConnections',
@@ -294,7 +296,7 @@ export const lab: Lab = {
       id: 'panic',
       title: 'Too few healthy servers',
       expect:
-        'On every server three in five requests fail. Ejection leaves one server, which is overloaded. A balancer with panic mode uses all servers again when fewer than half are healthy, and gives over 50 % more successful requests.',
+        'On every server three in five requests fail. Ejection leaves one server, which is overloaded. A balancer with panic mode uses all servers again when fewer than half are healthy, and over 50 % more requests succeed.',
       knobs: { 'lb.ejection': true, 'lb.maxEjectedRatio': 1, 'lb.ejectionMs': 30_000, 'lb.panicBelow': 0.5 },
       inputs: ['5s set servers.failureRatio 0.6'],
       beside: { title: 'without panic mode', knobs: { 'lb.panicBelow': 0 } },
@@ -346,9 +348,9 @@ export const lab: Lab = {
     { title: 'IP hash', file: 'patterns/balancing/client-hash.ts' },
     { title: 'Consistent hash, bounded', file: 'patterns/balancing/bounded-ring.ts' },
     { title: 'Least response time', file: 'patterns/balancing/peak-ewma.ts' },
-    { title: 'Health of a server', file: 'patterns/health/health.ts' },
+    { title: 'Server health', file: 'patterns/health/health.ts' },
     { title: 'Outlier ejection', file: 'patterns/health/outlier.ts' },
-    { title: 'Panic', file: 'patterns/health/panic.ts' },
+    { title: 'Panic mode', file: 'patterns/health/panic.ts' },
     { title: 'Health state machine', file: 'patterns/health/machine.ts' },
   ],
 };

@@ -3,12 +3,12 @@ import type { FixLesson } from '../../scenario/lesson';
 export const lesson: FixLesson = {
   invitation: {
     is: 'Region east takes all writes. Standby west replicates them, and dns sends it every fourth user.',
-    try: 'Lose the east, and see how long its users wait.',
+    try: 'Crash east, and see how long its users wait.',
   },
   figures: { lost: { says: 'writes lost', metric: 'lostWrites', stat: 'count' } },
   broken: { 'primary-has-acknowledged-writes': 'A write was lost before it was replicated' },
   break: {
-    button: 'Lose the east',
+    button: 'Crash east',
     inputs: ['0s crash east'],
     words: {
       trouble: 'east is lost',

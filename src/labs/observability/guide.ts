@@ -53,7 +53,7 @@ export const guide: Guide = {
       run: { inputs: ['10s crash pay'] },
       atSec: 21,
       caption: 'We start again and crash pay. Orders fail, and an alert fires.',
-      text: 'One request in a thousand may fail: the error budget. The burn rate says how many times more do.',
+      text: 'One request in a thousand may fail: the error budget. The burn rate is the error rate divided by that budget.',
       look: { views: ['waterfall'], nodes: ['pay'] },
       shows: [
         { metric: 'metrics.burnAlerts', stat: 'count', atLeast: 1 },

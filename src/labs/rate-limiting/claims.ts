@@ -51,7 +51,7 @@ export const claims: Claims = {
         isNear(others, LIMIT_PER_SEC, 0.1) &&
         !run.held('limit-holds') &&
         other.held('limit-holds'),
-      says: `The bot got ${perSec(own)}, and ${perSec(others)} with counts in the store.`,
+      says: `The bot got ${perSec(own)}, and ${perSec(others)} with counters in the store.`,
     };
   },
   'read-then-write': (run, other) => {
@@ -142,7 +142,7 @@ export const claims: Claims = {
     const [refused, instead] = [run, other].map(refusedRate);
     return {
       held: own === others && refused === 0 && isNear(instead, 55, 0.5),
-      says: `The bot got ${own} successes, and ${others} without its own limit. The gateways rejected ${perSec(refused)} instead of ${perSec(instead)}.`,
+      says: `${own} requests of the bot succeeded, and ${others} without its own limit. The gateways rejected ${perSec(refused)} instead of ${perSec(instead)}.`,
     };
   },
 };

@@ -27,7 +27,7 @@ export const experiments: readonly Experiment[] = [
     id: 'read-then-write',
     title: 'Read, then write',
     expect:
-      'Gateways read the count, decide and write it back. The bot gets more than three times its limit. With a store that decides atomically it never exceeds the limit.',
+      'Gateways read the counter, decide and write it back. The bot gets more than three times its limit. With a store that decides atomically it never exceeds the limit.',
     knobs: { 'gateways.readsThenWrites': true },
     inputs: [FLOOD],
     beside: { title: 'atomic', knobs: { 'gateways.readsThenWrites': false } },
@@ -50,7 +50,7 @@ export const experiments: readonly Experiment[] = [
     id: 'two-counts',
     title: 'Two counters instead of a log',
     expect:
-      'Under a steady flood the sliding counter stores two numbers per client. It accepts at most 10 % fewer requests than the log of all times, never more, and not in bursts.',
+      'Under a steady flood the sliding counter stores two numbers per client. It accepts at most 10 % fewer requests than the sliding log, never more, and not in bursts.',
     knobs: { 'gateways.limiterAlgorithm': 'slidingCounter' },
     inputs: [FLOOD],
     beside: { title: 'sliding log', knobs: { 'gateways.limiterAlgorithm': 'slidingLog' } },

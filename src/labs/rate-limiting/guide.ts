@@ -32,7 +32,7 @@ export const guide: Guide = {
     {
       atSec: 22,
       caption: 'The bot gets 5 req/s. No other client is rejected.',
-      text: 'The gateways share their counts through store.',
+      text: 'The gateways share their counters through store.',
       look: { nodes: ['bot', 'clients'] },
       shows: [
         { metric: 'bot.requests.completed', stat: 'rate', fromSec: 14, atLeast: 4.5, atMost: 5.5 },
@@ -68,7 +68,7 @@ export const guide: Guide = {
     {
       atSec: 22,
       caption: 'The bot gets 15 req/s: the full limit from each gateway.',
-      text: 'An exact limit needs a shared count, which costs a call to store for each request.',
+      text: 'An exact limit needs a shared counter, which costs a call to store for each request.',
       look: { nodes: ['bot'] },
       shows: [{ metric: 'bot.requests.completed', stat: 'rate', fromSec: 14, atLeast: 14.5, atMost: 15.5 }],
     },

@@ -29,7 +29,7 @@ function recovers(run: RunView, other: RunView, withinSec: number): { held: bool
   const [own, others] = [run, other].map((view) => answeredShare(view, fromSec));
   return {
     held: unanswered(run, fromSec) === 0 && own > 0.9 && neverRecovers(other),
-    says: `From ${withinSec} s after the stall on ${percent(own)} of the calls succeeded in time, and ${percent(others)} in the comparison run.`,
+    says: `Starting ${withinSec} s after the stall, ${percent(own)} of the calls succeeded in time, and ${percent(others)} in the comparison run.`,
   };
 }
 
@@ -59,7 +59,7 @@ export const claims: Claims = {
     const own = answeredShare(run, STALL_ENDS_SEC + 2);
     return {
       held: own > 0.95 && neverRecovers(other),
-      says: `From two seconds after the stall on ${percent(own)} of the calls succeeded in time, and none with the oldest first.`,
+      says: `Starting two seconds after the stall, ${percent(own)} of the calls succeeded in time, and none with the oldest first.`,
     };
   },
   'short-queue': (run, other) => recovers(run, other, 3),
@@ -91,7 +91,7 @@ export const claims: Claims = {
     const share = answeredShare(run, STALL_ENDS_SEC + 40);
     return {
       held: late === 0 && answeredShare(run, 15, 25) < 0.2 && share > 0.9 && neverRecovers(other),
-      says: `From five seconds after the stall on the service served ${late} requests too late. At the end ${percent(share)} of the calls succeeded in time, and none without throttling.`,
+      says: `Starting five seconds after the stall, the service served ${late} requests too late. At the end ${percent(share)} of the calls succeeded in time, and none without throttling.`,
     };
   },
   'one-row': (run, other) => {

@@ -39,7 +39,7 @@ export const experiments: readonly Experiment[] = [
     id: 'budget',
     title: 'A retry budget of 10 %',
     expect:
-      'When retries are at most a tenth of the requests, the service recovers within fifteen seconds of the same stall. Without the limit it does not recover.',
+      'When retries are at most a tenth of the requests, the service recovers within fifteen seconds of the same stall. Without the budget it does not recover.',
     knobs: { ...NAIVE, 'clients.retryBudget': true },
     inputs: [STALL],
     beside: { title: 'no budget', knobs: { 'clients.retryBudget': false } },
@@ -51,7 +51,7 @@ export const experiments: readonly Experiment[] = [
     id: 'newest-first',
     title: 'Newest first (LIFO)',
     expect:
-      'A service that takes the newest request first serves almost all calls in time from two seconds after the stall on. With the oldest first, it never serves a call in time again.',
+      'A service that takes the newest request first serves almost all calls in time again two seconds after the stall. With the oldest first, it never serves a call in time again.',
     knobs: { ...NAIVE, 'api.discipline': 'lifo' },
     inputs: [STALL],
     beside: { title: 'oldest first', knobs: { 'api.discipline': 'fifo' } },
@@ -126,7 +126,7 @@ export const experiments: readonly Experiment[] = [
     id: 'herd',
     title: 'The thundering herd',
     expect:
-      'During a pause of five seconds 150 calls wait. They are rejected together and come back together: three times more than 60 in the same 100 ms. With full jitter never more than 50 come in 100 ms.',
+      'During a pause of five seconds 150 calls wait. They are rejected together and come back together: on three occasions, more than 60 in the same 100 ms. With full jitter never more than 50 come in 100 ms.',
     knobs: {
       'clients.timeoutMs': 15_000,
       'clients.deadline': false,
@@ -168,7 +168,7 @@ export const experiments: readonly Experiment[] = [
     id: 'no-jitter',
     title: 'Backoff without jitter',
     expect:
-      'Forty writers use exponential backoff without jitter, so they collide again and again. They need more than three times as long as with full jitter, and more writes.',
+      'Forty updaters use exponential backoff without jitter, so they collide again and again. They need more than three times as long as with full jitter, and more writes.',
     knobs: { 'updaters.updaters': 40, 'updaters.everySec': 0, 'updaters.backoff': 'exponential' },
     beside: { title: 'full jitter', knobs: { 'updaters.backoff': 'fullJitter' } },
     untilSec: 60,
@@ -179,7 +179,7 @@ export const experiments: readonly Experiment[] = [
     id: 'lost-update',
     title: 'Deliberate bug: write without a version check',
     expect:
-      'The store does not check which version a writer has read. It accepts every write at once, and acknowledged updates are lost.',
+      'The store does not check which version an updater has read. It accepts every write at once, and acknowledged updates are lost.',
     knobs: { 'store.ignoresVersions': true },
     beside: { title: 'compare and set', knobs: { 'store.ignoresVersions': false } },
     untilSec: 15,
@@ -189,7 +189,7 @@ export const experiments: readonly Experiment[] = [
     id: 'restarting-deadline',
     title: 'Deliberate bug: a deadline for each attempt',
     expect:
-      'While the service hangs, users wait three seconds instead of the intended one, and more than twice as many calls are in flight. One deadline for the whole call keeps the limit.',
+      'While the service hangs, users wait three seconds instead of the intended one, and more than twice as many calls are in flight. One deadline for the whole call enforces the limit.',
     knobs: {
       'clients.timeoutMs': 0,
       'clients.deadlineAfterMs': 1000,

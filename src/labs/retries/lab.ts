@@ -93,12 +93,12 @@ export const lab: Lab = {
     { target: 'api.serviceTimeMs', range: [1, 1000], section: 'Service' },
     { target: 'api.workers', range: [1, 20], section: 'Service' },
     { target: 'clients.ratePerSec', range: [0, 400], section: 'Traffic' },
-    { target: 'updaters.updaters', range: [1, 200], section: 'One row' },
-    { target: 'updaters.everySec', section: 'One row' },
-    { target: 'updaters.backoff', section: 'One row' },
-    { target: 'updaters.baseMs', range: [1, 1000], section: 'One row' },
-    { target: 'updaters.capMs', range: [1, 60_000], section: 'One row' },
-    { target: 'store.ignoresVersions', section: 'One row' },
+    { target: 'updaters.updaters', range: [1, 200], section: 'Row contention' },
+    { target: 'updaters.everySec', section: 'Row contention' },
+    { target: 'updaters.backoff', section: 'Row contention' },
+    { target: 'updaters.baseMs', range: [1, 1000], section: 'Row contention' },
+    { target: 'updaters.capMs', range: [1, 60_000], section: 'Row contention' },
+    { target: 'store.ignoresVersions', section: 'Row contention' },
   ],
   presets: [
     {
@@ -181,7 +181,7 @@ export const lab: Lab = {
     },
     {
       id: 'row',
-      title: 'One row',
+      title: 'Row contention',
       unit: '/s',
       help: 'Writes of the updaters per second: accepted ones, and those rejected because of a stale version.',
       series: [
@@ -212,7 +212,7 @@ export const lab: Lab = {
     { title: 'Backoff', file: 'patterns/retrying/backoff.ts' },
     { title: 'Whether to retry', file: 'patterns/retrying/retry.ts' },
     { title: 'Retry budget', file: 'patterns/retrying/budget.ts' },
-    { title: 'Client throttling', file: 'patterns/retrying/throttle.ts' },
+    { title: 'Client-side throttling', file: 'patterns/retrying/throttle.ts' },
     { title: 'Deadlines', file: 'patterns/retrying/deadline.ts' },
   ],
 };

@@ -72,7 +72,7 @@ export const guide: Guide = {
     },
     {
       atSec: 52,
-      caption: 'With retries, 30 calls of users become about 60 req/s.',
+      caption: 'With retries, 30 user calls a second become about 60 req/s.',
       look: { chart: 'load' },
       notes:
         'Compare the two lines. Users send no more than before. But every request is sent twice, and sixty is more than fifty. So the queue can only grow.',

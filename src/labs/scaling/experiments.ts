@@ -145,7 +145,7 @@ export const experiments: readonly Experiment[] = [
     id: 'quick-to-come',
     title: 'Scale out fast, scale in slowly',
     expect:
-      'Traffic grows in two steps. With one cool-down of 30 s for both directions, the second step has to wait for it. With a wait of 4 s before adding, errors fall by more than half.',
+      'Traffic grows in two steps. With one cool-down of 30 s for both directions, the second step has to wait for it. With a scale-out cool-down of 4 s, errors fall by more than half.',
     knobs: {
       'clients.ratePerSec': 8,
       'autoscaler.min': 2,
@@ -183,8 +183,8 @@ export const experiments: readonly Experiment[] = [
     id: 'no-barrier',
     title: 'Skip the barrier between phases',
     expect:
-      'All tasks of the job are dispatched at once. It ends sooner than the scalability law allows, because ' +
-      'some tasks start without the results that they need.',
+      'All tasks of the job are dispatched at once. It ends sooner than the universal scalability law ' +
+'allows, because some tasks start without the results that they need.',
     knobs: { ...JOB_ALONE, 'lb.atOnce': 1, 'job.skipsBarrier': true },
     inputs: ['1s do job run'],
     beside: { title: 'with the barrier', knobs: { 'job.skipsBarrier': false } },

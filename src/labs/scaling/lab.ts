@@ -272,7 +272,7 @@ export const lab: Lab = {
     { title: 'Scaling by utilisation', file: 'patterns/autoscaling/utilisation.ts' },
     { title: 'Scaling out and in', file: 'patterns/autoscaling/change.ts' },
     { title: 'Phases of the job', file: 'patterns/batch-job/phases.ts' },
-    { title: 'The scalability law', file: 'patterns/batch-job/law.ts' },
+    { title: 'Universal scalability law', file: 'patterns/batch-job/law.ts' },
     { title: 'One queue for all servers', file: 'nodes/balancing/balancer/waiting.ts' },
   ],
 };

@@ -194,7 +194,7 @@ describe('after the crash of s2', BUSY, () => {
   it.each([
     [12, 'registry has not noticed yet and still lists s2', ['bad', 'bad', 'bad', 'bad']],
     [21, 'registry has evicted s2, but its response cache still has it', ['muted', 'bad', 'bad', 'bad']],
-    [23, 'balancer still has s2 in its copy', ['muted', 'muted', 'bad', 'bad']],
+    [23, 'balancer still has s2 in its cached list', ['muted', 'muted', 'bad', 'bad']],
     [30, 'fetched a list without s2', ['muted', 'muted', 'muted', 'muted']],
   ])('line and table agree at %d s: %s', (sec, words, tones) => {
     const session = runFor(lab, sec, { inputs: ['10s crash s2'] });

@@ -96,7 +96,7 @@ export const lab: Lab = {
     {
       id: 'short-times',
       title: 'Short intervals',
-      help: 'A dead instance is forgotten within two seconds. The registry gets six times the messages.',
+      help: 'A dead instance is evicted within two seconds. The registry gets six times the messages.',
       knobs: {
         'instances.heartbeatMs': 500,
         'registry.leaseMs': 1300,
@@ -163,7 +163,7 @@ export const lab: Lab = {
       id: 'registry-down',
       title: 'The registry is down',
       expect:
-        'Callers keep using their cached lists, and no request fails. The new instance s4 gets nothing. When app restarts at 14 s, it has no list and all its requests fail.',
+        'Callers keep using their cached lists, and no request fails. The new instance s4 gets no traffic. When app restarts at 14 s, it has no list and all its requests fail.',
       inputs: ['5s crash registry', '7s join s4', '14s..14.5s crash app'],
       untilSec: 22,
       nodes: ['registry', 'app'],
@@ -204,7 +204,7 @@ export const lab: Lab = {
     },
   ],
   code: [
-    { title: 'The list and its leases', file: 'patterns/registry/listing.ts' },
+    { title: 'Instances and leases', file: 'patterns/registry/listing.ts' },
     { title: 'The response cache', file: 'patterns/registry/plans.ts' },
     { title: 'Sweeps and updates', file: 'nodes/discovery/registry/rounds.ts' },
     { title: 'An instance', file: 'nodes/serving/traits/registering.ts' },

@@ -15,7 +15,7 @@ export const guide: Guide = {
     },
     {
       atSec: 18,
-      caption: 'control found errors in three checks. Its new routes give canary no requests.',
+      caption: 'canary failed three checks in a row. control now routes no requests to it.',
       look: { views: ['topology'], nodes: ['canary'] },
       shows: [
         { metric: 'control.badChecks', stat: 'count', atLeast: 3, atMost: 3 },

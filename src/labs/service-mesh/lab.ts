@@ -85,7 +85,7 @@ export const lab: Lab = {
     ],
   },
   knobs: [
-    { target: 'canary.failureRatio', title: 'canary fails', section: 'Canary' },
+    { target: 'canary.failureRatio', title: 'canary error rate', section: 'Canary' },
     { target: 'control.canaryRatio', section: 'Canary' },
     { target: 'control.judges', section: 'Canary' },
     { target: 'control.errorLimitRatio', section: 'Canary' },
@@ -104,8 +104,8 @@ export const lab: Lab = {
     { target: 'control.breaker', section: 'Calls' },
     { target: 'control.timeoutMs', range: [100, 10_000], section: 'Calls' },
     { target: 'control.leaseMs', range: [600, 30_000], section: 'Calls' },
-    { target: 'bank1.failureRatio', title: 'bank1 fails', section: 'Traffic' },
-    { target: 'bank.failureRatio', title: 'bank fails', section: 'Traffic' },
+    { target: 'bank1.failureRatio', title: 'bank1 error rate', section: 'Traffic' },
+    { target: 'bank.failureRatio', title: 'bank error rate', section: 'Traffic' },
     { target: 'users.ratePerSec', range: [1, 400], section: 'Traffic' },
   ],
   mainKnobs: [
@@ -155,7 +155,7 @@ export const lab: Lab = {
       id: 'control-down',
       title: 'The control plane is down',
       expect:
-        'Calls go on, and the new instance orders3 gets nothing. Between 10 and 20 s after the crash the certificates expire, and then every request fails.',
+        'Calls go on, but the new instance orders3 gets no traffic. Between 10 and 20 s after the crash the certificates expire, and then every request fails.',
       inputs: ['5s crash control', '7s join orders3'],
       untilSec: 28,
       pace: 2,
@@ -211,7 +211,7 @@ export const lab: Lab = {
       id: 'last-good-file',
       title: 'Keep the last known good file',
       expect:
-        'Sidecars reject the oversized file and go on with the old one. After a restart orders1 reads that from its disk. With the file in memory only, it has none and fails every request.',
+        'Sidecars reject the oversized file and keep the last known good one. After a restart orders1 reads that from its disk. With the file in memory only, it has none and fails every request.',
       inputs: ['5s do control pushDoubled', '8s..8.2s crash orders1'],
       beside: { title: 'in memory only', knobs: { 'control.forgetsFile': true } },
       untilSec: 16,

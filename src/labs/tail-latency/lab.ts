@@ -41,7 +41,7 @@ function ofAll(metric: string): string[] {
 export const lab: Lab = {
   invitation: {
     is: 'Each request queries four shards, each on one of two replicas. Any server is slow now and then.',
-    try: 'Keep one slow and see how many responses come too late.',
+    try: 'Make one slow and see how many responses come too late.',
   },
   opening: {
     cards: ['clients', 'root', 'leaves'],
@@ -154,9 +154,9 @@ export const lab: Lab = {
     },
     {
       id: 'leaves',
-      title: 'Load per leaf',
+      title: 'Load on the leaves',
       unit: 'requests',
-      help: 'Requests that all leaves together serve, and requests queued there.',
+      help: 'Requests in progress and queued, summed over all leaves.',
       series: [
         { label: 'in progress', metric: ofAll('busyWorkers'), stat: 'mean', colour: 'calm' },
         { label: 'queued', metric: ofAll('queueLength'), stat: 'mean', colour: 'warn' },

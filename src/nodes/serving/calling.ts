@@ -33,7 +33,7 @@ export const callingParams = {
   ...policyParams(
     'throttle',
     throttleParams,
-    off('Client throttling', 'Sends fewer requests while only few succeed.'),
+    off('Client-side throttling', 'Sends fewer requests while only few succeed.'),
   ),
   ...policyParams(
     'limiter',

@@ -27,7 +27,7 @@ export function shapeParam(title: string, shape: DistributionName) {
 export function cvParam(title: string, shapeName: string) {
   return real({
     title,
-    help: 'Standard deviation divided by the mean.',
+    help: 'Coefficient of variation: the standard deviation divided by the mean.',
     unit: '',
     min: 0.1,
     max: 10,

@@ -66,7 +66,7 @@ export function sendAction<S, P extends ParamSpecs, M extends Messages>(
 ): NodeAction<S, P, M> {
   return {
     title: 'Send a request',
-    help: 'Sends one request. In the view Exchange you can write it yourself.',
+    help: 'Sends one request. In the Exchange view you can write it yourself.',
     takesText: true,
     run: (ctx, state, text) => {
       const request = text === '' ? usual(ctx) : parseRequest(text);

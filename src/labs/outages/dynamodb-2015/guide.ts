@@ -136,7 +136,7 @@ export const guide: Guide = {
       atSec: 44,
       clock: '5:06 to 7:10 am PDT',
       caption:
-        'AWS paused the requests to the metadata service. Only then could it add capacity, and resumed the requests.',
+        'AWS paused the requests to the metadata service. Only then could it add capacity, and resume the requests.',
       text: 'Afterwards AWS announced stricter monitoring, fewer membership requests with more time for each, and many metadata services that each serve a part of the fleet.',
       look: { chart: 'servers' },
       shows: [well(35), { node: 'spare4', up: true }],

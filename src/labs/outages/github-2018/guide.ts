@@ -109,7 +109,7 @@ export const guide: Guide = {
           {
             title: 'Fail back to the East at once',
             inputs: ['17.1s do orchestrator failOverAtOnce'],
-            says: 'The site is fast again, but there is a trade-off. east-db never got the writes that west-db took, so users no longer find what they saved.',
+            says: 'The site is fast again, but writes are lost. east-db never got the writes that west-db took, so users no longer find what they saved.',
             inReport:
               'GitHub judged this unsafe and did not do it. The report says that the West held over 30 minutes of writes.',
             ends: false,

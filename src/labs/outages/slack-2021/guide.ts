@@ -88,9 +88,9 @@ export const guide: Guide = {
       atSec: 14,
       clock: 'around 7:00 am PST',
       caption: 'Threads wait for lost packets, so the CPU has less to do. The autoscaler removes a server.',
-      text: 'Next, the usual small peak at 7:00 made the packet loss worse, and Slack went down. Slack also switched off scaling down; the report does not say when.',
+      text: 'Next, the usual small peak at 7:00 made the packet loss worse, and Slack went down. Slack also disabled scale-in; the report does not say when.',
       look: { chart: 'servers' },
-      task: { says: 'Disable scale-down', does: 'set autoscaler.removeWaitMs 600000' },
+      task: { says: 'Disable scale-in', does: 'set autoscaler.removeWaitMs 600000' },
       mark: 'More loss',
       inputs: ['14.1s..17s spike users 2', `14.1s loss ${NETWORK} 0.4`],
       pace: 1.5,
@@ -104,7 +104,7 @@ export const guide: Guide = {
       text: 'Slack tried to add 1,200 servers.',
       look: { chart: 'servers' },
       question: {
-        asks: 'Does this scale-up end the outage?',
+        asks: 'Does this scale-out end the outage?',
         answers: [
           { text: 'Yes, the new servers take the load', when: isOver(27) },
           { text: 'No, the new servers do not serve', when: goesOn(27) },

@@ -43,7 +43,7 @@ const acts: Act[] = [
     title: 'Throttle boots, then allow many more',
     inputs: [THROTTLE, limit(25, 20)],
     says: 'The throttle lets the shards catch up. But the cache is still cold, so the large step overloads them again.',
-    inReport: 'Slack’s first raise of the limit was too large, and it had to lower the limit again.',
+    inReport: 'Slack’s first increase of the limit was too large, and it had to lower the limit again.',
     ends: false,
     shows: goesOn(44),
   },

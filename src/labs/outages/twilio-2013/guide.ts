@@ -87,7 +87,7 @@ export const guide: Guide = {
           { text: 'billing retries after lost responses', when: [{ isRight: false }] },
           { text: 'Each balance is zero, and cannot rise', when: [{ isRight: true }] },
           {
-            text: 'billing works off a backlog from the overload',
+            text: 'billing works through a backlog from the overload',
             when: [{ isRight: false }],
           },
           { text: 'Two instances of billing process the same SMS', when: [{ isRight: false }] },

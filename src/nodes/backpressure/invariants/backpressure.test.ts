@@ -62,7 +62,7 @@ describe('buffers and demand', () => {
     const [bounded, requested] = run({}, { forgetsRequested: true });
     expect(requested.brokenAtUs).toBe(-1);
     expect(bounded.brokenAtUs).toBeGreaterThan(0);
-    expect(bounded.says).toBe('sink held 5 items in 4 places.');
+    expect(bounded.says).toBe('sink held 5 items in 4 slots.');
   });
 
   it('nothing is judged where there is no bound', () => {

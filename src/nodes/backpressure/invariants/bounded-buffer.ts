@@ -23,7 +23,7 @@ export const invariant = defineInvariant<Memo>({
       const count = buffered(stage.buffer);
       if (count > memo.most) memo.most = count;
       if (count > stage.buffer.limit) {
-        memo.broken ||= `${node.id} held ${counted(count, 'item')} in ${counted(stage.buffer.limit, 'place')}.`;
+        memo.broken ||= `${node.id} held ${counted(count, 'item')} in ${counted(stage.buffer.limit, 'slot')}.`;
       }
     }
   },

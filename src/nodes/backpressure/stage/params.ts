@@ -54,7 +54,7 @@ export const stageParams = {
     ],
   }),
   batch: int({
-    title: 'Request at least',
+    title: 'Minimum request batch',
     help: 'Number of slots that must be free before the stage requests more items.',
     unit: 'items',
     min: 1,

@@ -50,7 +50,7 @@ const strategyParams = {
         title: 'weighted, smooth',
         help: 'servers with more weight get requests more often, evenly spread',
       },
-      { value: 'random', title: 'random', help: 'any' },
+      { value: 'random', title: 'random', help: 'any server, at random' },
       {
         value: 'leastConnections',
         title: 'least connections',
@@ -134,7 +134,7 @@ const strategyParams = {
     help: 'How the balancer knows the load of its servers.',
     options: [
       { value: 'own', title: 'its own count', help: 'exact for the requests of this balancer' },
-      { value: 'probes', title: 'health checks', help: 'as old as the last health check of the server' },
+      { value: 'probes', title: 'health checks', help: 'as stale as the last health check of the server' },
     ],
     default: 'own',
   }),
@@ -229,7 +229,7 @@ const healthParams = {
     min: 0,
     max: 1000,
     default: 5,
-    high: 'a server with errors would keep its requests for long.',
+    high: 'a server with errors would keep its requests for too long.',
     when: ejecting,
   }),
   failureRatio: real({

@@ -72,7 +72,7 @@ function draw(
   return {
     topic: {
       title: 'Who lists which instance',
-      truth: 'in truth',
+      truth: 'actual',
       note: 'The seconds show how long an instance stays listed without a heartbeat. Callers fetch the registry’s cache.',
     },
     truths: instances.map((node) => ({

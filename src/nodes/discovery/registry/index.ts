@@ -135,7 +135,7 @@ export const kind = defineNode({
       run: (ctx, state) => {
         state.plans = createPlans(listedIn(state.listing), state.plans.made + 1);
         noteAction(ctx, 'repairs', state.plans.made);
-        ctx.log('answers with its list again');
+        ctx.log('responds with its list again');
         afterChange(ctx, state);
         return null;
       },
@@ -155,9 +155,9 @@ export const kind = defineNode({
   unaffectedBy: { slow: 'serves from memory and does no processing' },
   steps: {
     events: {
-      sweep: '{me} looks for servers whose heartbeats are missing',
+      sweep: '{me} sweeps for expired leases',
       cache: '{me} refreshes the list that it gives to callers',
-      warm: '{me} has waited long enough for servers to register',
+      warm: '{me} has waited long enough for instances to register',
       'late update': 'a late update of the list reaches {me}',
     },
   },

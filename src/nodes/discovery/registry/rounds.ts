@@ -65,7 +65,7 @@ function sweepList(ctx: RegistryContext, state: RegistryState): void {
   const clockUs = ctx.clockUs();
   if (ctx.params.preserves && isPreserving(listing, PRESERVES_UP_TO_PERCENT, clockUs)) {
     const isKept = expiredIn(listing, clockUs).length > 0;
-    if (isKept && !state.isPreserving) ctx.log('removes nobody: too many heartbeats are missing');
+    if (isKept && !state.isPreserving) ctx.log('evicts nothing: too many heartbeats are missing (self-preservation)');
     state.isPreserving = isKept;
     return;
   }
@@ -82,7 +82,7 @@ function sweepList(ctx: RegistryContext, state: RegistryState): void {
 export function updateAnswer(ctx: RegistryContext, { plans, listing }: RegistryState): void {
   const active = plans.active?.number ?? 0;
   if (cleanUp(plans)) {
-    ctx.log('deletes an old update, which was in use: the answer is empty');
+    ctx.log('deletes a stale update, which was in use: the response is empty');
     noteAction(ctx, 'deletes', active);
   }
   const isApplied = applyPlan(plans, makePlan(plans, listedIn(listing)), false);
@@ -100,6 +100,6 @@ export function onLateUpdate(ctx: RegistryContext, state: RegistryState, { data 
   const plan = data as Plan;
   const isApplied = applyPlan(state.plans, plan, ctx.params.takesOlderPlans);
   noteAction(ctx, isApplied ? 'overwrites' : 'refuses', plan.number);
-  ctx.log(`${isApplied ? 'applies' : 'refuses'} the late update ${plan.number}`);
+  ctx.log(`${isApplied ? 'applies' : 'rejects'} the late update ${plan.number}`);
   afterChange(ctx, state);
 }

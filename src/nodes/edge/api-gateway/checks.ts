@@ -105,12 +105,12 @@ const route: Check = ({ params }, _state, { request, service }) => {
 };
 
 export const CHECKS: Readonly<Record<Stage, Check>> = {
-  'limit by address': (ctx, { byAddress }, { request }) =>
+  'per-IP limit': (ctx, { byAddress }, { request }) =>
     ctx.params.addressLimit ? limit(ctx, byAddress, request.client, 'addressOverLimit') : 'passes',
   size: ({ params }, _state, { request }) =>
     bodyBytesOf(request) > params.largestBody ? { cause: 'tooLarge' } : 'passes',
   authenticate,
-  'limit by user': limitByUser,
+  'per-user limit': limitByUser,
   authorise,
   route,
 };

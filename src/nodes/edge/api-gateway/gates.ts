@@ -51,7 +51,7 @@ export function checksOf(params: GatewayParams, failsOpen: boolean): Check[] {
     { name, hint: `${perSec} req/s`, isOff: !isOn, causes: [cause], isMinor: isMinor && !isOn },
   ];
   const stages: Record<Stage, Check[]> = {
-    'limit by address': limit(
+    'per-IP limit': limit(
       'Per-IP limit|IP limit',
       params.addressLimit,
       params.addressPerSec,
@@ -59,7 +59,7 @@ export function checksOf(params: GatewayParams, failsOpen: boolean): Check[] {
     ),
     size: [{ name: 'Size', hint: 'of the body', causes: ['tooLarge'], isMinor: true }],
     authenticate: tokenChecks(params),
-    'limit by user': limit('Per-user limit|User', params.userLimit, params.userPerSec, 'userOverLimit'),
+    'per-user limit': limit('Per-user limit|User', params.userLimit, params.userPerSec, 'userOverLimit'),
     authorise: rightChecks(params, failsOpen),
     route: [{ name: 'Route', hint: 'known path', causes: ['noRoute', 'wrongMethod'], isMinor: true }],
   };

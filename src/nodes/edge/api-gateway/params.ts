@@ -83,14 +83,14 @@ const limits = {
     help: 'Each IP address has a token bucket. It works without knowing the user.',
     default: false,
   }),
-  addressPerSec: rate('Rate per IP', 'Too low, it hits users who share an IP address.', 10, 'addressLimit'),
+  addressPerSec: rate('Rate per IP', 'A rate that is too low hits users who share an IP address.', 10, 'addressLimit'),
   userLimit: onOff({
     title: 'Per-user rate limit',
     help: 'Each user has a token bucket, from whichever address the requests come.',
     default: false,
     when: withTokens,
   }),
-  userPerSec: rate('Rate per user', 'Too high, one user can overload the services.', 5, 'userLimit'),
+  userPerSec: rate('Rate per user', 'With a rate that is too high, one user can overload the services.', 5, 'userLimit'),
   limitFields,
   burst: int({
     title: 'Burst',
@@ -140,8 +140,8 @@ const tokens = {
   }),
   checksAlgorithm: check('algorithm', 'a token with alg: none needs no signature'),
   checksSignature: check('signature', 'anybody can write another user into a token'),
-  checksIssuer: check('issuer', 'a token of the test system opens this API'),
-  checksAudience: check('audience', 'a token for the mail service opens this API'),
+  checksIssuer: check('issuer', 'a token of the test system is accepted by this API'),
+  checksAudience: check('audience', 'a token for the mail service is accepted by this API'),
   checksExpiry: check('expiry', 'a stolen token works for ever'),
 };
 

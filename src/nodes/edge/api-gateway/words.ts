@@ -27,10 +27,10 @@ export const WORDS: Readonly<Record<Cause, readonly [chip: string, reason: strin
   tooLarge: ['too large', 'the body is too large'],
   addressOverLimit: ['IP limit', 'one IP address exceeds its rate limit'],
   userOverLimit: ['user limit', 'too many requests carry the name of one user'],
-  noConnection: ['no server', 'no server takes the connection'],
+  noConnection: ['no server', 'no server accepts the connection'],
   badAnswer: ['no response', 'the service closes requests without a response'],
   authFailed: ['no token check', 'the auth service is overloaded or unreachable'],
-  policyFailed: ['no decision', 'without a decision of the policy engine nobody may pass'],
+  policyFailed: ['no decision', 'it fails closed without a decision from the policy engine'],
   unavailable: ['no server', 'the service has no healthy server with spare capacity'],
   breakerOpen: ['breaker open', 'its circuit breaker has stopped the calls to the service'],
   tooLate: ['timeout', 'the service times out'],
@@ -55,7 +55,7 @@ export const gatewayMetrics: Readonly<Record<string, MetricSpec>> = {
   ...Object.fromEntries(
     OWN_STATUSES.map((status) => [
       `status${status}`,
-      counter('requests', `own responses with status ${status}`, 'less'),
+      counter('requests', `responses with status ${status} that the gateway generated`, 'less'),
     ]),
   ),
 };

@@ -27,5 +27,5 @@ export const invariant = defineInvariant<{ open: Open; pages: number; trail: Tra
     blame(memo.trail, world, `${owner} ${request.target}`);
   },
   blames,
-  holds: ({ pages }) => `${counted(pages, 'page')} went to the users that they were made for.`,
+  holds: ({ pages }) => `${counted(pages, 'page')} went to the users that they were meant for.`,
 });

@@ -30,10 +30,10 @@ function riskAction(
     takesText: true,
     run: (ctx, { durable: { risky } }, text) => {
       const user = text === '' ? userName(0) : text;
-      if (risky.has(user) === isHigh) return `The risk of ${user} is ${level} already.`;
+      if (risky.has(user) === isHigh) return `The risk score of ${user} is already ${level}.`;
       if (isHigh) risky.add(user);
       else risky.delete(user);
-      ctx.log(`sets the risk of ${user} to ${level}`);
+      ctx.log(`sets the risk score of ${user} to ${level}`);
       return null;
     },
   };

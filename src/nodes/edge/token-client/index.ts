@@ -72,7 +72,7 @@ const actions: Record<string, NodeAction<ClientState, typeof clientParams, HttpM
   },
   steal: {
     title: 'Steal the token',
-    help: 'From now on a thief sends the requests, from his own device. He has the token, but not the password.',
+    help: 'From now on a thief sends the requests, from another device. The thief has the token, but not the password.',
     offered: isAlone,
     refuse: ({ theft, sessions }, { firstUser }) =>
       theft
@@ -163,7 +163,7 @@ export const kind = defineNode({
   metrics: {
     logins: counter('logins', 'login attempts', 'less'),
     droppedTokens: counter('tokens', 'tokens discarded after a 401', 'less'),
-    foreignPages: counter('responses', 'responses that were made for another user', 'less'),
+    foreignPages: counter('responses', 'responses that were meant for another user', 'less'),
     stolenAnswers: counter('responses', 'successful requests of the thief', 'less'),
   },
   traits: [timeout('request'), arrivals(askAsUser, (ctx, rate) => gapUs(ctx, 'arrivals', rate))],

@@ -69,14 +69,14 @@ export function wrongRequests(
     ];
   return [
     noToken,
-    ...withToken('Broken token', token.slice(0, 40)),
+    ...withToken('Malformed token', token.slice(0, 40)),
     ...withToken('Changed user', read && forgeToken(read, other, 'HS256'), '/payroll'),
     ...withToken('alg: none', read && forgeToken(read, other, 'none'), '/payroll'),
     ...withToken('Other issuer', spares.test),
     ...withToken('Other audience', spares.mail),
     ...withToken('Expired token', spares.expired),
     ...withToken(
-      'Too few rights',
+      'No permission',
       grants(roleOf(userName(firstUser)), 'payroll:read') ? null : token,
       '/payroll',
     ),
@@ -89,7 +89,7 @@ export function examplesOf(state: ClientState, params: ClientParams): Example[] 
   const token = state.sessions.get(firstUser)?.token ?? '';
   const good = site === 'shop' ? ORDERS : requestWith(token === '' ? TOKEN : token, 'GET', '/posts');
   return [
-    { title: 'A good request', request: good },
+    { title: 'A valid request', request: good },
     ...wrongRequests(state, params),
     { title: 'Login', request: loginOf(userName(firstUser)) },
   ];

@@ -13,8 +13,8 @@ export const clientParams = {
     title: 'Requests',
     help: 'What the users request.',
     options: [
-      { value: 'shop', title: 'of a shop', help: 'products, and their own orders' },
-      { value: 'office', title: 'of an office', help: 'posts and the payroll, as far as their roles allow' },
+      { value: 'shop', title: 'shop', help: 'products, and their own orders' },
+      { value: 'office', title: 'office', help: 'posts and the payroll, as far as their roles allow' },
     ],
     default: 'shop',
     restarts: true,

@@ -75,7 +75,7 @@ function onOutcome(ctx: OrchestratorContext, state: OrchestratorState, end: Ende
     restartDue(ctx, state);
     return;
   }
-  server.report = end.answer ?? (end.status === 'timedOut' ? 'no answer' : 'refused');
+  server.report = end.answer ?? (end.status === 'timedOut' ? 'no response' : 'refused');
   note(ctx, state, server, readinessEnded(server.known, rules, passed, end.startedAtUs, ctx.nowUs));
 }
 
@@ -167,7 +167,7 @@ function summary(state: OrchestratorState, params: OrchestratorContext['params']
       unit: 'ready',
       help: 'servers that report ready',
     },
-    chip: doubts(state, params) ? { text: 'distrusts its probes', tone: 'warn' } : undefined,
+    chip: doubts(state, params) ? { text: 'panic mode', tone: 'warn' } : undefined,
     meters: [
       { label: 'restarts', text: String(state.restarts) },
       { label: 'restarting', text: String(watched.filter(({ known }) => isRestarting(known)).length) },

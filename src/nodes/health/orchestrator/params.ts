@@ -88,7 +88,7 @@ export const orchestratorParams = {
   }),
   backOffMs: real({
     title: 'Restart backoff',
-    help: 'Wait before the second restart in a row. It doubles with each further restart, up to eight times.',
+    help: 'Wait before the second restart in a row. It doubles with each further restart, up to eight times this value.',
     unit: 'ms',
     min: 0,
     max: 600_000,

@@ -23,7 +23,7 @@ export const invariant = defineInvariant<LimitMemo>({
   id: 'no-crowded-window',
   title: 'No window exceeds the limit',
   explain:
-    'In any window of the configured length, wherever it begins, at most the limit is admitted. A token bucket and GCRA may admit a burst more.',
+    'In any window of the configured length, wherever it begins, at most the limit is admitted. A token bucket and GCRA may admit one burst on top.',
   on: DECIDING_ENTRIES,
   init: limitMemo,
   check: (memo, world, only) => {

@@ -119,7 +119,7 @@ function fileAction(title: string, help: string, rules: number): ControlAction {
     title,
     help,
     refuse: (_state, { staged, canary }) =>
-      staged && canary === '' ? 'There is no canary to try the file.' : null,
+      staged && canary === '' ? 'There is no canary to test the file.' : null,
     run: (ctx, state) => {
       publishFile(ctx, state, rules);
       return null;
@@ -135,9 +135,9 @@ export const kind = defineNode({
   metrics: {
     listed: gauge('instances', 'instances whose sidecars report', 'more', 'knowledge'),
     canaryPercent: gauge('%', 'traffic weight of the canary', 'neither', 'disk'),
-    goodChecks: counter('checks', 'checks with few errors'),
-    badChecks: counter('checks', 'checks with too many errors'),
-    unknownChecks: counter('checks', 'checks with too few requests for a result'),
+    goodChecks: counter('checks', 'canary checks that passed'),
+    badChecks: counter('checks', 'canary checks that failed'),
+    unknownChecks: counter('checks', 'inconclusive canary checks: too few requests'),
     rollbacks: counter('rollbacks', 'versions and rule files rolled back'),
   },
   expects: { received: { report: 'wantsCertificate' } },

@@ -99,7 +99,7 @@ export const controlParams = {
   }),
   certificateMs: real({
     title: 'Certificate lifetime',
-    help: 'A sidecar renews its certificate after half of this time. A short lifetime leaves little time to repair the control plane; a long one helps a thief.',
+    help: 'A sidecar renews its certificate after half of this time. A short lifetime leaves little time to fix the control plane; a long one helps a thief.',
     unit: 'ms',
     min: 1000,
     max: 86_400_000,

@@ -14,7 +14,7 @@ export const invariant = defineInvariant<Memo>({
   id: 'last-good-kept',
   title: 'The last known good file is kept',
   explain:
-    'A sidecar that is sent a rule file that it cannot run goes on with its last good one, also after a restart.',
+    'A sidecar that is sent a rule file that it cannot run keeps its last known good one, also after a restart.',
   on: ['state', 'node'],
   init: () => ({ good: new Map(), trail: createTrail() }),
   observe: (memo, { node, subject }, world) => {

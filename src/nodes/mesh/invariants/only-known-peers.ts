@@ -8,7 +8,7 @@ export const invariant = defineInvariant<{ served: number }>({
   id: 'only-known-peers',
   title: 'Only authenticated callers are served',
   explain:
-    'A service behind a sidecar works only for callers that have presented a valid certificate with their own name. The exception: a service that is open to users.',
+    'A service behind a sidecar serves only callers that have presented a valid certificate with their own name. The exception: a service that is open to users.',
   on: ['work'],
   init: () => ({ served: 0 }),
   observe: (memo, entry, world) => {

@@ -25,7 +25,7 @@ export const statusClientParams = {
   }),
   pollMs: real({
     title: 'First status poll',
-    help: 'Wait after 202 Accepted until the client polls the status. The wait doubles each time, up to eight times this.',
+    help: 'Wait after 202 Accepted until the client polls the status. The wait doubles each time, up to eight times this value.',
     unit: 'ms',
     min: 10,
     max: 60_000,

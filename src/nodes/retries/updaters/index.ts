@@ -163,8 +163,8 @@ export const kind = defineNode({
   roots: [ROUND],
   steps: {
     events: {
-      again: 'a writer of {me} retries',
-      round: 'it is time for the next round of the writers of {me}',
+      again: 'an updater of {me} retries',
+      round: 'it is time for the next round of the updaters of {me}',
     },
   },
 });

@@ -10,9 +10,9 @@ export const updatersParams = {
     min: 1,
     max: 10_000,
     default: 10,
-    high: 'ten thousand writers of one row would never finish.',
+    high: 'ten thousand updaters of one row would never finish.',
     logScale: true,
-    advice: [{ above: 200, says: 'With so many writers, one row needs minutes: split the row.' }],
+    advice: [{ above: 200, says: 'With so many updaters, one row needs minutes: split the row.' }],
   }),
   everySec: real({
     title: 'Round interval',

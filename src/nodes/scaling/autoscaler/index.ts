@@ -345,8 +345,8 @@ export const kind = defineNode({
       boot: 'a server that {me} has started is ready',
       drained: 'a server that {me} removes reaches its drain timeout',
       cool: 'a cool-down of {me} ends',
-      add: 'the wait of {me} before it adds servers ends',
-      remove: 'the wait of {me} before it removes servers ends',
+      add: 'the scale-out cool-down of {me} ends',
+      remove: 'the scale-in cool-down of {me} ends',
     },
   },
 });

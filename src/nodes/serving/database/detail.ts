@@ -83,7 +83,7 @@ function failures(seen: Database): Slots | null {
     is: 'slots',
     slots: [],
     more: 0,
-    lists: [{ title: `${refused} rejected: no room`, stress: 'hurts', items }],
+    lists: [{ title: `${refused} rejected: full`, stress: 'hurts', items }],
   };
 }
 

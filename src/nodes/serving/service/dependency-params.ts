@@ -123,7 +123,7 @@ export const dependencyParams = {
   ...policyParams('bulkhead', bulkheadParams, {
     type: 'switch',
     title: 'Bulkheads',
-    help: 'Reserves a part of the connections for each dependency and rejects further calls.',
+    help: 'Reserves a share of the connections for each dependency and rejects further calls.',
     default: false,
   }),
   ...policyParams('breaker', breakerParams, {

@@ -83,10 +83,10 @@ export function createLoading({ nowUs, params }: ServiceContext): Loading {
 export const loading: ServiceTrait = {
   groups: { Loading: Object.keys(loadingParams) },
   metrics: {
-    loaded: gauge('servers', '1 while it has what it must load, if it loads anything', 'more', 'memory'),
+    loaded: gauge('servers', '1 while the service has its start-up data loaded, if it needs any', 'more', 'memory'),
     failedLoads: counter('calls', 'loads and renewals that failed', 'less'),
   },
-  events: { [LOAD]: 'it is time for {me} to load what it needs' },
+  events: { [LOAD]: 'it is time for {me} to load its start-up data' },
   onStart: (ctx, state) => {
     if (ctx.params.loadsFrom !== '') planLoad(ctx, state, 0);
   },

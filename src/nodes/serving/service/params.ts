@@ -14,7 +14,7 @@ export const serviceParams = {
   ...stationParams,
   weight: int({
     title: 'Weight',
-    help: 'Fraction of the traffic that the server requests. Its health check responses send this value to the load balancer.',
+    help: 'Relative share of the traffic that the server should get. Its health check responses send this value to the load balancer.',
     unit: '',
     min: 1,
     max: 100,
@@ -138,8 +138,8 @@ export const serviceParams = {
     default: false,
   }),
   workersCountFrom: real({
-    title: 'Report workers from',
-    help: 'While a smaller fraction of the workers is busy, an autoscaler sees only the cores.',
+    title: 'Worker reporting threshold',
+    help: 'While a smaller fraction of the workers is busy, an autoscaler sees only the CPU utilisation.',
     unit: '',
     min: 0,
     max: 1,

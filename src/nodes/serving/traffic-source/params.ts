@@ -231,7 +231,7 @@ export const sourceParams = {
   }),
   keysAhead: int({
     title: 'Look-ahead',
-    help: 'Number of requests whose keys are known in advance. Each request then says when its key is requested again. The best possible cache needs this.',
+    help: 'Number of requests whose keys are known in advance. Each request then says when its key is requested again. Optimal eviction (Belady) needs this.',
     unit: 'requests',
     min: 0,
     max: 100_000,
@@ -281,9 +281,9 @@ export const sourceParams = {
     help: 'The operation to call. Empty means a plain read or write.',
     default: '',
   } as const,
-  requestKb: sizeParam('Request size', 'Size of a write, on its whole way. 0 means 200 bytes.'),
+  requestKb: sizeParam('Request size', 'Size of a write, on every hop. 0 means 200 bytes.'),
   answerKb: sizeParam(
     'Response size',
-    'Size of the response to a read, on its whole way. With 0 the store sets it, or it has 200 bytes.',
+    'Size of the response to a read, on every hop. With 0 the store sets it, or it has 200 bytes.',
   ),
 };

@@ -33,7 +33,7 @@ export const lookupParams = {
   }),
   keepsLastList: onOff({
     title: 'Keep the last list',
-    help: 'When the registry returns an empty list, the caller goes on with its last one.',
+    help: 'When the registry returns an empty list, the caller keeps using its last one.',
     default: false,
   }),
 };

@@ -182,8 +182,8 @@ export const kind = defineNode({
   metrics: {
     responseTimeMs: histogram('ms', 'end-to-end latency at the root', 'less'),
     partTimeMs: histogram('ms', 'latency of one shard', 'less'),
-    asked: counter('parts', 'shards queried'),
-    copies: counter('parts', 'shards queried on two leaves', 'less'),
+    asked: counter('shards', 'shards queried'),
+    copies: counter('shards', 'shards queried on two leaves', 'less'),
     inFlight: gauge('requests', 'requests whose shard responses are being collected', 'less', 'memory'),
   },
   calls: { [PART]: policiesOf },

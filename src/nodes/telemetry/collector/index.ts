@@ -152,6 +152,6 @@ export const kind = defineNode({
         : null,
     missed: 'no trace is kept any more',
   },
-  unaffectedBy: { skew: 'takes the times of spans as they come', slow: 'does no processing of its own' },
+  unaffectedBy: { skew: 'trusts the timestamps of spans', slow: 'does no processing of its own' },
   steps: { events: { decision: '{me} decides whether to keep a trace' } },
 });

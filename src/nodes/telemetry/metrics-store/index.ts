@@ -96,7 +96,7 @@ function evaluate(ctx: StoreContext, state: StoreState): void {
     if (!wasAlerting) ctx.count('alerts');
     ctx.log(
       wasAlerting
-        ? `The alert of ${ctx.id} has ended`
+        ? `The alert of ${ctx.id} has resolved`
         : `${ctx.id} fires an alert: ${alertWords(state, params) ?? ''}`,
     );
   }
@@ -125,9 +125,9 @@ export const kind = defineNode({
     burnLimit: gauge('×', 'burn rate above which the alert fires', 'neither', 'knowledge'),
     firing: gauge('alerts', 'firing alerts', 'neither', 'memory'),
     unwatched: gauge('services', 'targets, while none of them is scraped', 'less', 'knowledge'),
-    p50Ms: gauge('ms', 'median from buckets', 'less'),
+    p50Ms: gauge('ms', 'p50 from buckets', 'less'),
     p99Ms: gauge('ms', 'p99 from buckets', 'less'),
-    alerts: counter('alerts', 'times that somebody was alerted'),
+    alerts: counter('alerts', 'alerts that fired'),
     burnAlerts: counter('alerts', 'burn-rate alerts that fired'),
     burnAlertsEnded: counter('alerts', 'burn-rate alerts that resolved'),
   },

@@ -21,7 +21,7 @@ export const storeParams = {
     logScale: true,
   }),
   sloOf: ref({
-    title: 'SLO of',
+    title: 'SLO applies to',
     help: 'The target, or group of targets, whose errors count against the SLO.',
     talks: false,
   }),

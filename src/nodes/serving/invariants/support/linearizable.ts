@@ -64,7 +64,7 @@ export function linearizability(id: string, clients: KindName<{ durable: ClientH
     },
     blames,
     says: ({ checked, full, broken }) => {
-      const upTo = full ? `, as far as ${MOST_OPERATIONS} of a key` : '';
+      const upTo = full ? `, at most ${MOST_OPERATIONS} per key` : '';
       return broken === '' ? `Operations checked: ${checked}${upTo}. One order explains them.` : broken;
     },
   });

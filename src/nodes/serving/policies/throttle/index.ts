@@ -21,7 +21,7 @@ function init({ params: { windowSec }, nowUs }: PolicyContext<typeof throttlePar
 
 export const policy = definePolicy({
   id: 'throttle',
-  title: 'Client throttling',
+  title: 'Client-side throttling',
   params: throttleParams,
   init,
   before: (ctx, state) => {
