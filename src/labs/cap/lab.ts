@@ -86,7 +86,7 @@ const knobs: readonly LabKnob[] = [
   ...section('AP: merges', 'ap', ['conflicts', 'settlesConflicts', 'settleMs']),
   ...section('CA: stops', 'ca', ['whenSplit', 'silenceMs']),
   ...section('Clients, the same for all', 'clients', ['sessions', 'thinkTimeMs', 'writeRatio', 'keys']),
-  ...section('Break a rule', 'cp', ['countsReached']),
+  ...section('Deliberate bugs', 'cp', ['countsReached']),
 ];
 
 /** A metric of both clients of each store, with one line per store. */

@@ -76,8 +76,8 @@ export const lab: Lab = {
       ['avoidMs', 0, 60_000],
     ]),
     ...section('Replicas', 'replicas', [['pullEveryMs', 50, 20_000]]),
-    ...section('Break a rule', 'c', ['remembersOneKey']),
-    ...section('Break a rule', 'replicas', ['appliesAtOnce', 'lastComerWins']),
+    ...section('Deliberate bugs', 'c', ['remembersOneKey']),
+    ...section('Deliberate bugs', 'replicas', ['appliesAtOnce', 'lastComerWins']),
   ],
   presets,
   charts: [
@@ -88,9 +88,9 @@ export const lab: Lab = {
       help: 'Sessions that missed their own write, went back in time, saw writes out of order, or saw a reply without its question.',
       series: [
         anomaly('own write', 'readYourWrites', 'bad'),
-        anomaly('back', 'monotonicReads', 'warn'),
-        anomaly('order', 'monotonicWrites', 'calm'),
-        anomaly('reply', 'writesFollowReads', 'muted'),
+        anomaly('older read', 'monotonicReads', 'warn'),
+        anomaly('write order', 'monotonicWrites', 'calm'),
+        anomaly('reply first', 'writesFollowReads', 'muted'),
       ],
     },
     {
@@ -99,9 +99,9 @@ export const lab: Lab = {
       unit: '/s',
       help: 'Reads that missed a known write, operations that no common order explains, and reads older than the bound.',
       series: [
-        anomaly('late', 'newest', 'calm'),
+        anomaly('stale', 'newest', 'calm'),
         anomaly('no order', 'oneOrder', 'warn'),
-        anomaly('too old', 'withinBound', 'bad'),
+        anomaly('over bound', 'withinBound', 'bad'),
       ],
     },
     {

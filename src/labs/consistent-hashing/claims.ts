@@ -54,7 +54,7 @@ export const claims: Claims = {
     const [own, others] = [run, other].map((view) => view.mean('router.spread', 0, view.untilSec));
     return {
       held: own > 2 * others,
-      says: `The spread is ${own.toFixed(2)}, and ${others.toFixed(2)} with Murmur3.`,
+      says: `Key imbalance is ${own.toFixed(2)}, and ${others.toFixed(2)} with Murmur3.`,
     };
   },
   maglev: (run, other) => {
@@ -63,7 +63,7 @@ export const claims: Claims = {
     const share = needless / run.count('router.keysMoved');
     return {
       held: own < others / 2 && needless > 0 && share < 0.25 && other.held(INVARIANT),
-      says: `The spread is ${own.toFixed(3)} instead of ${others.toFixed(3)}; ${percent(share)} of the moved keys moved without need.`,
+      says: `Key imbalance is ${own.toFixed(3)} instead of ${others.toFixed(3)}; ${percent(share)} of the moved keys moved unnecessarily.`,
     };
   },
   'hot-key': (run, other) => {

@@ -190,6 +190,6 @@ export const lab: Lab = {
     { title: 'Bounded loads', file: 'patterns/consistent-hashing/bounds.ts' },
     { title: 'Hashes', file: 'patterns/consistent-hashing/hashes.ts' },
     { title: 'MD5', file: 'patterns/consistent-hashing/md5.ts' },
-    { title: 'Spread and movement', file: 'patterns/consistent-hashing/spread.ts' },
+    { title: 'Imbalance and movement', file: 'patterns/consistent-hashing/spread.ts' },
   ],
 };

@@ -48,7 +48,7 @@ export const lesson: FixLesson = {
       now: 'with one',
       during: 'The same ring, but each node has only one virtual node.',
       outcome:
-        'Pitfall: few virtual nodes skew the load. Keys on the fullest node: {#figure.before with 20 each}, {#figure with one}.',
+        'The pitfall: few virtual nodes skew load. Keys on the fullest node: {#figure.before with 20 each}, {#figure with one}.',
       atSec: 3,
     },
   },

@@ -68,7 +68,7 @@ export const guide: Guide = {
       run: {},
       atSec: 10,
       caption: 'We start again. The adviser ranks the databases by these measurements.',
-      text: 'Answer its questions for your own application. Relational is first until an answer speaks against it.',
+      text: 'Answer its questions for your own application. Relational ranks first until an answer counts against it.',
       look: { views: ['adviser'] },
       shows: [{ metric: 'errorsPerSec', stat: 'count', atMost: 0 }],
     },

@@ -8,7 +8,7 @@ export const guide: Guide = {
       run: { knobs: { 'storage.ignoresTokens': true } },
       atSec: 5,
       caption: 'Three clients add to one balance. Only the one with the lock may write.',
-      text: 'The lock service l1 grants the lock. It expires unless it is renewed.',
+      text: 'The lock server l1 grants the lock. It expires unless it is renewed.',
       pace: 0.5,
       task: { says: 'Pause c1 just before its next write.', does: 'do c1 stall' },
       shows: [{ metric: 'storage.updatesLost', stat: 'count', atMost: 0 }],

@@ -87,7 +87,7 @@ const PHASE_1: readonly Law<Server>[] = [
     ({ before, after }, word, slot) =>
       (after.wish?.name ?? after.learnt[+slot - 1]) === word && before.learnt.length + 1 === +slot,
   ],
-  ['@ wants to lead', ({ after, me }) => after.wish === null && after.highest.by === me],
+  ['@ wants to be leader', ({ after, me }) => after.wish === null && after.highest.by === me],
   [
     'Phase 1: it asks the others to promise ballot #',
     ({ after, me }, n) => after.role === 'candidate' && is(after.own, n, me),
@@ -149,7 +149,7 @@ const PHASE_1: readonly Law<Server>[] = [
       isHigher(after.highest, after.own),
   ],
   [
-    'Of equal numbers, the later name is higher',
+    'On a tie, the higher server id wins',
     (event) => event.after.promised.round === bodyOf(event).ballot.round,
   ],
   [

@@ -227,7 +227,7 @@ const REQUESTS: readonly Law<Replica>[] = [
     (event, text) => executes(event, text) && event.after.settings.executesPrepared,
   ],
   [
-    'It passes over ~, which changes nothing',
+    'It skips ~, which changes nothing',
     (event, text) =>
       executes(event, text) &&
       proposalOf(event).request.id <= (event.before.results.get(proposalOf(event).request.session)?.id ?? 0),
@@ -239,7 +239,7 @@ const REQUESTS: readonly Law<Replica>[] = [
       isAbout(event, text) && event.after.executed + 1 === +seq && +seq < proposalOf(event).seq,
   ],
   [
-    '@ has no use for this (\\S+) of %',
+    '@ ignores this (\\S+) from %',
     (event, type, id) => isFrom(event, type, id) && slotOf(event, 'before')?.phase === slotOf(event)?.phase,
   ],
 ];
@@ -311,7 +311,7 @@ const VIEWS: readonly Law<Replica>[] = [
   ['It ignores what was prepared', ({ after }) => after.settings.forgetsPrepared],
   ['@ was behind', ({ before, after }) => before.executed < after.stable],
   [
-    'It takes its state from the checkpoint at number #, which a quorum has signed',
+    'It restores its state from the checkpoint at number #, which a quorum has signed',
     ({ after }, seq) => after.stable === +seq && after.executed >= +seq,
   ],
   [
@@ -329,7 +329,7 @@ const resultOf = ({ message }: Around<Client>) =>
 
 const CLIENTS: readonly Law<Client>[] = [
   ['@ wants # added to the sum', (event, amount) => newest(event)?.amount === +amount],
-  ['It sends that request to %, which it takes for the primary', ({ after }, id) => after.primary === id],
+  ['It sends that request to %, which it believes is the primary', ({ after }, id) => after.primary === id],
   [
     '@ timed out waiting for enough matching replies',
     ({ after, message }) => message === null && after.open.length > 0,

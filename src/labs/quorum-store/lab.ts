@@ -93,8 +93,8 @@ const knobs: readonly LabKnob[] = [
     'timeoutMs',
     'avoidMs',
   ]),
-  ...section('Break a rule', 'nodes', ['firstAckCounts', 'losesDisk', 'clocksOnly']),
-  ...section('Break a rule', 'clients', ['forgetsContext']),
+  ...section('Deliberate bugs', 'nodes', ['firstAckCounts', 'losesDisk', 'clocksOnly']),
+  ...section('Deliberate bugs', 'clients', ['forgetsContext']),
 ];
 
 /** The same metric of both clients. */

@@ -58,7 +58,7 @@ export const guide: Guide = {
       run: { inputs: ['2s partition s4,s5,c1 | s1,s2,s3,c2'] },
       atSec: 3,
       caption: 'A new run, with a network partition. s5 and s1 both believe that they are leader.',
-      text: 'Client c1 can reach s5. Client c2 can reach s1, who needed two elections to win.',
+      text: 'Client c1 can reach s5. Client c2 can reach s1, which needed two elections to win.',
       look: { nodes: ['s5', 's1'] },
       question: {
         asks: 'Whose requests succeed?',

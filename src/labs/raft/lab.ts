@@ -283,7 +283,7 @@ export const lab: Lab = {
     {
       id: 'lost-write',
       title: 'A lost write',
-      help: 'A committed entry is on too few disks to be safe. This needs a broken rule.',
+      help: 'A committed entry is on too few disks to be safe. This needs a deliberate bug.',
       when: { invariant: 'raft-committed-survives' },
     },
     {

@@ -34,7 +34,7 @@ it('four candidates at once are told as a split vote, before the next term', () 
   expect(steps[3]).toBe(
     's1 hears from no leader and times out. It starts term 2 as a candidate and votes for itself. Nobody has a majority: the vote is split.',
   );
-  expect(steps).toContain('s1 gets the yes of s3, and has 2 of the 3 votes it needs.');
+  expect(steps).toContain('s1 gets a yes from s3, and has 2 of the 3 votes it needs.');
 });
 
 it('“Step through it” begins at the first timeout', () => {

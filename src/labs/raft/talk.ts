@@ -247,7 +247,7 @@ export const guide: Guide = {
     },
     {
       atSec: 6,
-      caption: 's5 saw a higher term and stepped down. It takes the log of s1.',
+      caption: 's5 saw a higher term and stepped down. It adopts the log of s1.',
       look: { views: ['log-grid'] },
       notes:
         'Every message carries a term, and the higher term wins. The new leader overwrites whatever s5 had not committed. No client was told that those writes were done, so no invariant is violated.',

@@ -97,8 +97,8 @@ const knobs: readonly LabKnob[] = [
   ...section('Traffic', 'users', ['ratePerSec', 'writeRatio']),
   ...section('Traffic', 'apps', ['timeoutMs']),
   ...section('Traffic', 'dbs', ['serviceTimeMs']),
-  ...section('Break a rule', 'dbs', ['ignoresLease']),
-  ...section('Break a rule', 'witness', ['promotesEarly', 'picksAnyone']),
+  ...section('Deliberate bugs', 'dbs', ['ignoresLease']),
+  ...section('Deliberate bugs', 'witness', ['promotesEarly', 'picksAnyone']),
 ];
 
 export const lab: Lab = {

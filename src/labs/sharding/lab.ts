@@ -172,7 +172,7 @@ export const lab: Lab = {
     { title: 'Key placement', file: 'patterns/sharding/layout.ts' },
     { title: 'A shard’s disk', file: 'patterns/sharding/store.ts' },
     { title: 'Key migration', file: 'patterns/sharding/move.ts' },
-    { title: 'Its state machine', file: 'patterns/sharding/machine.ts' },
+    { title: 'Migration state machine', file: 'patterns/sharding/machine.ts' },
     { title: 'What a shard does', file: 'patterns/sharding/obey.ts' },
   ],
 };

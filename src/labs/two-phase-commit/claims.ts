@@ -43,7 +43,7 @@ export const claims: Claims = {
     const told = run.count('coordinator.committed') - run.count('hotel.committed');
     return {
       held: down === 0 && Math.abs(told) < 2 && later < 2 && run.held('all-or-none'),
-      says: `The hotel committed ${run.count('hotel.committed')} trips and the coordinator ${run.count('coordinator.committed')}; Atomicity was ${invariantResult(run.held('all-or-none'))}.`,
+      says: `The hotel committed ${run.count('hotel.committed')} trips and the coordinator ${run.count('coordinator.committed')}. Atomicity was ${invariantResult(run.held('all-or-none'))}.`,
     };
   },
   majority: (run, other) => ({

@@ -87,7 +87,7 @@ export const lab: Lab = {
       section: CRASHES,
     },
     { target: 'trips.ratePerSec', title: 'Trips', range: [0, 50], section: 'Traffic' },
-    { target: 'trips.keyOrder', title: 'Rows of trips', section: 'Traffic' },
+    { target: 'trips.keyOrder', title: 'Key order of trips', section: 'Traffic' },
     { target: 'guests.ratePerSec', title: 'Hotel guests', range: [0, 100], section: 'Traffic' },
   ],
   presets: [

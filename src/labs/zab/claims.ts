@@ -50,7 +50,7 @@ export const claims: Claims = {
     const [told, dropped] = [run.count('requests.completed'), run.count('s5.truncated')];
     return {
       held: run.count('s1.leaders') === 1 && having === 5 && told === 0 && dropped === 1 && isSafe(run),
-      says: `${having} servers applied the first transaction, ${told} clients were told, and s5 dropped ${dropped} transaction.`,
+      says: `${having} servers applied the first transaction, ${told} clients got a response, and s5 dropped ${dropped} transaction.`,
     };
   },
   'b-without-a': (run) => {

@@ -45,7 +45,7 @@ const usual: Experiment[] = [
     id: 'in-flight',
     title: 'A crash with proposals in flight',
     expect:
-      'Only s1 got the first proposal, and nobody the second. s1 wins the election and commits the first, although no client was told. The old leader drops the second when it returns.',
+      'Only s1 got the first proposal, and nobody the second. s1 wins the election and commits the first, although no client got a response. The old leader drops the second when it returns.',
     knobs: IN_FLIGHT.knobs,
     inputs: [...IN_FLIGHT.inputs, '1.2s..3.2s crash s5'],
     pace: 0.4,

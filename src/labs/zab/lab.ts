@@ -90,7 +90,7 @@ export const lab: Lab = {
       id: 'epochs',
       title: 'Epoch',
       unit: '',
-      help: 'The epoch of each server. It rises when the server takes the log of a new leader.',
+      help: 'The epoch of each server. It rises when the server syncs its log with a new leader.',
       series: [{ label: '', metric: 'epoch', of: 'servers', stat: 'last' }],
     },
     {
@@ -113,7 +113,7 @@ export const lab: Lab = {
       unit: '',
       help: 'Followers that got a diff or a snapshot, transactions that they dropped, and connections that broke at a gap.',
       series: [
-        counted('differences', 'differencesSent', 'calm'),
+        counted('diffs', 'differencesSent', 'calm'),
         counted('snapshots', 'snapshotsSent', 'muted'),
         counted('dropped txns', 'truncated', 'bad'),
         counted('gaps', 'gaps', 'warn'),

@@ -5,10 +5,10 @@ export const lesson: ProtocolLesson = {
     is: 'Five servers keep one log, as in ZooKeeper. All writes go through the leader.',
     try: 'Crash the leader and see who takes over.',
   },
-  chart: { says: 'entries after a gap', metric: 'conflicts', stat: 'count', fromSec: 0 },
+  chart: { says: 'txns after a gap', metric: 'conflicts', stat: 'count', fromSec: 0 },
   broken: {
     'zab-total-order': 'The logs of two servers differ',
-    'zab-primary-order': 'A server skipped an entry',
+    'zab-primary-order': 'A server skipped a transaction',
   },
   holds: {
     title: 'New leader',
@@ -50,7 +50,7 @@ export const lesson: ProtocolLesson = {
       atSec: 1,
       during: 'Messages from {$leader} to {$1} are reordered, and {$1} no longer checks its log for gaps.',
       outcome:
-        'Without the check for gaps, {$1} skipped the entries that came late. Its log now differs from that of {$leader}.',
+        'Without the check for gaps, {$1} skipped the late transactions. Its log now differs from that of {$leader}.',
     },
   },
 };

@@ -218,7 +218,7 @@ const TAKING_OVER: readonly Law<Server>[] = [
     (event, n) => event.after.epoch === +n && withPeers(event, ({ isNew }) => isNew) >= event.after.needs,
   ],
   ['It sends them its log', ({ after }) => after.role === 'syncing'],
-  ['@ takes over the log of %', ({ after }, id) => after.role === 'catchingUp' && after.leader === id],
+  ['@ syncs its log with %', ({ after }, id) => after.role === 'catchingUp' && after.leader === id],
   ['It has nothing to add or drop', ({ before, after }) => differ(before, after) && differ(after, before)],
   [`It adds ${CHANGES}`, ({ before, after }, added) => differ(before, after) && differ(after, before, added)],
   [
@@ -357,7 +357,7 @@ it.each([1, 2, 3, 4, 5])(
   (seed) => {
     const texts = stepsAfter(lab, seed, 'leader', 'crash', 25, /It is leader of epoch/);
     expect(texts.join('\n')).toMatch(
-      /^s\d hears nothing from[^]*changes its vote[^]*accepts epoch 2[^]*takes over the log[^]*It is leader of epoch 2/,
+      /^s\d hears nothing from[^]*changes its vote[^]*accepts epoch 2[^]*syncs its log with[^]*It is leader of epoch 2/,
     );
   },
 );

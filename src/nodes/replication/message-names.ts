@@ -2,7 +2,7 @@
 export const MESSAGE_NAMES = {
   who: 'primary lookup',
   renew: 'lease renewal',
-  vouch: 'request to stay the primary',
+  vouch: 'lease confirmation request',
   position: 'log position request',
   promote: 'promotion',
   handOver: 'switchover request',

@@ -144,7 +144,7 @@ describe('known histories', () => {
       ['newest', [0, 4]],
     ]);
     expect(tell(history, found[0])).toBe(
-      'c read nothing where 2 was and 1 was not, which its writer had read first.',
+      'c read nothing at a replica that had 2 but not 1, which its writer had read first.',
     );
   });
 });

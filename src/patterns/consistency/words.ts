@@ -21,13 +21,13 @@ export function tell(history: readonly Operation[], finding: Finding): string {
     case 'monotonicWrites':
       return present === null
         ? `${session} wrote ${before} and then ${what}, and ${before} counts as the newer one.`
-        : `${didWhat(kind, session, what)} where ${after} was and ${before} was not, which its writer had written first.`;
+        : `${didWhat(kind, session, what)} at a replica that had ${after} but not ${before}, which its writer had written first.`;
     case 'writesFollowReads':
       return present === null
         ? `${session} knew ${before} when it wrote ${what}, and ${before} counts as the newer one.`
-        : `${didWhat(kind, session, what)} where ${after} was and ${before} was not, which its writer had read first.`;
+        : `${didWhat(kind, session, what)} at a replica that had ${after} but not ${before}, which its writer had read first.`;
     case 'oneOrder':
-      return `No order explains these ${events.length}: each must come before another one of them.`;
+      return `No order explains these ${events.length} operations: each must come before another of them.`;
     case 'newest':
       return kind === 'read'
         ? `${read}, though ${before} was known before the read began.`

@@ -63,7 +63,22 @@ export const machine = setup({
 export type Standing = StateNameOf<typeof machine>;
 
 /** The machine as the engine runs it. */
-export const compiled = compileMachine(machine);
+export const compiled = compileMachine(machine, {
+  says: {
+    heardAlive: 'hears alive',
+    heardSuspected: 'hears suspect',
+    heardDead: 'hears dead',
+    'heardAlive isNewer': 'newer alive',
+    'heardSuspected isNewer': 'newer suspect',
+    'heardDead isNewer': 'newer dead',
+    'heardSuspected isNotOlder': 'hears suspect',
+    'heardDead isNotOlder': 'hears dead',
+    'probeFailed suspectsFirst': 'probe fails',
+    probeFailed: 'probe fails, no suspicion',
+    timeIsUp: 'suspicion times out',
+    forget: 'is forgotten',
+  },
+});
 
 /** The machine as plain data, for drawing. */
 export const standingChart = compiled.chart;

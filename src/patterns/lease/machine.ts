@@ -57,7 +57,18 @@ export const machine = setup({
 export type LeaseStateName = StateNameOf<typeof machine>;
 
 /** The machine as the engine runs it. */
-export const compiled = compileMachine(machine);
+export const compiled = compileMachine(machine, {
+  says: {
+    ask: 'requests it',
+    'asking: answered agreedInTime': 'is granted',
+    'asking: answered': 'not granted',
+    'answered agreedInTime': 'is renewed',
+    'answered isTaken': 'another holds it',
+    answered: 'renewal fails',
+    runOut: 'lease expires',
+    letGo: 'releases it',
+  },
+});
 
 /** The machine as plain data, for drawing. */
 export const leaseChart = compiled.chart;

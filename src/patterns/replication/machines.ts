@@ -51,7 +51,17 @@ export const role = setup({
 export type Role = StateNameOf<typeof role>;
 
 /** The role of a replica, as the engine runs it. */
-export const roles = compileMachine(role);
+export const roles = compileMachine(role, {
+  says: {
+    promoted: 'is promoted',
+    caughtUp: 'has caught up',
+    leaseOver: 'lease expires',
+    'leaseOver obeys': 'lease expires',
+    renewed: 'lease renewed',
+    handingOver: 'switchover starts',
+    deposed: 'is demoted',
+  },
+});
 
 export type FailoverEvent =
   | { readonly type: 'leaseOver'; readonly automatic: boolean }
@@ -116,4 +126,20 @@ export const failover = setup({
 export type FailoverStateName = StateNameOf<typeof failover>;
 
 /** The machine of the witness, compiled for the engine. */
-export const failovers = compileMachine(failover);
+export const failovers = compileMachine(failover, {
+  says: {
+    leaseOver: 'lease expires',
+    'leaseOver automatic': 'lease expires, automatic failover',
+    asked: 'manual failover',
+    'asked primaryLeads': 'planned switchover',
+    askedAtOnce: 'forced failover',
+    'askedAtOnce primaryLeads': 'forced failover',
+    'leaderless: released': 'primary is back',
+    released: 'lease released',
+    tooEarly: 'still warming up',
+    answered: 'too few responses',
+    'answered enough': 'enough responses',
+    accepted: 'replica accepts',
+    unanswered: 'promotion fails',
+  },
+});

@@ -80,7 +80,21 @@ export const machine = setup({
 export type MoveStateName = StateNameOf<typeof machine>;
 
 /** The machine as the engine runs it. */
-export const compiled = compileMachine(machine);
+export const compiled = compileMachine(machine, {
+  says: {
+    begun: 'migration starts',
+    stored: 'batch stored',
+    'stored allCopied': 'all rows copied',
+    'stored fewLeft': 'few changes left',
+    'stored nothingLeft': 'no changes left',
+    unanswered: 'batch times out',
+    'unanswered closedTooLong': 'cutover times out',
+    told: 'one notified',
+    'told bothKnow': 'both notified',
+    shardGone: 'a shard leaves',
+    reopened: 'keys unblocked',
+  },
+});
 
 /** The machine as plain data, for drawing. */
 export const moveChart = compiled.chart;

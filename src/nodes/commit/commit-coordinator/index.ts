@@ -63,7 +63,7 @@ function recover(ctx: CoordinatorContext, state: CoordinatorState, isRestart: bo
     ctx.step(sayRecovered, { ctx, one, effects, alive });
     if (!alive) return;
   }
-  say(ctx, state, `Back, with ${state.open.size} to tell from the log`);
+  say(ctx, state, `Restarted; open transactions in its log: ${state.open.size}`);
   showOpen(ctx, state);
 }
 

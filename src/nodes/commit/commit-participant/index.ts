@@ -72,7 +72,7 @@ function recover(ctx: ParticipantContext, state: ParticipantState, isRestart: bo
     }
   }
   const doubts = [...state.parts.values()];
-  if (doubts.length > 0) say(ctx, state, `Back, and in doubt about ${doubts.map(nameOf).join(', ')}`);
+  if (doubts.length > 0) say(ctx, state, `Restarted, in doubt about ${doubts.map(nameOf).join(', ')}`);
   for (const part of doubts) happen(ctx, state, part, { type: 'timeout' });
   showCounts(ctx, state);
 }

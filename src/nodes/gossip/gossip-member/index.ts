@@ -160,7 +160,7 @@ export const kind = defineNode({
       nack: 'nack of an indirect probe',
       news: 'list of updates',
       exchange: 'membership list',
-      exchangeReply: 'membership list in return',
+      exchangeReply: 'membership list response',
       rumourReply: 'response to a rumour',
     },
     events: {

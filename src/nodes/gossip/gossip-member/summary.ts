@@ -109,7 +109,7 @@ function rowOf(state: MemberState, columns: readonly string[]): BoardRow {
   const accused = probes.filter((mark) => mark === 'x').length;
   const edge: BoardRow['edge'] =
     accused >= MANY_ACCUSED
-      ? { text: `accuses ${accused}`, tone: 'warn' }
+      ? { text: `suspects ${accused}`, tone: 'warn' }
       : {
           text: `${state.suspicions.size} suspected, ${listed(state, 'dead').length} dead`,
           tone: 'calm',

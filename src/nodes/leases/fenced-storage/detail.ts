@@ -141,7 +141,7 @@ function fenceOf({ params }: Storage, followed: Write | undefined): Pick<LogList
   if (followed?.fate !== 'refused' || typeof followed.token !== 'number')
     return { below: { text: 'Fencing: rejects stale tokens|Fencing', state: 'late' } };
   const { token, fence } = followed;
-  return { below: { text: `Fence was at ${fence}: ${token} is stale|Fence at ${fence}`, state: 'good' } };
+  return { below: { text: `Has seen token ${fence}: ${token} is stale|Has seen ${fence}`, state: 'good' } };
 }
 
 function writes(seen: Storage): LogList {
@@ -190,7 +190,7 @@ function arrowOf({ from, token, value = 0, fence, isOld, fate }: Write, seen: St
       ...sent,
       look: 'refused',
       fate: 'turned-back',
-      note: `the fence was at ${fence}|fence: ${fence}`,
+      note: `highest token: ${fence}|seen: ${fence}`,
     };
   if (hasLeaders(seen))
     return isHolder(seen, from)

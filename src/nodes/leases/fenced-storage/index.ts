@@ -85,7 +85,7 @@ function refuse(
 ): void {
   ctx.count('fencedOff');
   state.refused = token ?? null;
-  state.note = `token ${String(token)} refused, highest token is ${highest}`;
+  state.note = `token ${String(token)} rejected, highest token is ${highest}`;
   ctx.log(state.note, { detail: true });
 }
 

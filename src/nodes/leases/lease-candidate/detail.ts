@@ -12,7 +12,7 @@ import type { CandidateState } from './state';
 
 type Candidate = Watched<{ ignoresClock: boolean; lockTimeoutMs: number; locks: string }>;
 
-const STALE = ['“I am still the leader”', '“Still leader”', '“I lead”'];
+const STALE = ['“I am still the leader”', '“Still leader”', '“Leader”'];
 
 /** The time since its first renewal that has got no grant, once that is overdue. */
 function silenceOf({ node, params, recent, nowUs }: Candidate): LeaseNote | undefined {
@@ -31,10 +31,10 @@ function silenceOf({ node, params, recent, nowUs }: Candidate): LeaseNote | unde
 function lease(seen: Candidate): Lease {
   const believed = stateOf(seen.node, LEASE_CANDIDATE)?.leasing.lease ?? null;
   const holds = seen.params.ignoresClock
-    ? ['“I lead”, with no expiry', '“I lead”']
-    : ['“I lead until here”', '“I lead”'];
+    ? ['“Leader”, with no expiry', '“Leader”']
+    : ['“Leader until here”', '“Leader”'];
   return leaseOf(seen, {
-    ...beliefsOf(seen, believed, { holds, stale: STALE, past: ['“I am the leader”', '“I lead”'] }),
+    ...beliefsOf(seen, believed, { holds, stale: STALE, past: ['“I am the leader”', '“Leader”'] }),
     ...(believed && { note: silenceOf(seen) }),
     ...(believed?.mode === 'asking' && { idle: 'not the leader' }),
   });

@@ -56,7 +56,7 @@ function termsFor({ params }: CandidateContext): LeaseTerms {
 function lead(ctx: CandidateContext, state: CandidateState): void {
   state.terms++;
   state.known = null;
-  state.note = `leads with token ${String(state.leasing.lease.token)}`;
+  state.note = `leader with token ${String(state.leasing.lease.token)}`;
   ctx.log(state.note);
   work(ctx, state);
 }
@@ -107,7 +107,7 @@ function onOutcome(ctx: CandidateContext, state: CandidateState, end: Ended<Leas
   if (!isNews) return;
   if (end.status === 'rejected' && answer !== null) {
     ctx.count('tooLate');
-    state.note = `refused: storage has seen token ${answer.highest}`;
+    state.note = `rejected: storage has seen token ${answer.highest}`;
     leaveLease(ctx, state.leasing, termsFor(ctx));
     stand(ctx, state);
   } else schedule(ctx, state);

@@ -134,7 +134,7 @@ function onOutcome(ctx: ClientContext, state: LockClientState, end: Ended<LeaseM
   } else if (answer !== null) {
     ctx.count('tooLate');
     const token = state.read?.token ?? state.leasing.lease.token;
-    startOver(ctx, state, `refused: ${answer.highest} was before ${String(token)}`);
+    startOver(ctx, state, `rejected: token ${String(token)} is lower than ${answer.highest}`);
   } else finish(ctx, state, 'timedOut');
 }
 
@@ -182,7 +182,7 @@ const timers: Handlers<ClientContext, LockClientState, Timer> = {
   ...leaseTimers(whenAwake(keepLease)),
   next: whenAwake(begin),
   'gives up': whenAwake((ctx, state) => {
-    state.note = 'gave up waiting for the lock';
+    state.note = 'timed out waiting for the lock';
     finish(ctx, state, 'timedOut');
   }),
   wakes: (ctx, state) => {

@@ -110,7 +110,7 @@ export const kind = defineNode({
   actions: {
     propose: {
       title: 'Start a ballot',
-      help: 'The server wants a word of its own in its first open slot. It starts higher ballots until that slot has a value.',
+      help: 'The server proposes a value of its own for its first open slot. It starts higher ballots until that slot has a value.',
       refuse: ({ id, role }) => (role === 'stopped' ? `${id} is not a member of the cluster.` : null),
       run: (ctx, state, arg) => {
         const own = WORDS[state.durable.members.indexOf(ctx.id) % WORDS.length];
@@ -142,6 +142,6 @@ export const kind = defineNode({
   narration,
   unaffectedBy: ({ diskMs }) => ({
     skew: 'compares no clocks',
-    ...(diskMs === 0 && { slow: 'has no processing that takes time while disk writes take none' }),
+    ...(diskMs === 0 && { slow: 'has no processing time, and its disk writes are instant' }),
   }),
 });

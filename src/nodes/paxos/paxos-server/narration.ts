@@ -21,7 +21,7 @@ function whileGone({ gone, nodes, count }: DowntimeContext): string | null {
     const { id, durable, takenOver } = leader.state;
     if (count(leader.node, 'ballotsWon') === 0) return null;
     const leads = `{${id}} is leader with ballot ${durable.own.round}`;
-    if (!takenOver) return `${leads}. It found no open vote that it had to adopt`;
+    if (!takenOver) return `${leads}. It found no undecided vote that it had to adopt`;
     return `${leads}. It saw a vote for “${valueText(takenOver.value)}” but not the result, so it had to propose that value again`;
   }
   const candidate = others.find(({ state }) => state.role === 'candidate')?.state;
@@ -33,7 +33,7 @@ function whileGone({ gone, nodes, count }: DowntimeContext): string | null {
 
 function asks(who: string, state: Readonly<PaxosNodeState>): string {
   const has = counted(state.promisers.length, 'promise');
-  return `${who} wants to lead, but has ${has} and needs ${quorumOf(state, 'promiseQuorum')}`;
+  return `${who} is a candidate, but has ${has} and needs ${quorumOf(state, 'promiseQuorum')}`;
 }
 
 function afterAction({
@@ -42,13 +42,13 @@ function afterAction({
 }: NodeActionContext): ReturnType<NonNullable<KindNarration['afterAction']>> {
   if (action !== 'propose') return null;
   if (count('wishesChosen') > 0)
-    return { says: 'a value of a proposer’s own is chosen for the slot', tone: 'good' };
+    return { says: 'a proposer’s own value is chosen for the slot', tone: 'good' };
   if (count('wishesLost') > 0)
     return { says: 'another value had votes for that slot first, so that value is chosen', tone: 'calm' };
   const ballots = count('ballotsStarted');
   if (ballots < 3) return { says: 'it sends prepare, and then accept', tone: 'calm' };
   return {
-    says: `${counted(ballots, 'ballot has', 'ballots have')} started since, and no proposer has got a value through`,
+    says: `${counted(ballots, 'ballot has', 'ballots have')} started since, and no proposer’s value has been chosen`,
     tone: 'warn',
   };
 }

@@ -53,7 +53,7 @@ function began(happened: Happened, { ballot, slot, wanted }: NewsOf<'asked'>, me
   const { server, isTimeout } = happened;
   const timeout =
     factOf(happened, 'began')?.was === 'follower' ? 'hears from no leader' : 'makes no progress';
-  const wants = `${isTimeout ? 'still wants' : 'wants'} ${wanted === '' ? 'to lead' : `“${wanted}” in ${slotsText(slot)}`}`;
+  const wants = `${isTimeout ? 'still wants' : 'wants'} ${wanted === '' ? 'to be leader' : `“${wanted}” in ${slotsText(slot)}`}`;
   const why = isTimeout && wanted === '' ? `${timeout} and times out` : wants;
   const needs = quorumOf(server, 'promiseQuorum');
   const round = `ballot ${ballot.round}`;
@@ -100,7 +100,7 @@ function promisesCounted(happened: Happened, { has, needs, isBound }: Of<'gotPro
 
 function refuses({ ballot, promised, slot }: Of<'refused'>, me: string): string {
   const what = slot === null ? 'promise' : `vote on ${slotsText(slot)} in`;
-  const tie = ballot.round === promised.round ? ' Of equal numbers, the later name is higher.' : '';
+  const tie = ballot.round === promised.round ? ' On a tie, the higher server id wins.' : '';
   return `${me} declines to ${what} ${named(ballot)}: it has promised the higher ${named(promised)}.${tie}`;
 }
 

@@ -9,7 +9,7 @@ export const steps: StepDescriptions<never> = {
 };
 
 export const sayAsked: StepFormatter<{ request: Request; primary: string }> = ({ request, primary }, me) => ({
-  says: `{${me}} wants ${request.amount} added to the sum. It sends that request to {${primary}}, which it takes for the primary.`,
+  says: `{${me}} wants ${request.amount} added to the sum. It sends that request to {${primary}}, which it believes is the primary.`,
   of: caseOf(request),
   opens: true,
 });

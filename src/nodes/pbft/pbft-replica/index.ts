@@ -68,7 +68,7 @@ export const kind = defineNode({
   },
   runMetrics: {
     replicaMessages: counter('messages', 'messages that replicas have sent', 'less'),
-    catchUps: counter('checkpoints', 'checkpoints from which a replica has taken its state', 'less'),
+    catchUps: counter('checkpoints', 'checkpoints from which a replica has restored its state', 'less'),
     equivocations: counter('numbers', 'sequence numbers that a primary has given to two requests', 'less'),
     rivalsCommitted: counter(
       'numbers',

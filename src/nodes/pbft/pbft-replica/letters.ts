@@ -30,7 +30,7 @@ export const steps: StepDescriptions<Sent<PbftMessages>> = {
   events: {
     view: 'the view timer of {me} expires',
     status: '{me} checks whether it has missed messages',
-    slow: '{me} ends its stalling',
+    slow: '{me} stops stalling',
   },
   letter: ({ body, from, to }) => (isOfPbft(body) ? letterOf(body, `{${from}}`, `{${to}}`) : null),
 };

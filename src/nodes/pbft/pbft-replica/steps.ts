@@ -58,7 +58,7 @@ const sayAboutRequest: StepFormatter<Happened> = (happened, id, nodes) => {
   if (!('proposal' in message)) return null;
   const [offered, vote] = [factsOf(happened, 'offered').at(0), factsOf(happened, 'gotVote').at(0)];
   const step = offered ? accepts(happened, offered, me) : vote && counts(happened, vote, me);
-  const unused = { says: `${me} has no use for this ${message.type} of {${event.from}}.`, isMinor: true };
+  const unused = { says: `${me} ignores this ${message.type} from {${event.from}}.`, isMinor: true };
   return { ...(step ?? unused), of: caseUnder(happened, message.proposal, nodes) };
 };
 
@@ -163,7 +163,7 @@ function outcome(happened: Happened, { seq, request }: Proposal): string {
       ? ' It has executed that number before.'
       : ` It cannot execute ${quoted(request)} before number ${durable.store.seq + 1}.`;
   }
-  if (done.sum === null) return ` It passes over ${quoted(request)}, which changes nothing.`;
+  if (done.sum === null) return ` It skips ${quoted(request)}, which changes nothing.`;
   if (!isCommitted) return ` It executes ${quoted(request)} without commits.`;
   const reply = hasNews(happened, 'repliedFalsely') ? 'a false sum' : `the sum ${done.sum}`;
   return ` It executes ${quoted(request)}, ${andSends(happened, reply, `{${request.client}}`)}.`;

@@ -15,7 +15,7 @@ export const sayAboutView: StepFormatter<Happened> = (happened, id) => {
   if (stable) {
     const checkpoint = `the checkpoint at number ${stable.seq}`;
     return hasNews(happened, 'caughtUp')
-      ? { says: `${me} was behind. It takes its state from ${checkpoint}, which a quorum has signed.` }
+      ? { says: `${me} was behind. It restores its state from ${checkpoint}, which a quorum has signed.` }
       : {
           says: `${me} sees that a quorum has signed ${checkpoint}, and drops its log up to there.`,
           isMinor: true,

@@ -46,12 +46,12 @@ export function rearrange(ctx: RouterContext, state: HashRouterState): void {
 
 /** The reason for a new layout, in words: nodes that joined or left, or new options. */
 function whyOf(before: Layout, after: Layout): string {
-  if (before.made !== after.made) return 'New rules';
+  if (before.made !== after.made) return 'New settings';
   const came = after.ids.filter((id) => !before.ids.includes(id));
   const went = before.ids.filter((id) => !after.ids.includes(id));
   return [
-    ...(came.length > 0 ? [`${came.join(', ')} in`] : []),
-    ...(went.length > 0 ? [`${went.join(', ')} out`] : []),
+    ...(came.length > 0 ? [`${came.join(', ')} added`] : []),
+    ...(went.length > 0 ? [`${went.join(', ')} removed`] : []),
   ].join(', ');
 }
 

@@ -184,7 +184,7 @@ describe('nodes that come and go', () => {
     for (let key = 0; key < 100; key++) {
       expect(ids[state.layout.owners[key]]).toBe(holders(ids, key, 1)[0]);
     }
-    expect(state.last).toMatchObject({ why: 'n1 out', atUs: 4 * US_PER_S });
+    expect(state.last).toMatchObject({ why: 'n1 removed', atUs: 4 * US_PER_S });
     expect(state.last?.moved).toBe(state.last?.needed);
     expect(notes.filter(({ text }) => / of 100 keys move$/.test(text))).toHaveLength(2);
   });
@@ -211,7 +211,7 @@ describe('nodes that come and go', () => {
 
   it('a new scheme moves keys and is no change of nodes', () => {
     const { state } = run({ inputs: ['2s set router.scheme maglev'] });
-    expect(state.last?.why).toBe('New rules');
+    expect(state.last?.why).toBe('New settings');
     expect(state.layout.placement.table.scheme).toBe('maglev');
   });
 
@@ -260,7 +260,7 @@ describe('what it shows', () => {
     expect(drawn?.points).toHaveLength(600);
     expect([drawn?.positions.length, drawn?.owners.length, drawn?.cold.length]).toEqual([100, 100, 100]);
     const moved = drawn?.owners.filter((owner, key) => drawn.before?.owners[key] !== owner).length;
-    expect(drawn?.last).toMatchObject({ why: 'n5 in', moved });
+    expect(drawn?.last).toMatchObject({ why: 'n5 added', moved });
   });
 
   it('no points for a scheme that has none', () => {

@@ -49,7 +49,7 @@ export const kind = defineNode({
       'knowledge',
     ),
     spread: gauge('', 'standard deviation of the keys per node, divided by the mean', 'less', 'knowledge'),
-    expectedSpread: gauge('', 'spread to expect from random placement', 'neither', 'knowledge'),
+    expectedSpread: gauge('', 'imbalance to expect from random placement', 'neither', 'knowledge'),
     mostKeys: gauge('keys', 'keys of the node with the most keys', 'less', 'knowledge'),
     fullest: gauge('× mean', 'keys of the node with the most keys, divided by the mean', 'less', 'knowledge'),
     passedOver: counter('requests', 'requests sent to another node than the owner of their key'),

@@ -16,7 +16,7 @@ describe('no node is far above the mean', () => {
     const { held, says } = standingAfter(ID, 10, { ...HOT, 'router.bound': 'keys' });
     expect(held).toBe(false);
     expect(says).toMatch(
-      /^node-\d got its request number \d+ in flight, of \d+ at all nodes; at most \d+ were/,
+      /^node-\d has \d+ of the \d+ requests in flight; at most \d+ were/,
     );
   });
 
@@ -33,7 +33,7 @@ describe('no node is far above the mean', () => {
     for (const [i, node] of router.nodes.entries()) node.inFlight = [3, 1, 1, 1, 2][i];
     expect(judgeSent(invariant, world, 'node-0', 1)).toEqual({
       held: false,
-      says: 'node-0 got its request number 3 in flight, of 8 at all nodes; at most 2 were allowed.',
+      says: 'node-0 has 3 of the 8 requests in flight; at most 2 were allowed.',
     });
   });
 });

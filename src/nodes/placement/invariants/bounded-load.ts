@@ -26,7 +26,7 @@ export const invariant = defineInvariant<Memo>({
     const own = nodes.find(({ id }) => id === message.to)?.inFlight ?? 0;
     const most = capacityOf(Number(router.node.params.loadFactor), inFlight, layout.ids.length);
     if (own > most) {
-      memo.broken ||= `${message.to} got its request number ${own} in flight, of ${inFlight} at all nodes; at most ${most} were allowed.`;
+      memo.broken ||= `${message.to} has ${own} of the ${inFlight} requests in flight; at most ${most} were allowed.`;
     }
   },
   holds: ({ sent }) =>

@@ -13,7 +13,7 @@ describe('copies are on different nodes', () => {
   it('and not on the next points', () => {
     const { held, says } = standingAfter(ID, 5, { 'router.copies': 3, 'router.nextPoints': true });
     expect(held).toBe(false);
-    expect(says).toMatch(/^The 3 replicas of key-\d+ are on node-\d( and node-\d)? alone\.$/);
+    expect(says).toMatch(/^The 3 replicas of key-\d+ are only on node-\d( and node-\d)?\.$/);
   });
 
   it('and asks for no more nodes than there are', () => {

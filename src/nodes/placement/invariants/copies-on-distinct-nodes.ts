@@ -24,7 +24,7 @@ export const invariant = defineInvariant<{ asked: number }>({
       (place) => ids[place],
     );
     if (new Set(holders).size < Math.min(Number(copies), ids.length)) {
-      memo.broken ||= `The ${counted(Number(copies), 'replica')} of ${name} are on ${[...new Set(holders)].join(' and ')} alone.`;
+      memo.broken ||= `The ${counted(Number(copies), 'replica')} of ${name} are only on ${[...new Set(holders)].join(' and ')}.`;
     }
   },
   holds: ({ asked }) => `Requests for keys with replicas: ${asked}. Each has them on different nodes.`,

@@ -215,7 +215,7 @@ export const kind = defineNode({
     ],
   },
   unaffectedBy: ({ writeTimeMs }) => ({
-    ...(writeTimeMs > 0 ? {} : { slow: 'has no processing that takes time while disk writes take none' }),
+    ...(writeTimeMs > 0 ? {} : { slow: 'has no processing time, and its disk writes are instant' }),
   }),
   steps: {
     messages: {

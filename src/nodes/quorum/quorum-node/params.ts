@@ -156,8 +156,8 @@ const healingParams = {
       },
       {
         value: 'sloppy',
-        title: 'stored by a fallback node, and counts',
-        help: 'a sloppy quorum: any N reachable nodes count',
+        title: 'sloppy quorum',
+        help: 'a fallback node stores the write, and counts for W: any N reachable nodes count',
       },
     ],
     default: 'hints',

@@ -14,7 +14,7 @@ function screen(seen: Clients): Screen | null {
     return {
       ...empty,
       items: [
-        { form: 'value', small: 'You read', text: 'Timed out', end: 'no server replies', state: 'harm' },
+        { form: 'value', small: 'You read', text: 'Timed out', end: 'no server responds', state: 'harm' },
       ],
       verdict: { text: `You get no ${nounOf(seen)}.`, stress: 'hurts' },
     };

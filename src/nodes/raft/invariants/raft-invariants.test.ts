@@ -28,7 +28,7 @@ describe('under random faults', () => {
   // Each search began at seed 1. Seeds without a result are left out.
   it.each([
     ['raft-election-safety', 'votesTwice', 1, /were elected in term/],
-    ['raft-log-matching', 'votesTwice', 1, /has another entry/],
+    ['raft-log-matching', 'votesTwice', 1, /differs from the others at entry/],
     ['raft-leader-append-only', 'votesTwice', 130, /has dropped entry/],
     ['raft-leader-completeness', 'ignoresLogs', 1, /lacks entry .* which was committed/],
     ['raft-state-machine-safety', 'ignoresLogs', 1, /applied entry .* where entry .* was applied before/],

@@ -44,7 +44,7 @@ export const invariant = defineInvariant<Memo>({
   },
   check: (memo, world) => {
     if (memo.missing && world.nowUs - memo.sinceUs > memo.patienceUs) {
-      memo.broken ||= `A majority runs undisturbed and has had no leader for ${TIMEOUTS} election timeouts.`;
+      memo.broken ||= `A majority is up and connected, and has had no leader for ${TIMEOUTS} election timeouts.`;
       blameTimes(memo.trail, memo.sinceUs);
     }
     if (memo.stirred) lookAround(memo, world);

@@ -97,7 +97,7 @@ function see(memo: Memo, world: SeenWorld, { id, durable }: RaftNodeState, index
   const known = first.entry.term === entry.term ? first : memo.others.get(key);
   if (known === undefined) memo.others.set(key, place);
   else if (known.entry !== entry) {
-    memo.broken ||= `${id} has another ${entryText(entry)} than others have.`;
+    memo.broken ||= `${id} differs from the others at ${entryText(entry)}.`;
     memo.trail.blamed ??= [known.event];
   } else if (known.before !== place.before) {
     memo.broken ||= `Before ${entryText(entry)}, ${id} has an entry of term ${place.before} and others one of term ${known.before}.`;

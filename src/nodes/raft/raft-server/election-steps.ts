@@ -74,7 +74,7 @@ function grantWords({ votedFor, own, theirs }: VoteVerdict): string {
 
 export function counted(fact: Of<'counted'>, me: string): ProtocolStep {
   const { voter, granted, isPreVote } = fact;
-  const answer = `the ${granted ? 'yes' : 'no'} of {${voter}}`;
+  const answer = `a ${granted ? 'yes' : 'no'} from {${voter}}`;
   return {
     says: `{${me}} gets ${answer}, and ${granted ? 'has' : 'still has'} ${votesWords(fact, isPreVote)}.`,
     isMinor: !granted,

@@ -137,7 +137,7 @@ export const kind = defineNode({
     const faults: Record<string, string> = {};
     if (!preVote && !checkQuorum && reads !== 'lease')
       faults.skew = 'compares no clocks without pre-vote, check quorum and leases';
-    if (diskMs === 0) faults.slow = 'has no processing that takes time while disk writes take none';
+    if (diskMs === 0) faults.slow = 'has no processing time, and its disk writes are instant';
     return faults;
   },
 });

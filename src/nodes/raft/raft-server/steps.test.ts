@@ -126,7 +126,7 @@ const CLAIMS: readonly [string, (scene: Scene, ...texts: string[]) => boolean][]
     ({ was, is }) => was.term === is.term && was.votedFor === is.votedFor,
   ],
   [
-    String.raw`It gets the (yes|no) of (\w+), and (?:still )?has (\d+) of the (\d+) (?:pre-)?votes it needs`,
+    String.raw`It gets a (yes|no) from (\w+), and (?:still )?has (\d+) of the (\d+) (?:pre-)?votes it needs`,
     ({ was, from, body, needs }, says, voter, has, of) =>
       body.granted === (says === 'yes') &&
       same([voter, from], [has, was.votes.length + Number(body.granted)], [of, needs]),
@@ -207,7 +207,7 @@ const CLAIMS: readonly [string, (scene: Scene, ...texts: string[]) => boolean][]
     ({ was, is }, from, to = from) => same([from, was.commit + 1], [to, is.commit]),
   ],
   [
-    String.raw`It (?:replaces its log up to entry (\d+) by a snapshot|takes the snapshot of \w+, up to entry (\d+))`,
+    String.raw`It (?:replaces its log up to entry (\d+) by a snapshot|installs the snapshot from \w+, up to entry (\d+))`,
     ({ was, is }, own?: string, taken?: string) =>
       Number(own ?? taken) > was.snapshot && Number(own ?? taken) <= is.snapshot,
   ],

@@ -111,7 +111,7 @@ function sayAboutLog(fact: Fact, me: string): ProtocolStep | null {
     case 'compacted':
       return { says: `${me} replaces its log up to entry ${fact.index} by a snapshot.` };
     case 'installed':
-      return { says: `${me} takes the snapshot of {${fact.leader}}, up to entry ${fact.index}.` };
+      return { says: `${me} installs the snapshot from {${fact.leader}}, up to entry ${fact.index}.` };
     default:
       return null;
   }

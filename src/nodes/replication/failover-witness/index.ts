@@ -204,7 +204,7 @@ function decide(ctx: WitnessContext, state: WitnessState): void {
   state.leftAt = 0;
   happen(ctx, state, { type: 'answered', enough });
   if (!enough) {
-    say(ctx, state, `${candidates.length} of ${counted(answers, 'answer')}: the witness asks again`);
+    say(ctx, state, `${candidates.length} of ${counted(answers, 'response')}: the witness retries`);
     ctx.setTimer('again', askMs * US_PER_MS);
     return;
   }
@@ -225,7 +225,7 @@ function wordsFor(writes: number, of: string): string {
 function notePromotion(ctx: WitnessContext, state: WitnessState, id: string, good: boolean): void {
   // A replica that does not answer may have heard it, and leads until its lease is over.
   if (happen(ctx, state, { type: good ? 'accepted' : 'unanswered' })) watchLease(ctx, state);
-  if (!good) say(ctx, state, `${id} did not answer`, id);
+  if (!good) say(ctx, state, `${id} did not respond`, id);
 }
 
 const TONES: Readonly<Record<FailoverStateName, Tone>> = {

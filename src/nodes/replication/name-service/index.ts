@@ -178,7 +178,7 @@ export const kind = defineNode({
   metrics: {
     lookups: counter('lookups', 'DNS lookups by users'),
     alarms: counter('times', 'times that a region became unhealthy', 'less'),
-    switches: counter('times', 'times that another region was named as the leader', 'less'),
+    switches: counter('times', 'times that DNS failed over to another region', 'less'),
   },
   traits: [timeout(CHECK, 'checkTimeoutMs'), every(CHECK, 'checkEveryMs', check, { firstUs: () => 0 })],
   disk: (ctx) => ({ leader: ctx.places(ctx.params.regions).at(0) ?? '', term: 1 }),

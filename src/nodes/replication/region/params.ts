@@ -54,7 +54,7 @@ export const regionParams = {
   }),
   fallsBackMs: { ...replicaParams.fallsBackMs, when: { param: 'waitsFor', is: ['all'] }, advice: [] },
   servers: int({
-    title: 'Servers of a full region',
+    title: 'Servers at full size',
     help: 'Number of requests that a region at its full size works on at the same time.',
     unit: 'servers',
     min: 1,

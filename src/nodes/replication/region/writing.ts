@@ -111,7 +111,7 @@ export function onExchangeTimer(ctx: RegionContext, state: RegionState, timer: T
   const waitedUs = ctx.nowUs - (state.held.at(0)?.sinceUs ?? ctx.nowUs);
   if (waitsFor === 'all' && !state.alone && fallsBackMs > 0 && waitedUs >= fallsBackMs * US_PER_MS) {
     state.alone = true;
-    say(ctx, state, 'Waits no longer for the other region');
+    say(ctx, state, 'Stops waiting for the other region');
   }
   sendWrites(ctx, state);
   acknowledge(ctx, state);

@@ -195,7 +195,7 @@ function onOutcome(ctx: RouterContext, state: ReplicaRouterState, callEnd: Datab
     pass(ctx, state, sent);
     return;
   }
-  state.note = `${to}: ${type} ${status === 'timedOut' ? 'not answered' : 'refused'}`;
+  state.note = `${to}: ${type} ${status === 'timedOut' ? 'timed out' : 'rejected'}`;
   if (type === 'write') findPrimary(ctx, state);
   end(ctx, state, message, status, null);
 }

@@ -39,7 +39,7 @@ export function takeRecords(
   showUnsent(ctx, state);
   if (ctx.params.keepsDiverged && hasDiverged(store, records)) {
     if (state.divergedIn !== records.term)
-      say(ctx, state, `Stops copying: ${message.from} lacks some of its writes`);
+      say(ctx, state, `Stops replicating: ${message.from} lacks some of its writes`);
     state.divergedIn = records.term;
     return;
   }
@@ -69,7 +69,7 @@ export const rebuild = {
     durable.acknowledged = 0;
     state.divergedIn = 0;
     ctx.gauge('toApply', 0);
-    say(ctx, state, 'Sets its log aside, and copies everything');
+    say(ctx, state, 'Sets its log aside, and does a full resync');
     return null;
   },
 };

@@ -92,7 +92,7 @@ export function depose(ctx: ReplicaContext, state: ReplicaState, { term, primary
   state.promotion = null;
   state.outage = null;
   stopLeading(ctx, state);
-  say(ctx, state, primary === '' ? 'Steps down' : `Steps down: ${primary} leads`);
+  say(ctx, state, primary === '' ? 'Steps down' : `Steps down: ${primary} is primary`);
 }
 
 /** Learns the primary from another node. The newest term counts. */
@@ -168,6 +168,6 @@ export function openWhenReady(ctx: ReplicaContext, state: ReplicaState): void {
   if (state.role !== 'warmingUp' || state.warmingUp || store.applied < lastIndex(store)) return;
   lead(ctx, state);
   become(ctx, state, { type: 'caughtUp' });
-  say(ctx, state, `Accepts writes from ${lastIndex(store) + 1} on`);
+  say(ctx, state, `Accepts writes from index ${lastIndex(store) + 1}`);
   shipAll(ctx, state);
 }

@@ -77,7 +77,7 @@ export const replicaParams = {
     help: 'Mean time that a replica needs to make one write visible. It applies one write after the other.',
     default: 5,
   }),
-  applyShape: shapeParam('Apply time shape', 'exponential'),
+  applyShape: shapeParam('Apply time distribution', 'exponential'),
   applyCv: cvParam('Apply time variation', 'applyShape'),
   warmUpMs: int({
     ...MANY_MS,

@@ -44,7 +44,7 @@ function split(ctx: PlannerContext, state: PlannerState, wish: Wish): Transfer |
   const spans = upperPart(map, from, state.loads.get(from)?.middle ?? -1);
   const to = wish.to === '' ? targetFor(ctx, state, ordered, from) : wish.to;
   if (spans.length === 0 || to === '') {
-    say(ctx, state, to === '' ? `No shard can take keys of ${from}` : `${from} has no keys to share`, {
+    say(ctx, state, to === '' ? `No shard can take keys of ${from}` : `${from} has no keys to split off`, {
       about: from,
     });
     return null;

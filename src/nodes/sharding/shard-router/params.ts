@@ -14,7 +14,7 @@ export const shardRouterParams = {
   }),
   tries: int({
     title: 'Attempts',
-    help: 'How often the router looks for the shard of a key before it gives up.',
+    help: 'How many times the router looks for the shard of a key before it gives up.',
     unit: '',
     min: 1,
     max: 1000,

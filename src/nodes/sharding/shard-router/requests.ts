@@ -143,7 +143,7 @@ function noteRows(job: Job, places: readonly number[], { versions, rows }: Shard
 function again(ctx: RouterContext, state: RouterState, id: number, job: Job): void {
   ctx.count('redirected');
   if (job.rounds >= ctx.params.tries) {
-    state.note = `Key ${job.from}: refused ${counted(job.rounds, 'time')}`;
+    state.note = `Key ${job.from}: rejected ${counted(job.rounds, 'time')}`;
     end(ctx, state, id, 'failed', null);
   } else if (state.map !== null && state.map.version > job.version) sendOut(ctx, state, id);
   else ctx.setTimer('again', ctx.params.retryMs * US_PER_MS, id);
@@ -155,7 +155,7 @@ function finish(ctx: RouterContext, state: RouterState, id: number, job: Job): v
   if (message.type === 'write' && written > 0 && written < versions.length) {
     // Each shard has written all its keys or none, and there is no rollback.
     ctx.count('halfWrites');
-    state.note = `Keys ${job.from} – ${job.to - 1}: only partly written`;
+    state.note = `Keys ${job.from} – ${job.to - 1}: partially written`;
     ctx.log(state.note, { detail: true });
   }
   end(ctx, state, id, bad ?? 'completed', { version: versions[0], versions, rows });

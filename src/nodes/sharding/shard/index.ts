@@ -84,7 +84,7 @@ export const kind = defineNode({
       help: 'Moves half of the load of this shard to another machine. Both shards keep serving requests.',
       offered: hasPlanner,
       refuse: ({ durable: { map }, rows }: ShardState) => {
-        if (rows === 0) return 'The shard has no keys to share.';
+        if (rows === 0) return 'The shard has no keys to split off.';
         return map !== null && keepsOrder(map) ? null : SPREAD;
       },
       run: wish('split'),

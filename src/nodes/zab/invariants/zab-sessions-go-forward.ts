@@ -28,7 +28,7 @@ const picture: Picture<Matrix, Memo> = {
         { title: 'Reads', cells: cells('reads', 'calm') },
         { title: 'Stale reads', help: 'missed an acknowledged write: allowed', cells: cells('old', 'warn') },
         {
-          title: 'Steps back',
+          title: 'Went back',
           help: 'older than its last response: forbidden',
           cells: cells('backwards', 'bad'),
         },

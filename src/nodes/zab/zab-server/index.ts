@@ -117,6 +117,6 @@ export const kind = defineNode({
   narration,
   unaffectedBy: ({ diskMs }) => ({
     skew: 'compares no clocks',
-    ...(diskMs === 0 && { slow: 'has no processing that takes time while disk writes take none' }),
+    ...(diskMs === 0 && { slow: 'has no processing time, and its disk writes are instant' }),
   }),
 });

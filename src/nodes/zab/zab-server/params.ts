@@ -51,7 +51,7 @@ export const zabServerParams = {
   }),
   keepsEpoch: onOff({
     title: 'The leader keeps its epoch',
-    help: 'A server that has accepted a later epoch stays outside, as in ZooKeeper. Otherwise the leader steps down for it.',
+    help: 'A server that has accepted a later epoch cannot join, as in ZooKeeper. Otherwise the leader steps down for it.',
     default: false,
   }),
   diskMs: real({

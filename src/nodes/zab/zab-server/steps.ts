@@ -40,7 +40,7 @@ function followerStep(happened: Happened, me: string): ProtocolStep | null {
     return { says: `${me} ${does}. It reports that its log ${endText(lastZxid(memory))}.` };
   }
   const synced = factOf(happened, 'synced');
-  if (synced) return { says: `${me} takes over the log of ${leader}. ${syncText(synced, leader)}.` };
+  if (synced) return { says: `${me} syncs its log with ${leader}. ${syncText(synced, leader)}.` };
   return factOf(happened, 'follows') ? { says: `${me} follows ${leader} now, and serves clients.` } : null;
 }
 

@@ -37,7 +37,7 @@ export const cluster: ClusterLabels = {
     leader: { look: 'leader', says: 'leader' },
   },
   arc: {
-    title: 'The arc is the election timeout',
+    title: 'The arc is the sync limit',
     text: 'Each message from the leader resets it. When it expires, the server looks for a new leader.',
   },
 };

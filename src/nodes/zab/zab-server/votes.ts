@@ -51,7 +51,7 @@ function voterOf(server: Server, round: number): VoterView {
     const why = role === 'looking' ? reasonOf(server) : inThePast(reasonOf(server));
     return { id, answers: [{ isYes: true, to: [vote.leader], why }], instead: null };
   }
-  const follows = vote.leader === id ? 'still leads' : `still follows ${vote.leader}`;
+  const follows = vote.leader === id ? 'still leader' : `still follows ${vote.leader}`;
   const why = role === 'looking' ? `still in round ${server.round}` : follows;
   return { id, answers: [], instead: { says: 'no vote', why } };
 }

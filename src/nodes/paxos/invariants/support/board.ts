@@ -15,12 +15,12 @@ const OLDER = 16;
 const LOOKS: Readonly<Record<string, BoardLook>> = {
   v: { shape: 'tick', says: 'vote for the value', word: 'voted' },
   p: { shape: 'bar', tone: 'muted', says: 'promise: no vote in a lower ballot', word: 'promised' },
-  h: { shape: 'hatch', says: 'closed by a higher promise' },
+  h: { shape: 'hatch', says: 'preempted by a higher ballot' },
 };
 /** The key has these only while a row does. */
 const RARE: Readonly<Record<string, BoardLook>> = {
-  r: { shape: 'bar', says: 'promise that reports an old vote', word: 'I had voted' },
-  n: { shape: 'bar', tone: 'muted', says: 'promise without an old vote', word: 'no old vote' },
+  r: { shape: 'bar', says: 'promise that reports a prior vote', word: 'I had voted' },
+  n: { shape: 'bar', tone: 'muted', says: 'promise without a prior vote', word: 'no prior vote' },
   V: { shape: 'cross', tone: 'bad', says: 'forgotten vote', word: 'forgot vote' },
   P: { shape: 'bar', tone: 'bad', says: 'forgotten promise', word: 'forgot it' },
 };
@@ -53,7 +53,7 @@ export function drawBoard(ballots: Ballots): BoardPicture {
   return {
     frame: {
       title: 'Votes for the slots of the log',
-      note: `A value is chosen when ${tally.quorum} of the ${counted(members.length, 'server')} vote for it${2 * tally.quorum > members.length ? '' : ', which is no majority'}.`,
+      note: `A value is chosen when ${tally.quorum} of the ${counted(members.length, 'server')} vote for it${2 * tally.quorum > members.length ? '' : ', which is not a majority'}.`,
       isUnsafe: tally.quorum + ballots.promiseQuorum <= members.length,
       verdict: verdictOf(ballots, lines),
       rowsAre: 'ballot',
@@ -90,7 +90,7 @@ function verdictOf(
     const { ballot: own, slot } = lines.find(({ won }) => won && !won.boundBy) ?? {};
     return (
       own && {
-        text: `The new leader ${own.by} heard of no old vote in slot ${String(slot)}, so it was free to propose.`,
+        text: `The new leader ${own.by} heard of no prior vote in slot ${String(slot)}, so it was free to propose.`,
         tone: 'good',
       }
     );
@@ -181,7 +181,7 @@ function electionRow(
       : 'n';
   };
   const { value } = won.proposal;
-  const [remark, text] = [`${ballot.by} asks for old votes`, cellText(value)];
+  const [remark, text] = [`${ballot.by} asks for prior votes`, cellText(value)];
   return {
     name: String(ballot.round),
     of: slotsText(slot),
@@ -227,7 +227,7 @@ function rowOf(ballots: Ballots, line: Line, lines: readonly Line[]): BoardRow {
     inFull: {
       name: poll || wanted !== '' ? slotsText(slot) : 'election',
       by: `ballot ${ballot.round} by ${ballot.by}`,
-      remark: poll || wanted !== '' ? why.slice(2) || undefined : `${ballot.by} wants to lead`,
+      remark: poll || wanted !== '' ? why.slice(2) || undefined : `${ballot.by} is a candidate`,
     },
     marks: [
       layer((id) => (isHigher(promised.get(id) ?? ballot, ballot) ? 'h' : ' ')),
@@ -250,7 +250,7 @@ function edgeOf(
     const winner = lines.find((one) => one.poll && isHigher(one.ballot, ballot))?.ballot;
     if (winner) {
       const isTie = winner.round === ballot.round;
-      const detail = isTie ? `a tie: ${winner.by} wins by its name` : `ballot ${winner.round} is higher`;
+      const detail = isTie ? `a tie: ${winner.by} wins by its id` : `ballot ${winner.round} is higher`;
       return { text: 'preempted', detail, tone: 'muted' };
     }
     const detail = count < promiseQuorum ? `needs ${promiseQuorum}` : 'no votes';

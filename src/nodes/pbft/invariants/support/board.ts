@@ -117,7 +117,7 @@ function rowOf(all: Certificates, own: Certificate, rivals: readonly Certificate
   const remark = rivals.length > 1 ? 'rival' : isRepeated ? 'proposed again' : '';
   const told = members.filter((id) => phases.has(id) && id !== primaryOf(members, view));
   const rivalry =
-    sameView.length > 0 && told.length > 0 && told.length < 3 ? `told to ${listed(told)}` : 'same number';
+    sameView.length > 0 && told.length > 0 && told.length < 3 ? `sent to ${listed(told)}` : 'same number';
   return {
     name: String(seq),
     of: caseOf(request),

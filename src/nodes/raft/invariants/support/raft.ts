@@ -100,5 +100,5 @@ function followCommit(
 /** An entry in words. */
 export function entryText({ index, term, ...content }: Entry): string {
   const what = content.kind === 'command' ? content.operation.kind : content.kind;
-  return `entry ${index} of term ${term} (${what === 'noOp' ? 'empty' : what})`;
+  return `entry ${index} of term ${term} (${what === 'noOp' ? 'no-op' : what})`;
 }
