@@ -48,7 +48,12 @@ export function ViewLayout({ open, opening, cards, width, isResizable, className
   const isStacked = reflows && width < (open.length > 1 ? SIDE_BY_SIDE_MIN_PX : COLUMNS_MIN_PX + PADDING_PX);
   return (
     <div
-      className={classes(styles.viewLayout, reflows && styles.reflows, !opening && styles.userLayout, className)}
+      className={classes(
+        styles.viewLayout,
+        reflows && styles.reflows,
+        !opening && styles.userLayout,
+        className,
+      )}
       style={{ ['--picture' as string]: `${height}px` }}
       data-fit={isStacked ? 'stacked' : 'fills'}
       data-columns={(reflows && width >= COLUMNS_MIN_PX + PADDING_PX && !asRows) || undefined}

@@ -225,9 +225,7 @@ it('all clients that follow links survive a move of the addresses', () => {
     name: 'exchange',
     ask: null,
   });
-  expect(picture?.recent.find(({ label }) => label === 'Revalidate')?.request).toContain(
-    'GET /v2/articles/',
-  );
+  expect(picture?.recent.find(({ label }) => label === 'Revalidate')?.request).toContain('GET /v2/articles/');
 });
 
 describe('methods', () => {

@@ -26,7 +26,7 @@ export const guide: Guide = {
       caption: '27 of 85 such reads missed the change.',
       text:
         'The read arrived before the event; the chart calls these reads “own”. The fix is read-your-writes: ' +
-'a read waits until the read model has that change.',
+        'a read waits until the read model has that change.',
       look: { chart: 'own-changes' },
       task: {
         says: 'Let reads wait for the user’s own write.',

@@ -27,7 +27,8 @@ export const lesson: FixLesson = {
     inputs: RESTART,
     words: {
       trouble: 'services restart',
-      during: 'The services have lost their balances. To get one back, they replay all events of the account.',
+      during:
+        'The services have lost their balances. To get one back, they replay all events of the account.',
       outcome:
         'After the restart, each account was replayed from its first event. Max latency: {#figure ms}.',
       atSec: TOLD_SEC,

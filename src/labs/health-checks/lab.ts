@@ -236,7 +236,7 @@ export const lab: Lab = {
       title: 'Restarted during start-up',
       expect:
         'Server s2 needs 5 s to start. Without a grace period it is restarted again and again before it is ' +
-'ready. With a grace period of 6 s, one restart is enough.',
+        'ready. With a grace period of 6 s, one restart is enough.',
       knobs: { 'servers.startMs': 5000, 'ops.startUpMs': 0 },
       inputs: ['5s crash s2'],
       beside: { title: '6 s grace period', knobs: { 'ops.startUpMs': 6000 } },

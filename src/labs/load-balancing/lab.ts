@@ -252,8 +252,8 @@ export const lab: Lab = {
       title: 'Stale load data',
       expect:
         'The balancer learns the load from health checks, every quarter of a second. Least connections sends ' +
-'all requests in that interval to the same server: its mean latency is above that of the power of ' +
-'two choices.',
+        'all requests in that interval to the same server: its mean latency is above that of the power of ' +
+        'two choices.',
       knobs: {
         ...PATIENT,
         'lb.strategy': 'leastConnections',

@@ -184,7 +184,7 @@ export const experiments: readonly Experiment[] = [
     title: 'Skip the barrier between phases',
     expect:
       'All tasks of the job are dispatched at once. It ends sooner than the universal scalability law ' +
-'allows, because some tasks start without the results that they need.',
+      'allows, because some tasks start without the results that they need.',
     knobs: { ...JOB_ALONE, 'lb.atOnce': 1, 'job.skipsBarrier': true },
     inputs: ['1s do job run'],
     beside: { title: 'with the barrier', knobs: { 'job.skipsBarrier': false } },

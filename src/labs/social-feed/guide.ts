@@ -10,7 +10,7 @@ export const guide: Guide = {
       caption: 'authors send photos to posts. resizers take jobs, and make smaller sizes.',
       text:
         'Then writers fan each post out to the feeds of 75 followers: this is push, or fan-out on write. ' +
-'readers get their feed from feeds, and a profile from users.',
+        'readers get their feed from feeds, and a profile from users.',
       look: {
         views: ['topology'],
         nodes: ['posts', 'jobs'],

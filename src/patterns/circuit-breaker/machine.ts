@@ -38,7 +38,8 @@ export const machine = setup({
   states: {
     closed: {
       meta: { title: 'Closed' },
-      description: 'Calls flow. Their results are counted, and too many failed or slow ones open the breaker.',
+      description:
+        'Calls flow. Their results are counted, and too many failed or slow ones open the breaker.',
       on: {
         callEnds: [
           { guard: 'tooFewCalls', target: 'closed' },

@@ -127,7 +127,8 @@ function stateQuestions(before: RunSnapshot, now: RunSnapshot): Question[] {
     const lasting = (up ? machines : (earlier?.machines ?? []).filter(isRole)).filter(
       ({ id, title }) =>
         !title.startsWith(PER_OPERATION_TITLE_PREFIX) &&
-        (title === ROLE_TITLE || earlier?.machines.some((one) => one.id === id && one.title === title) === true),
+        (title === ROLE_TITLE ||
+          earlier?.machines.some((one) => one.id === id && one.title === title) === true),
     );
     return lasting.map((machine) => {
       const modes = machine.chart.modes.map(({ id: mode, title }): GuideAnswer => ({

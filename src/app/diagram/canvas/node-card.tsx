@@ -286,7 +286,9 @@ function Body({ summary, room }: PartProps) {
   const place = placeOfSlots(room, summary);
   return (
     <div className={classes(styles.row, place === 'below' && styles.stacked)}>
-      <p className={classes(styles.headline, needsSmallerFont(room, value, headline.unit) && styles.longValue)}>
+      <p
+        className={classes(styles.headline, needsSmallerFont(room, value, headline.unit) && styles.longValue)}
+      >
         {value}
         {headline.unit !== '' && <small> {afterNumber(value, headline.unit)}</small>}
       </p>

@@ -19,7 +19,12 @@ export function Drawing({ marks }: { marks: readonly Mark[] }) {
     if (mark.is === 'group') {
       const transform = `translate(${n(mark.x)}px, ${n(mark.y)}px) rotate(${n(mark.turn ?? 0)}deg)`;
       return (
-        <g key={`g ${mark.key}`} className={styles.animated} style={{ transform }} data-request={mark.request}>
+        <g
+          key={`g ${mark.key}`}
+          className={styles.animated}
+          style={{ transform }}
+          data-request={mark.request}
+        >
           <Drawing marks={mark.marks} />
         </g>
       );

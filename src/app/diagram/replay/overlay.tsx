@@ -84,7 +84,9 @@ export function Overlay({
           const [place, anchor] = [places?.[i], boxes.get(node)];
           const from = place && anchor && nearestPointIn(anchor, centreOf(place));
           return (
-            from && <path key={i} className={styles.leaderLine} d={pathOf([from, nearestPointIn(place, from)])} />
+            from && (
+              <path key={i} className={styles.leaderLine} d={pathOf([from, nearestPointIn(place, from)])} />
+            )
           );
         })}
       </svg>

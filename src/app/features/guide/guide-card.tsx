@@ -154,7 +154,9 @@ function GuideNarration() {
     return isClickHint(narration.parts[i + 1]) ? { ...part, text: part.text.trimEnd() } : part;
   });
   return (
-    <p className={styles.narration}>{shown.map(({ text, link }, i) => (link ? <b key={i}>{text}</b> : text))}</p>
+    <p className={styles.narration}>
+      {shown.map(({ text, link }, i) => (link ? <b key={i}>{text}</b> : text))}
+    </p>
   );
 }
 

@@ -76,7 +76,9 @@ export function GuessRows({ plan, report }: { plan: ResiliencePlan; report: Repo
       <div aria-live="polite" aria-busy={status.is === 'working'} className={styles.resultList}>
         {status.is === 'stopped' && <p className={styles.note}>{status.says}</p>}
         <Progress status={status} toggle={toggle} />
-        {guessed?.guesses && <p className={styles.sensitivitySummary}>{sensitivitySummary(guessed.guesses)}</p>}
+        {guessed?.guesses && (
+          <p className={styles.sensitivitySummary}>{sensitivitySummary(guessed.guesses)}</p>
+        )}
       </div>
       {guessed?.guesses && <Rows work={guessed.guesses} />}
     </section>

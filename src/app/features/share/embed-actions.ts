@@ -47,7 +47,9 @@ export function embedActions({
   ];
   const all = [
     ...(hasLeader ? roles : []),
-    ...breaksOf(lab).map((one, i) => toAction(one, i === 0 && lab.firstBreakWhen ? FIRST_FAULT_ACTION : undefined)),
+    ...breaksOf(lab).map((one, i) =>
+      toAction(one, i === 0 && lab.firstBreakWhen ? FIRST_FAULT_ACTION : undefined),
+    ),
     { title: 'Heal everything', does: 'heal' },
     ...opened.nodes.flatMap(({ id, present }) =>
       present ? { title: `Crash ${id}`, does: `crash ${id}` } : [],

@@ -93,7 +93,9 @@ export const ClipBar = memo(function ClipBar({
         openClipMenu(clip.input.id, event.clientX, event.clientY);
       }}
     >
-      {(!isInstant || isNewest) && <span className={isNamedBeside ? styles.sideLabel : styles.innerLabel}>{name}</span>}
+      {(!isInstant || isNewest) && (
+        <span className={isNamedBeside ? styles.sideLabel : styles.innerLabel}>{name}</span>
+      )}
       {span && <span className={styles.tag}>{formatTimeSpan(atUs, isInstant ? atUs : endsAtUs)}</span>}
     </button>
   );

@@ -48,7 +48,11 @@ export function BoardLabels({ table, layout }: { table: BoardTable; layout: Boar
         {frame.valuesAre}
       </p>
       {labelledColumns.map((i) => (
-        <div key={columns[i]} className={styles.columnHeader} style={{ left: left + (i + 0.5) * cellW, height: top }}>
+        <div
+          key={columns[i]}
+          className={styles.columnHeader}
+          style={{ left: left + (i + 0.5) * cellW, height: top }}
+        >
           {frame.hasPlainColumns ? (
             columns[i]
           ) : (

@@ -40,7 +40,11 @@ export function Faults({ table: { frame, rows }, layout, side }: OverlayProps & 
       {frame.columns.map(
         (id, i) =>
           down[i] && (
-            <i key={id} className={styles.downColumn} style={{ left: left + i * cellW, width: cellW, height }} />
+            <i
+              key={id}
+              className={styles.downColumn}
+              style={{ left: left + i * cellW, width: cellW, height }}
+            />
           ),
       )}
       {firstSideCount > 0 && firstSideCount < frame.columns.length && (

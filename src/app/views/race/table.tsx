@@ -54,7 +54,10 @@ export function Table({ race, coloured = false, lit = '', onPoint }: TableProps)
                   style={{ width: `${((100 * row.good) / Math.max(1, count)).toFixed(1)}%` }}
                 />
                 {bound && (
-                  <span className={styles.optimumMarker} style={{ left: `${(100 * bestPossible).toFixed(1)}%` }} />
+                  <span
+                    className={styles.optimumMarker}
+                    style={{ left: `${(100 * bestPossible).toFixed(1)}%` }}
+                  />
                 )}
               </span>
             </td>

@@ -45,7 +45,10 @@ function NodeActionBar({ stage }: { stage: Stage }) {
   // Long labels overflow towards the middle, where no edge clips them.
   const justifyContent = place.x + place.width / 2 > stage.width / 2 ? 'flex-end' : 'flex-start';
   return (
-    <div className={styles.actionBar} style={{ left: place.x, top: place.y, width: place.width, justifyContent }}>
+    <div
+      className={styles.actionBar}
+      style={{ left: place.x, top: place.y, width: place.width, justifyContent }}
+    >
       <ActionButtons about={node} />
     </div>
   );

@@ -32,7 +32,11 @@ export function ShardTable({
       </thead>
       <tbody>
         {rows.map(({ id, part, rows: held, perSec, relativeLoad: byMean }) => (
-          <tr key={id} data-unreachable={out.includes(id) || undefined} data-selected={id === selected || undefined}>
+          <tr
+            key={id}
+            data-unreachable={out.includes(id) || undefined}
+            data-selected={id === selected || undefined}
+          >
             <th scope="row">
               <button
                 type="button"

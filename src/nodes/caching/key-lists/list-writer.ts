@@ -123,7 +123,8 @@ export class ListWriter {
     });
     const [most, beyond] = [MOST_READS, this.beyond].map((count) => count.toLocaleString('en'));
     if (this.count === 1) problems.push('The list has only one read: put spaces or commas between the keys.');
-    if (this.beyond > 0) problems.push(`Only the first ${most} keys are compared: ${beyond} more are left out.`);
+    if (this.beyond > 0)
+      problems.push(`Only the first ${most} keys are compared: ${beyond} more are left out.`);
     return {
       names: this.names,
       reads: this.reads.slice(0, this.count),

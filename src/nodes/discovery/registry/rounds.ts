@@ -65,7 +65,8 @@ function sweepList(ctx: RegistryContext, state: RegistryState): void {
   const clockUs = ctx.clockUs();
   if (ctx.params.preserves && isPreserving(listing, PRESERVES_UP_TO_PERCENT, clockUs)) {
     const isKept = expiredIn(listing, clockUs).length > 0;
-    if (isKept && !state.isPreserving) ctx.log('evicts nothing: too many heartbeats are missing (self-preservation)');
+    if (isKept && !state.isPreserving)
+      ctx.log('evicts nothing: too many heartbeats are missing (self-preservation)');
     state.isPreserving = isKept;
     return;
   }

@@ -83,14 +83,24 @@ const limits = {
     help: 'Each IP address has a token bucket. It works without knowing the user.',
     default: false,
   }),
-  addressPerSec: rate('Rate per IP', 'A rate that is too low hits users who share an IP address.', 10, 'addressLimit'),
+  addressPerSec: rate(
+    'Rate per IP',
+    'A rate that is too low hits users who share an IP address.',
+    10,
+    'addressLimit',
+  ),
   userLimit: onOff({
     title: 'Per-user rate limit',
     help: 'Each user has a token bucket, from whichever address the requests come.',
     default: false,
     when: withTokens,
   }),
-  userPerSec: rate('Rate per user', 'With a rate that is too high, one user can overload the services.', 5, 'userLimit'),
+  userPerSec: rate(
+    'Rate per user',
+    'With a rate that is too high, one user can overload the services.',
+    5,
+    'userLimit',
+  ),
   limitFields,
   burst: int({
     title: 'Burst',

@@ -83,7 +83,11 @@ export const kind = defineNode({
   metrics: {
     retries: counter('attempts', 'retries, counted when their request ends', 'less'),
     stopped: counter('requests', 'requests that the open breaker has rejected', 'less'),
-    hiddenFailures: counter('responses', 'failures with the status 200, including those from the cache', 'less'),
+    hiddenFailures: counter(
+      'responses',
+      'failures with the status 200, including those from the cache',
+      'less',
+    ),
     failuresFromCache: counter('responses', 'failures that the cache has stored and served', 'less'),
     listedTwice: counter('products', 'products already returned on an earlier page of the same list', 'less'),
     updates: counter('updates', 'stock updates that were acknowledged', 'more'),

@@ -4,8 +4,7 @@ import { API_CLIENT } from '../kinds';
 export const invariant = defineInvariant({
   id: 'failures-have-their-status',
   title: 'A failure has an error status',
-  explain:
-    'Retries, breakers, caches and charts read only the status. So no failure may have status 200.',
+  explain: 'Retries, breakers, caches and charts read only the status. So no failure may have status 200.',
   on: ['state'],
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {

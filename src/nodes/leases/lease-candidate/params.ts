@@ -57,8 +57,9 @@ export const candidateParams = {
   }),
   ignoresClock: onOff({
     title: 'Ignore lease expiry',
-    help: 'The leader ignores its clock, and does not step down when it cannot renew its lease. It waits until the ' +
-'store says that another node is leader.',
+    help:
+      'The leader ignores its clock, and does not step down when it cannot renew its lease. It waits until the ' +
+      'store says that another node is leader.',
     default: false,
     breaks: 'two nodes are leader while the old leader cannot reach the store',
   }),

@@ -39,7 +39,7 @@ export const params = {
     title: 'View change timeout',
     help:
       'A replica that waits this long without executing a request starts a view change, to the next primary. ' +
-'It doubles with each view that fails.',
+      'It doubles with each view that fails.',
     default: 600,
     low: 'honest primaries would be replaced.',
     high: 'a silent primary would stop the service for a minute.',

@@ -15,9 +15,7 @@ describe('no node is far above the mean', () => {
   it('and one is when keys are bounded instead', () => {
     const { held, says } = standingAfter(ID, 10, { ...HOT, 'router.bound': 'keys' });
     expect(held).toBe(false);
-    expect(says).toMatch(
-      /^node-\d has \d+ of the \d+ requests in flight; at most \d+ were/,
-    );
+    expect(says).toMatch(/^node-\d has \d+ of the \d+ requests in flight; at most \d+ were/);
   });
 
   it('and says so when there is no bound', () => {

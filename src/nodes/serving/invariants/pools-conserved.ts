@@ -10,7 +10,7 @@ export const invariant = defineInvariant<{ checks: number }>({
   title: 'No resource leaks',
   explain:
     'In every service, as many connections and permits are taken as calls are in flight, and as many threads ' +
-'as requests are served. Memory is held only for requests that are queued or in progress.',
+    'as requests are served. Memory is held only for requests that are queued or in progress.',
   on: ['deliver', 'work', 'timer', 'call', 'input'],
   init: () => ({ checks: 0 }),
   check: (memo, world, only) => {

@@ -83,7 +83,12 @@ export function createLoading({ nowUs, params }: ServiceContext): Loading {
 export const loading: ServiceTrait = {
   groups: { Loading: Object.keys(loadingParams) },
   metrics: {
-    loaded: gauge('servers', '1 while the service has its start-up data loaded, if it needs any', 'more', 'memory'),
+    loaded: gauge(
+      'servers',
+      '1 while the service has its start-up data loaded, if it needs any',
+      'more',
+      'memory',
+    ),
     failedLoads: counter('calls', 'loads and renewals that failed', 'less'),
   },
   events: { [LOAD]: 'it is time for {me} to load its start-up data' },

@@ -31,7 +31,7 @@ export const invariant = defineInvariant<Memo>({
   title: 'No message disappears',
   explain:
     'Messages acknowledged to producers = processed + queued + in flight + dead-lettered + lost, even when ' +
-'the queue crashes. A message is lost only where it is delivered at most once, and it is counted.',
+    'the queue crashes. A message is lost only where it is delivered at most once, and it is counted.',
   on: ['send', 'node', 'deliver', 'timer', 'work', 'input'],
   init: () => ({ accounts: new Map<number, Account>(), trail: createTrail() }),
   observe: ({ accounts, trail }, entry, world) => {
